@@ -22,8 +22,15 @@ def story(function):
 
 
 def assert_no_quorum(cluster, up, members):
+    """Assert that etcd has no quorum, and let a request for a pod time out."""
     with pytest.raises(NotPossible, match=f"etcd has no quorum: {up} of {members} members"):
         cluster.create_pod()
+    pods = cluster.pods
+    cluster.take("user asks balancer")
+    cluster.take("balancer forwards")
+    cluster.settle()
+    cluster.take("gives up")
+    assert cluster.pods == pods
 
 
 def run_a_pod(cluster):
@@ -260,9 +267,11 @@ def backup_and_restore():
     cluster = Cluster("kubernetes-restore")
     cluster.phase("The user creates a, and the operator saves a snapshot")
     assert cluster.request() == "acknowledged"
+    cluster.settle()
     cluster.take("the operator saves a snapshot")
     cluster.phase("The user creates b")
     assert cluster.request() == "acknowledged"
+    cluster.settle()
     assert [*cluster.objects] == ["a", "b"]
     cluster.phase("The operator stops the API server and the kubelet")
     cluster.take("the operator stops apiserver-cp1")

@@ -10,6 +10,7 @@ from seatrial.checker.render.html.bilingual import HTML_LANGUAGES, Bilingual, to
 from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.svg.blocks import document, draw_legend
 from seatrial.checker.render.svg.hosts import picture_legend
+from seatrial.checker.render.svg.links import draw_network, networks_of
 from seatrial.checker.render.svg.panels import moments_svg
 from seatrial.checker.render.svg.strip import picture_svg
 from seatrial.checker.teaching.course import Lesson, Picture, Theorem, Walkthrough, match_pictures
@@ -23,11 +24,16 @@ LEGEND_WIDTH = 900
 
 @frozen
 class Panel:
-    """A picture of a lesson and its step. `drawings` has an SVG per language, if the scenario draws one."""
+    """A picture of a lesson and its step.
+
+    `drawings` has an SVG per language, if the scenario draws its states. Otherwise `network` shows the links,
+    if the walkthrough cuts one.
+    """
 
     picture: Picture
     moment: Moment
     drawings: tuple[Markup, ...] = ()
+    network: Markup | None = None
 
 
 @frozen
@@ -45,8 +51,14 @@ def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWal
     matched = [*match_pictures(walkthrough, narrative)]
     drawn = [moment.picture for _, moment in matched if moment.picture is not None]
     if not drawn:
-        note = _forgotten_commits([moment for _, moment in matched])
-        return DrawnWalkthrough(tuple(Panel(*pair) for pair in matched), walkthrough.by_epoch, note=note)
+        moments = [moment for _, moment in matched]
+        networks = networks_of(narrative.processes, [(moment.states, moment.cuts) for moment in moments])
+        rings = (
+            _inline(document(draw_network(network), ", ".join(network.names), ENGLISH, has_classes=False))
+            for network in networks
+        )
+        rows = tuple(Panel(*pair, network=next(rings, None)) for pair in matched)
+        return DrawnWalkthrough(rows, walkthrough.by_epoch, note=_forgotten_commits(moments))
     panels = (
         Panel(*pair, tuple(_inline(picture_svg(state, previous, language)) for language in HTML_LANGUAGES))
         for pair, state, previous in zip(matched, drawn, [None, *drawn], strict=False)
@@ -56,6 +68,7 @@ def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWal
             draw_legend(picture_legend(drawn, language), LEGEND_WIDTH),
             localize(say("Legend"), language),
             language,
+            has_classes=False,
         )
         for language in HTML_LANGUAGES
     )
@@ -85,7 +98,9 @@ def walkthrough_svg(title: Bilingual, walkthrough: Walkthrough, narrative: Narra
     heading = Identifier(f"{_in_language(title, language)} ({narrative.id})")
     matched = [*match_pictures(walkthrough, narrative)]
     panels = [(moment, Identifier(_in_language(picture.text, language))) for picture, moment in matched]
-    return moments_svg(narrative, panels, heading, language)
+    labels = [picture.label for picture, _ in matched]
+    note = localize(_forgotten_commits([moment for moment, _ in panels]), language)
+    return moments_svg(narrative, panels, heading, language, labels=labels if any(labels) else (), note=note)
 
 
 def _in_language(pair: Bilingual, language: str) -> str:

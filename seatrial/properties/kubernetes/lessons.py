@@ -91,7 +91,7 @@ failover = scenario(
     "failover",
     "A user creates two pods while control-plane and etcd hosts fail. The schedulers elect a leader.",
     _failover,
-    {"control-planes": 3, "members": 0, "revisions": 12, "deaths": 2, "returns": 0},
+    {"control-planes": 3, "members": 0, "revisions": 12, "deaths": 2, "returns": 0, "give-ups": 1},
     _PROPERTIES,
     minimums={"control-planes": 1},
 )

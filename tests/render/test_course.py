@@ -1,0 +1,198 @@
+"""The Kubernetes course, its stories, and what lessons export. test_gallery.py has the Raft course."""
+
+import json
+import re
+import runpy
+import shutil
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from xml.etree import ElementTree as ET
+
+import pytest
+from console import run_in_process
+from narratives import TRACES
+from pages import ParsedPage
+
+from seatrial.checker.teaching.course import load_course, load_courses
+from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery, exercise_html
+from seatrial.checker.trace.file import load
+from seatrial.checker.trace.library import find_trace
+from seatrial.core.errors import WrongUsage
+
+SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
+
+RAFT, KUBERNETES = load_courses(TRACES)
+
+LESSONS = {lesson.name: lesson for lesson in (*RAFT.lesson, *KUBERNETES.lesson)}
+
+FILE = "kubernetes.course.toml"
+
+
+def copy_lessons(directory, *names):
+    """Write both course files with only some of their lessons, and the traces that those need."""
+    for file in ("course.toml", FILE):
+        head, *lessons = (TRACES / file).read_text(encoding="utf-8").split("[[lesson]]")
+        if kept := [text for text in lessons if text.split('"')[1] in names]:
+            (directory / file).write_text("[[lesson]]".join([head, *kept]), encoding="utf-8")
+    for path in {CAPTIONS, *(f"{trace}.json" for name in names for trace in LESSONS[name].traces)}:
+        (directory / path).parent.mkdir(exist_ok=True)
+        shutil.copy(TRACES / path, directory / path)
+
+
+@cache
+def site(*names):
+    with TemporaryDirectory() as directory:
+        copy_lessons(Path(directory), *names)
+        return build_gallery(Path(directory))
+
+
+def words(svg):
+    """Return the text of an SVG file without spaces, since lines wrap."""
+    texts = ET.fromstring(svg).iter("{http://www.w3.org/2000/svg}text")  # noqa: S314  # our own output
+    return "".join("".join(text.text or "" for text in texts).split())
+
+
+@pytest.mark.slow_except("worker-dies", "backup-and-restore")
+@pytest.mark.parametrize("name", SCRIPTS["STORIES"])
+def test_story_gives_its_bundled_trace(name, tmp_path):
+    """After an intended change, run examples/kubernetes_course.py."""
+    trace = SCRIPTS["save"](name, tmp_path)
+    assert trace == load(TRACES / "course" / f"{name}.json")
+    assert find_trace(trace.id)["title"] == trace.title
+
+
+def test_every_walkthrough_is_a_story():
+    watched = {walkthrough.trace for lesson in KUBERNETES.lesson for walkthrough in lesson.watch}
+    assert watched == {f"course/{name}" for name in SCRIPTS["STORIES"]}
+
+
+def test_load_course_still_returns_the_raft_lessons():
+    assert load_course(TRACES) == RAFT.lesson
+
+
+def test_every_text_is_translated():
+    for lesson in KUBERNETES.lesson:
+        pictures = [picture for walkthrough in lesson.watch for picture in walkthrough.pictures]
+        texts = [lesson.title, lesson.simplified, *lesson.paragraphs, lesson.question.explanation]
+        texts += [item.text for item in (lesson.task, lesson.question, *pictures, *lesson.proofs)]
+        for text in filter(None, texts):
+            assert text.english, lesson.name
+            assert re.search("[\u4e00-\u9fff]", text.chinese), text.english
+
+
+def test_last_lesson_lists_exactly_the_false_claims():
+    captions = json.loads((TRACES / CAPTIONS).read_text(encoding="utf-8"))
+    false = [path.removesuffix(".json") for path, caption in captions.items() if caption["colour"] == "false"]
+    assert false == [*KUBERNETES.lesson[-1].claims]
+    assert len(false) == 7, "the lesson's title and text give the number"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson])
+def test_lesson_has_panels_figures_links_and_one_answer(name):
+    lesson, files = LESSONS[name], site(name)
+    page = ParsedPage(files[lesson.page])
+    pictures = sum(len(walkthrough.pictures) for walkthrough in lesson.watch)
+    assert len(page.all("svg")) == 2 * (pictures + len(lesson.watch)), "each panel and legend, twice"
+    assert not re.search(r'(src|style)="', files[lesson.page]), "the content policy would block it"
+    assert {link["href"].partition("#")[0] for link in page.all("a")} <= {"", lesson.exercise_page, *files}
+    answers = [answer["class"] for answer in page.all("details")]
+    assert answers.count("right") == 1 < len(answers)
+    ids = re.findall(r"seatrial show (ST-\w+)", page.text)
+    assert len([find_trace(identifier) for identifier in ids]) == len(lesson.watch) + len(lesson.claims)
+    for number, walkthrough in enumerate(lesson.watch, start=1):
+        english, chinese = (words(files[lesson.figure_file(number, tag)]) for tag in ("en", "zh-TW"))
+        for picture in walkthrough.pictures:
+            assert "".join(picture.text.english.split()) in english
+            assert "".join(picture.text.chinese.split()) in chinese
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson])
+def test_exercise_can_be_solved(name, capsys):
+    task = LESSONS[name].task
+    options = [f"--{key}={value}" for key, value in task.parameters.items()]
+    result = run_in_process(capsys, "check", task.scenario, *options, "--property", task.goal)
+    assert f"{task.scenario}: REACHED: {task.goal}" in result.out
+    assert 'id="packed"' in exercise_html(LESSONS[name])
+
+
+@pytest.mark.slow
+def test_panels_show_the_state_at_the_end_of_their_phase():
+    page = site("stacked-or-external")["lesson-stacked-or-external.html"]
+    panels = re.findall(r'<div class="en">(<svg.*?</svg>)', page, re.DOTALL)
+    assert ["noquorum" in words(panel) for panel in panels] == [False, False, True, False, False, False, True]
+    assert [words(panel).count("DOWN") for panel in panels] == [0, 1, 2, 0, 2, 3, 4]
+
+
+@pytest.mark.slow
+def test_index_names_both_courses_and_numbers_each_from_one():
+    files = site("election", "load-balancer")
+    headings = re.findall(r'<h2 class="title course">(\w+)', files["index.html"])
+    assert headings == ["Raft", "Kubernetes"]
+    assert "Kubernetes · Lesson 1 of 1" in ParsedPage(files["lesson-load-balancer.html"]).text
+
+
+@pytest.mark.slow
+def test_figure_8_explains_the_lost_check_mark_and_exports_the_papers_labels():
+    files, note = site("figure-8", "election"), "a restarted server loses the mark"
+    assert note in ParsedPage(files["lesson-figure-8.html"]).text
+    assert note not in ParsedPage(files["lesson-election.html"]).text
+    assert '<li class="crashed">' in files["lesson-figure-8.html"]
+    first, second = (words(files[f"lesson-figure-8-{number}.en.svg"]) for number in (1, 2))
+    assert "(c)n5hascrashed" in first
+    assert note.replace(" ", "") in first
+    assert "(e)Insteadof(d)" in second
+    assert "(a)" not in second
+
+
+@pytest.mark.slow
+def test_raft_lesson_draws_its_links_only_if_one_is_cut():
+    files = site("pre-vote", "election")
+    assert files["lesson-pre-vote.html"].count('<div class="ring">') == 4
+    assert '<div class="ring">' not in files["lesson-election.html"]
+
+
+def test_true_claim_is_not_shown_as_violated(tmp_path):
+    """Its trace violates the opposite statement."""
+    (tmp_path / "claims").mkdir()
+    shutil.copy(TRACES / "claims" / "stacked-loses-both.json", tmp_path / "claims")
+    shutil.copy(TRACES / CAPTIONS, tmp_path)
+    text = ParsedPage(build_gallery(tmp_path)["stacked-loses-both.html"]).text
+    assert "The claim is true. This run refutes a different statement" in text
+    assert "is violated here" not in text
+
+
+QUESTION = 'phase = "cp1 fails the health check"\nexplanation'
+NAME = 'name = "load-balancer"'
+PROOF = NAME + '\nproofs = [{{ lemma = "{}", text.english = "It holds." }}]'
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("The retry times out too", "The retry timed out", "no phase of course/balancer-without-checks"),
+        ("The retry times out too", "The request goes to cp1 and times out", "reorder the pictures"),
+        ('{ phase = "cp1 fails the health check",', "{", "add a picture of it"),
+        (QUESTION, f'property = "retry-succeeds"\n{QUESTION}', "has a phase and a property"),
+        (NAME, f'{NAME}\nclaims = ["course/balancer-with-checks"]', f"add it to {CAPTIONS}"),
+        (NAME, PROOF.format("two-added-keep-intersection"), "two-added-keep-intersection is refuted"),
+        (NAME, PROOF.format("this:s"), "there is no lemma 'this:s'"),
+    ],
+    ids=["phase", "order", "choice", "two answers", "claim", "false lemma", "module"],
+)
+def test_invalid_lesson_is_rejected(tmp_path, old, new, message):
+    copy_lessons(tmp_path, "load-balancer")
+    text = (tmp_path / FILE).read_text(encoding="utf-8")
+    (tmp_path / FILE).write_text(text.replace(old, new), encoding="utf-8")
+    with pytest.raises(WrongUsage, match=re.escape(message)):
+        build_gallery(tmp_path)
+
+
+def test_two_lessons_cannot_share_a_page(tmp_path):
+    for name in ("course.toml", FILE):
+        shutil.copy(TRACES / FILE, tmp_path / name)
+    with pytest.raises(WrongUsage, match="two lessons are named 'pods-and-nodes'"):
+        load_courses(tmp_path)
