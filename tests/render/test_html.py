@@ -119,7 +119,7 @@ def test_steps_are_readable_without_javascript(name: str) -> None:
         for call in moment.deviations:
             assert call.rule in parsed.text
             assert call.correct in parsed.text
-    assert narrative.message[1:] in parsed.text
+    assert narrative.headline[1:] in parsed.text
     assert narrative.property_description in parsed.text
     assert narrative.command in parsed.text
     assert narrative.bug is not None
@@ -306,7 +306,7 @@ def test_model_text_is_escaped() -> None:
 
 
 def test_lone_surrogate_is_replaced() -> None:
-    page = trace_html(evolve(letters_narrative(), message="half \ud800 of it"))
+    page = trace_html(evolve(letters_narrative(), headline="half \ud800 of it"))
     assert "Half \ufffd of it" in page
     page.encode()
 

@@ -14,6 +14,7 @@ from seatrial import Cluster, check
 from seatrial.checker.render.formats import render_in_format, render_summary
 from seatrial.checker.render.html.page import trace_html
 from seatrial.checker.render.html.pictures import step_pictures
+from seatrial.checker.render.svg.blocks import document, line, overlay, rectangle
 from seatrial.checker.render.svg.panels import moments_svg
 from seatrial.checker.render.svg.strip import picture_svg, strip_svg
 from seatrial.checker.render.svg.trace import trace_svg
@@ -223,3 +224,10 @@ def test_chosen_moments() -> None:
             narrative, [(narrative.moments[0], "first"), (narrative.moments[-1], "last")], "Title"
         )
         assert re.match(rf"Title .*\(a\) first .*\(b\) last .*{expected}", words(elements(svg)[0]))
+
+
+def test_an_embedded_figure_keeps_its_positions() -> None:
+    block = overlay(rectangle(5, 5, "box"), line(1, 2, 3, 4, "wire").at(10, 20).grouped("inner")).at(100, 200)
+    _, _, _, box, wire = elements(document(block, "", "en", has_classes=False))
+    assert ["116", "216"] == [box.getAttribute(name) for name in ("x", "y")]
+    assert ["127", "238", "129", "240"] == [wire.getAttribute(name) for name in ("x1", "y1", "x2", "y2")]

@@ -1,6 +1,7 @@
 """Rectangular pieces of a figure that know their size, and so can be arranged without overlapping."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Iterator
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
 
 from attrs import frozen
@@ -13,6 +14,14 @@ TITLE, NORMAL, SMALL = 19, 15, 13
 
 LINE_HEIGHT = 1.3
 MARGIN = 16
+
+COORDINATES = {
+    "text": ("x", "y"),
+    "rect": ("x", "y"),
+    "line": ("x1", "y1", "x2", "y2"),
+    "circle": ("cx", "cy"),
+    "title": (),
+}
 
 
 @frozen
@@ -142,7 +151,8 @@ def draw_legend(entries: Legend, width: float) -> Block:
 def document(content: Block, title: str, language: str, *, has_classes: bool = True) -> str:
     """Return a block as an SVG file, with a margin and an opaque background.
 
-    Without classes, the style sheet of a page that embeds it cannot restyle it by accident.
+    Without classes, the style sheet of a page that embeds it cannot restyle it by accident, and the file
+    needs no groups, which makes it smaller.
     """
     width, height = round(content.width + 2 * MARGIN), round(content.height + 2 * MARGIN)
     root = _element(
@@ -162,7 +172,29 @@ def document(content: Block, title: str, language: str, *, has_classes: bool = T
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
     if not has_classes:
-        for element in root.iter():
-            element.attrib.pop("class", None)
+        root.set("font-size", str(SMALL))
+        root[:] = [leaf for child in root for leaf in _flattened(child, 0, 0)]
     indent(root, space="")
     return tostring(root, encoding="unicode")
+
+
+def _flattened(element: Element, x: float, y: float) -> Iterator[Element]:
+    """Yield the shapes in an element at their final positions, without classes and default values."""
+    attributes = {
+        name: value
+        for name, value in element.items()
+        if name != "class" and (name, value) not in {("font-size", str(SMALL)), ("rx", "0")}
+    }
+    if element.tag == "g" and attributes.keys() <= {"transform"}:
+        right, down = map(float, re.findall(r"[-\d.]+", attributes.get("transform", "0 0")))
+        for child in element:
+            yield from _flattened(child, x + right, y + down)
+        return
+    for name in COORDINATES.get(element.tag, ()):
+        attributes[name] = _number(float(attributes.get(name, 0)) + (x if "x" in name else y))
+    if element.tag not in COORDINATES:
+        attributes["transform"] = f"translate({_number(x)} {_number(y)})"
+    leaf = Element(element.tag, attributes)
+    leaf.text = element.text
+    leaf.extend(element)
+    yield leaf
