@@ -137,7 +137,7 @@ def test_every_scenario_is_drawn_along_a_random_walk() -> None:
     clusters = [item for item in scenarios() if re.match("kubernetes(?!-on-raft)", item.name)]
     assert len(clusters) > 25
     for scenario in clusters:
-        system, random = scenario.build(scenario.complete({}), None), Random(1)
+        system, random = scenario.build(scenario.complete({}), None), Random(1)  # noqa: S311
         states = [system.initial()]
         while len(states) < 15 and (steps := [after for _, after, _ in system.actions(states[-1])]):
             states.append(random.choice(steps))

@@ -184,7 +184,7 @@ class _Painter:
             return Block(0, GAP if lower else 0)
         used = [x for x, wire in (*down, *up) if wire != "unused"]
         return overlay(
-            line(min(ends), WIRE, max(ends), WIRE, "idle"),
+            line(min(ends), WIRE, max(ends), WIRE, "idle") if len(used) < len(ends) else Block(),
             line(min(used), WIRE, max(used), WIRE, "wire") if used else Block(),
             *(_wire(x, wire) for x, wire in down),
             *(_wire(x, wire).at(0, WIRE) for x, wire in up),
