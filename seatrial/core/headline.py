@@ -21,6 +21,8 @@ class Headline:
         text: A short clause.
         subject: A prefix that adjacent headlines share, as in "etcd commits: taint w1, evict p1".
         importance: Which headlines to omit first.
+        is_provisional: Whether a later headline with the same `text` replaces it, unless a fault or the end
+            of a phase comes between them.
 
     Example:
         >>> crash = Headline("w1 dies", importance=Importance.KEY)
@@ -29,3 +31,4 @@ class Headline:
     text: str
     subject: str = ""
     importance: Importance = Importance.NORMAL
+    is_provisional: bool = False

@@ -222,11 +222,11 @@ class Description:
         """
         return None
 
-    def faults(self, local_states: tuple[Any, ...]) -> Sequence[str] | None:
+    def describe_faults(self, local_states: tuple[Any, ...]) -> Sequence[str] | None:
         """Return a clause for each fault in force. By default, these follow from `is_down` and `cuts`."""
         return None
 
-    def aliases(self, identity: str) -> Collection[str]:
+    def process_aliases(self, identity: str) -> Collection[str]:
         """Return further words by which the message of a violation may refer to a process."""
         return ()
 
@@ -372,7 +372,7 @@ class Scenario:
         """Return additional lines for the report. Called after the search."""
         return ()
 
-    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return lines for a text report on what is modelled, and then on what is not checked."""
         return ()
 

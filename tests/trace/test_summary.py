@@ -19,6 +19,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import make_trace
+from seatrial.checker.trace.folding import MAX_CHAPTERS
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.slicing import slice_of
 from seatrial.checker.trace.summary import MAX_PHASES, Summary, summarize
@@ -51,7 +52,7 @@ def assert_is_true_summary(replayed: Replay, summary: Summary) -> None:
     system, trace, kept = replayed.system, replayed.trace, summary.kept
     assert list(range(1, len(replayed.run) + 1)) == sorted(kept + summary.omitted)
     assert sorted(kept) == [number for phase in summary.phases for number in phase.numbers]
-    assert 1 <= len(summary.phases) <= MAX_PHASES
+    assert 1 <= len(summary.phases) <= (MAX_CHAPTERS if summary.is_folded else MAX_PHASES)
     states = run_alone(replayed, kept)
     assert states is not None
     done = 0

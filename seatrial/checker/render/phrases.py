@@ -194,7 +194,24 @@ def sentence(text: str, language: str = ENGLISH) -> str:
 
 def with_source(text: str, source: str) -> str:
     """Append a citation in parentheses, if there is one."""
-    return say("{} ({})", text, Identifier(source)) if source else text
+    return say("{} ({})", text, translatable_source(source)) if source else text
+
+
+def translatable_source(source: str) -> str:
+    """Return a citation in which the kinds of works can be translated, but not their titles or sections."""
+    first, separator, rest = source.partition("; ")
+    if separator:
+        return say("{}; {}", translatable_source(first), translatable_source(rest))
+    match = re.search(r"([A-Z]\w+|etcd)( paper(?= §)|'s dissertation| documentation(?=,))", source)
+    if match is None:
+        # A longer phrase may have a translation as a whole. A single word is too likely to be a name.
+        return source if source.count(" ") > 3 else Identifier(source)
+    author = Identifier(match[1])
+    works = (say("{} paper", author), say("{}'s dissertation", author), say("{} documentation", author))
+    work = next(work for work in works if work == match[0])
+    return say(
+        "{}{}{}", Identifier(source[: match.start()]), work, translatable_source(source[match.end() :])
+    )
 
 
 def cited(source: str) -> str:

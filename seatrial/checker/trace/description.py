@@ -166,7 +166,7 @@ class Describer:
     def initial_faults(self, system: System) -> str:
         """Describe the faults that are in force before the first step, or return an empty string."""
         local_states = system.initial().locals
-        faults = self._description.faults(local_states)
+        faults = self._description.describe_faults(local_states)
         if faults is None:
             pairs = zip(system.processes, local_states, strict=True)
             down = [
@@ -186,7 +186,11 @@ class Describer:
             if not self._description.is_background(process)
             if any(
                 re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", message)
-                for name in (process, self._description.process(process), *self._description.aliases(process))
+                for name in (
+                    process,
+                    self._description.process(process),
+                    *self._description.process_aliases(process),
+                )
             )
         )
 

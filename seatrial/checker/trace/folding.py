@@ -1,6 +1,6 @@
 """Fold a run into a few chapters, each told by the headlines of its steps. Other steps are routine."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import groupby, pairwise
 
 from attrs import evolve
@@ -30,6 +30,7 @@ def fold(
     """
     told = [_headlines(step, is_key=index in key_steps) for index, step in enumerate(steps)]
     loop_start = len(steps) if loop is None else loop
+    _drop_superseded(told, {loop_start, *(caption.start for caption in captions)})
     if captions:
         spans = captioned_spans(captions, len(steps))
     else:
@@ -62,6 +63,17 @@ def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
     if not is_key:
         return headlines
     return [evolve(item, importance=Importance.KEY) for item in headlines or [Headline(step.summary)]]
+
+
+def _drop_superseded(told: list[list[Headline]], phase_starts: Collection[int]) -> None:
+    final = set[str]()
+    for index in reversed(range(len(told))):
+        if any(item.importance is Importance.KEY for item in told[index]):
+            final.clear()
+        final.update(item.text for item in told[index] if not item.is_provisional)
+        told[index] = [item for item in told[index] if not (item.is_provisional and item.text in final)]
+        if index in phase_starts:
+            final.clear()
 
 
 def _boundaries(told: Sequence[Sequence[Headline]], loop_start: int) -> list[int]:

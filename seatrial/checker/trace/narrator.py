@@ -218,7 +218,7 @@ class Narrator:
                 *inspector.of_step(states[max(number - 1, 0)], state),
                 *inspector.of_state(state),
             ):
-                messages.setdefault(observation.prop.name, observation.message)
+                messages.setdefault(observation.prop.name, self.describer.reword(observation.message))
             for name, message in messages.items():
                 old = by_name[name]
                 since = number if old.since is None else old.since

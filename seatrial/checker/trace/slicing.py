@@ -91,7 +91,7 @@ def _faults(replayed: Replay, run: Sequence[Action]) -> Iterator[int]:
 
     def faults(state: GlobalState) -> object:
         cuts = {frozenset(ends) for ends in description.cuts(state.locals)}
-        return description.faults(state.locals), cuts, [*map(description.is_down, state.locals)]
+        return description.describe_faults(state.locals), cuts, [*map(description.is_down, state.locals)]
 
     for index, (before, after) in enumerate(pairwise(map(faults, states_of(replayed.system, run)))):
         if before != after:

@@ -141,10 +141,10 @@ class KubernetesDescription(Description):
     def explain_stall(self, prop: str, local_states: tuple[Any, ...]) -> str | None:
         return explain_stall(prop, local_states)
 
-    def faults(self, local_states: tuple[Any, ...]) -> Sequence[str]:
+    def describe_faults(self, local_states: tuple[Any, ...]) -> Sequence[str]:
         return [*faults_in(local_states)]
 
-    def aliases(self, identity: str) -> Sequence[str]:
+    def process_aliases(self, identity: str) -> Sequence[str]:
         name, _, host = identity.partition("-")
         return (host,) if name == "kubelet" else ()
 
@@ -177,7 +177,9 @@ def _data(data: Data) -> str:
     shown = joined(
         ", ", (value for value in values if not isinstance(value, Node) or value.tainted or value.no_execute)
     )
-    return say("revision {}: {}", data.revision, shown) if shown else say("revision {}", data.revision)
+    if _items(data) and not shown:
+        return say("revision {}", data.revision)
+    return say("revision {}: {}", data.revision, shown or "empty")
 
 
 def _object(value: Value | None) -> str:

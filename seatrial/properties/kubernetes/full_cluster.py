@@ -131,7 +131,7 @@ class FullClusterScenario(Scenario):
 
     spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
 
-    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         return [*scope(self.spec(parameters), self.liveness)]
 
 

@@ -8,6 +8,7 @@ from seatrial.core.system import Action
 from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Ask, Delete, Request, Result
+from seatrial.model.kubernetes.spec import USER
 from seatrial.model.kubernetes.store.objects import Endpoints, Key, Lease, Node, Pod, Value
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
@@ -40,7 +41,7 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
     for was, host in hosts:
         yield from _worker(was, host)
     if old.balancer != new.balancer:
-        yield Headline(say("the load balancer forwards to {}", new.balancer or say("nobody")))
+        yield minor(say("the load balancer forwards to {}", new.balancer or say("nobody")))
     for earlier, local in zip(before, after, strict=True):
         if isinstance(local, User):
             yield from _user(earlier, local)
@@ -77,9 +78,12 @@ def _writes(before: Locals, after: Locals, action: Action) -> Iterator[Headline]
             current = member.data.find(member.tail.key)
             write = _write(member.tail.key, current and current.value, member.tail.value, ())
             if write is not None:
-                yield minor(write.text, say("etcd on {} logs, but has not committed", member.id))
+                yield minor(
+                    write.text, say("etcd on {} logs, but has not committed", member.id), is_provisional=True
+                )
     if new.revision < old.revision:
         yield key(say("etcd falls back from revision {} to {}", old.revision, new.revision))
+    if new.revision < old.revision or action.kind == "operate":  # a restore commits nothing
         return
     requests = _requests(before, after, action)
     for item in sorted(new.items - old.items, key=lambda item: item.revision):
@@ -112,12 +116,14 @@ def _write(  # noqa: PLR0911  # one return per case
             return Headline(_removal(old, requests))
         case _, None:
             return Headline(say("delete {} {}", kind, name))
-        case _, Pod():
-            return _pod(old if isinstance(old, Pod) and new.uid == old.uid else None, new)
+        case Pod(), Pod() if old.uid != new.uid:
+            return Headline(say("replace {} with a new pod of that name", name))
+        case Pod() | None, Pod():
+            return _pod(old, new)
         case Lease(), Lease() if old.holder == new.holder:
             return None
         case _, Lease():
-            return (minor if old is None else Headline)(say("give the lease {} to {}", name, new.holder))
+            return minor(say("give the lease {} to {}", name, new.holder))
         case Node(), Node():
             return Headline(_taints(old, new))
         case _, Endpoints():
@@ -178,12 +184,13 @@ def _worker(old: HostView, new: HostView) -> Iterator[Headline]:
 
 
 def _user(old: User, new: User) -> Iterator[Headline]:
+    who = say("the user") if new.id == USER else new.id
     if new.waits is not None and old.waits is None:
-        yield Headline(say("the user asks to {}", new.waits))
+        yield Headline(say("{} asks to {}", who, new.waits))
     for request, result in new.outcomes[len(old.outcomes) :]:
         if result is Result.UNKNOWN:
-            yield Headline(say("the user's request to {} times out", request))
+            yield Headline(say("{}'s request to {} times out", who, request))
         else:
-            yield Headline(say("the user's request to {} is {}", request, result))
+            yield Headline(say("{}'s request to {} is {}", who, request, result))
     for name, _ in sorted(new.missed - old.missed):
-        yield Headline(say("the user's read misses {}", name))
+        yield Headline(say("{}'s read misses {}", who, name))

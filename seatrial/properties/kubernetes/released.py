@@ -35,7 +35,7 @@ class ClusterScenario(Scenario):
         differs = spec.elects or not CORRECTED_ROLES.isdisjoint(spec.components)
         return evolve(self, is_corrected=differs and not spec.as_released)
 
-    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         return [*scope(self.spec(self.with_defaults(parameters)), self.liveness)]
 
     def with_released_states(self) -> Scenario:

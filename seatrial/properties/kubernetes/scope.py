@@ -27,7 +27,7 @@ def scope(spec: Spec, liveness: Sequence[LivenessProperty]) -> Iterator[str]:
 
 
 def availability_command(spec: Spec) -> str:
-    """Return the command that checks the same topology with the most hosts down that `spec` allows, or one."""
+    """Return the command that checks the same topology with as many hosts down as allowed, or one."""
     topology = spec.topology
     # Losing etcd members is the worst case, unless fewer failures take every API server.
     groups = [topology.member_hosts, topology.control_hosts]
@@ -52,7 +52,7 @@ def _cluster(spec: Spec) -> str:
         members = "{} external etcd member" if topology.members == 1 else "{} external etcd members"
         parts = [nodes, say(members, topology.members)]
     parts += [say("a load balancer")] if spec.balancer else []
-    parts += [say("{} worker" if workers == 1 else "{} workers", workers)] if workers else []
+    parts += [say("{} worker node" if workers == 1 else "{} worker nodes", workers)] if workers else []
     return say("{}", parts)
 
 

@@ -1,17 +1,17 @@
 """Reword the model's texts for display. Stored traces keep the original wording, which programs compare."""
 
-import re
+from itertools import groupby
 
 from seatrial.core.text import Identifier, Series, Text, say
 
-SERVER = re.compile(r"(?<![\w-])n(\d+)(?![\w-])")
-"""The id of a Raft server. In a whole cluster, ``n2`` is the etcd member on ``cp2`` or ``db2``."""
+NAMES = {"user": say("user"), "waits": say("pending request")}
+"""The display names of a process and a field."""
 
 
 def plain(text: str) -> str:
-    """Return a step's description or a violation's message in plainer words, if there are any."""
+    """Return a step's description, a field's name or a violation's message in plainer words, if there are any."""
     if not isinstance(text, Text):
-        return text
+        return NAMES.get(text) or text.replace("].tail", "].uncommitted write")
     match text.template:
         case "{} allows a request of {}: {}":
             return say("{} accepts a request from {}: {}", *text.arguments)
@@ -25,17 +25,19 @@ def plain(text: str) -> str:
 
 
 def with_host_names(text: str, prefix: str) -> str:
-    """Name each Raft server in a text after its host, and keep the text translatable."""
-    if not SERVER.search(text):
+    """Name each Raft server in a text after its host, as ``cp2`` for ``n2``. It stays translatable."""
+    words = ("".join(word) for _, word in groupby(text, key=lambda char: char.isalnum() or char in "-_"))
+    english = "".join(prefix + word[1:] if word[0] == "n" and word[1:].isdigit() else word for word in words)
+    if english == text:
         return text
-    english = SERVER.sub(rf"{prefix}\1", text)
     if not isinstance(text, Text):
         return english
     if isinstance(text, Identifier) or not (text.arguments or text.named):
         return type(text)(english)
 
     def renamed(value: object) -> object:
-        return with_host_names(str(value), prefix) if SERVER.search(str(value)) else value
+        result = with_host_names(str(value), prefix)
+        return value if result == str(value) else result
 
     named = {name: renamed(value) for name, value in text.named.items()}
     kind = Series if isinstance(text, Series) else Text

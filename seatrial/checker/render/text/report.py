@@ -37,7 +37,7 @@ def render_report(
 
 def scope_lines(case: Case, language: str = ENGLISH, *, has_trace: bool) -> Iterator[str]:
     """Say what was modelled and, unless there is a trace, what was not checked."""
-    for line in case.scenario.scope(case.parameters)[: 1 if has_trace else None]:
+    for line in case.scenario.describe_scope(case.parameters)[: 1 if has_trace else None]:
         # A command is not wrapped, so that it can be copied.
         yield from (
             [f"    {line}"] if isinstance(line, Identifier) else paragraph(line, "  ", language=language)

@@ -13,12 +13,12 @@ from seatrial.checker.render.text.chapters import chapter_lines
 from seatrial.checker.render.text.lines import paragraph
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.file import SCRIPTED, Trace
-from seatrial.checker.trace.narrative import Divergence, Moment, Narrative
+from seatrial.checker.trace.narrative import NONE, Divergence, Moment, Narrative
 from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.scenario import Scenario
-from seatrial.core.text import Identifier, joined, say
+from seatrial.core.text import Identifier, Text, joined, say
 
 _MEMBER = re.compile(r"\[([^]]*)\]")
 """Matches a subscript in a field path, such as ``[s2]`` in ``members[s2].is_up``."""
@@ -152,7 +152,8 @@ def _divergence_lines(narrative: Narrative, divergence: Divergence, language: st
 def _effects(step: Step, hidden: Collection[str]) -> Iterator[str]:
     shown = (change for change in step.changes if split_field_path(change)[1] not in hidden)
     for process, differences in groupby(shown, key=lambda change: change.process):
-        yield say("{}: {}", Identifier(process), joined("; ", map(_format_change, differences)))
+        name = process if isinstance(process, Text) else Identifier(process)
+        yield say("{}: {}", name, joined("; ", map(_format_change, differences)))
     for message in step.sent:
         yield say("sent: {}", message)
     if not step.changes and not step.sent:
@@ -164,6 +165,8 @@ def _format_change(change: FieldChange) -> str:
     owner, name = split_field_path(change)
     if isinstance(change.field, Identifier):
         name = Identifier(name)
+    if name and change.before == NONE and not isinstance(change.before, Identifier):
+        return say("{}{} none → {}", owner, name, change.after)  # in Chinese, it needs a colon
     values = say("{} → {}", change.before, change.after)
     return say("{}{} {}", owner, name, values) if owner or name else values
 

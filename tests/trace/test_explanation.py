@@ -1,0 +1,237 @@
+"""Traces and reports explain themselves in the reader's terms, and what they say is true of the run."""
+
+import re
+import shlex
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from seatrial import CheckFailed, Cluster
+from seatrial.checker.check import check
+from seatrial.checker.cli.check import check as check_command
+from seatrial.checker.cli.replay import show
+from seatrial.checker.render.summary import summary_text
+from seatrial.checker.render.text.report import render_report
+from seatrial.checker.render.text.trace import render_trace
+from seatrial.checker.trace.folding import MAX_CHAPTERS, fold
+from seatrial.checker.trace.narrative import Moment
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import replay
+from seatrial.checker.trace.summary import summarize
+from seatrial.core.errors import WrongUsage
+from seatrial.core.headline import Headline, Importance
+from seatrial.core.text import Identifier
+from seatrial.properties.kubernetes.scenarios import SCENARIOS, TOPOLOGY
+
+ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
+
+
+def unwrapped(text):
+    return " ".join(text.split())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("parameters", "cause", "faults"),
+    [
+        (
+            {"dead": "cp1,cp2"},
+            "etcd has no quorum: 1 of 3 members is up, and a write needs a majority of 2",
+            "cp1 and cp2 are down",
+        ),
+        (
+            {"members": 4, "dead": "db1,db2"},
+            "etcd has no quorum: 2 of 4 members are up, and a write needs a majority of 3",
+            "db1 and db2 are down",
+        ),
+        ({"control-planes": 1, "members": 3, "dead": "cp1"}, "no API server is up", "cp1 is down"),
+    ],
+)
+def test_a_stuck_run_says_why(parameters, cause, faults):
+    report = check("kubernetes-topology", parameters)
+    replayed = replay(report.trace)
+    for text in (render_report(report, narrate(replayed)), summary_text(summarize(replayed))):
+        assert f"system stops here: {cause}" in unwrapped(text)
+        assert f"from the start, {faults}" in text
+        assert "no fairness assumption" not in text
+
+
+@pytest.mark.slow
+def test_a_run_without_fairness_is_given_no_cause():
+    """It may stop in a healthy cluster."""
+    report = check("kubernetes-topology", fair=False)
+    assert "" == narrate(replay(report.trace)).cause
+
+
+@pytest.mark.parametrize(
+    ("mutant", "explanation"),
+    [
+        ("first-endpoint-only", "the pod is never stored, although etcd has a quorum: 2 of 3 members are up"),
+        # The control plane is down here, but that is not the cause.
+        ("leave-what-failed", "the kubelet on w1 is up, but does not restart p1"),
+        ("keep-what-is-marked", "the kubelet on w1 reaches the API, but does not stop p1"),
+        ("keep-old-backends", "the Service no longer lists the address w1/1, but proxy-w3 keeps its rule"),
+        ("trust-cache-after-restart", "w1 started the old db-0 after its Pod object was removed"),
+        ("remove-without-kubelet", "the Pod object db-0 was removed while its containers were still on w1"),
+    ],
+)
+def test_the_explanation_fits_the_bug(mutant, explanation):
+    assert explanation == narrate(replay(ZOO / f"{mutant}.json")).explanation
+
+
+def test_a_forced_eviction_is_told_by_its_commits():
+    summary = summarize(replay("ST-INCHUDUPM3"))
+    assert ("kubelet-w1", "kubelet-w2") == summary.named
+    assert summary.explanation.endswith("w1 had not failed, but was late in renewing its lease")
+    assert [
+        "etcd commits: evict db-0 by force",
+        "etcd commits: mark w1 as unreachable",
+        "etcd commits: create db-0",
+        "etcd commits: bind db-0 to w2",
+        "w2 starts db-0",
+    ] == [phase.title for phase in summary.phases[1:]]
+    etcd = summary.phases[-1].states[0]
+    assert "Pending on w2" == etcd.values["pod db-0"]
+    assert "@" not in etcd.summary
+
+
+@pytest.mark.slow
+def test_figure_8_keeps_its_majority_and_its_crashes():
+    summary = summarize(replay("ST-TKWXIYTSDQ"))
+    phase = next(phase for phase in summary.phases if "v2 is on a majority: 3 of 5" in phase.title)
+    assert 3 == sum("2:v2" in state.summary for state in phase.states)
+    steps = [step.text for phase in summary.phases for step in phase.steps]
+    assert ["n1 crashes", "n5 crashes", "n1 crashes"] == [text for text in steps if "crashes" in text]
+
+
+@pytest.mark.slow
+def test_a_summary_keeps_cuts_and_heals_that_the_outcome_does_not_need():
+    def n2_does_not_follow_n3(cluster):
+        return not (cluster["n3"].is_leader and cluster["n2"].log)
+
+    cluster = Cluster("raft-partition", properties=[n2_does_not_follow_n3])
+    cluster.elect("n1")
+    cluster.isolate("n1")
+    cluster.elect("n3")
+    cluster.heal()
+    cluster.request("n3")
+    with pytest.raises(CheckFailed) as failure:
+        cluster.settle()
+    summary = summarize(replay(failure.value.trace))
+    steps = [step.text for phase in summary.phases for step in phase.steps]
+    assert 2 == sum(text.endswith("is cut") for text in steps)
+    assert 2 == sum(text.endswith("is healed") for text in steps)
+    assert "n1 wins the election of term 1" in steps
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("scenario", "host"), [("kubernetes-stacked", "cp"), ("kubernetes-external", "db")])
+def test_a_whole_cluster_fits_on_a_screen(scenario, host):
+    cluster = Cluster(scenario, mutant="seatrial.model.kubernetes.mutants.control:EvictByForce")
+    cluster.settle()
+    cluster.crash(f"{host}1")
+    cluster.isolate("w1")
+    with pytest.raises(CheckFailed) as failure:
+        cluster.settle()
+    replayed = replay(failure.value.trace)
+    narrative = narrate(replayed)
+    text = render_trace(replayed.trace, replayed.scenario, narrative)
+    assert len(narrative.chapters) <= 8
+    assert len(text.splitlines()) <= 32
+    for event in (f"{host}1 dies", "kubelet-w1 is cut off", "evict p1 by force", "w1 had been cut off"):
+        assert event in unwrapped(text)
+    assert "AppendEntries" not in text
+    verbose = render_trace(replayed.trace, replayed.scenario, narrative, verbose=True)
+    assert f"{host}2 sends AppendEntries to {host}3" in verbose
+    assert not re.search(r"\bn\d\b", text + verbose)
+
+
+@pytest.mark.parametrize("loop", [None, 0, 35, 60])
+def test_folding_covers_every_step_and_keeps_every_fault(loop):
+    def step(number):
+        importance = Importance.KEY if number % 7 == 0 else Importance(number % 2)
+        return Moment(
+            number,
+            "",
+            "",
+            (),
+            (),
+            (),
+            headlines=(Headline(f"<event {number} of a long run>", "", importance),),
+        )
+
+    chapters = fold([*map(step, range(1, 61))], key_steps=(), loop=loop, captions=())
+    assert len(chapters) == MAX_CHAPTERS
+    assert [0, *(chapter.end for chapter in chapters)] == [*(chapter.start for chapter in chapters), 60]
+    assert all(chapter.repeats == (loop is not None and chapter.start >= loop) for chapter in chapters)
+    for number in range(7, 61, 7):
+        assert any(f"<event {number} " in item.title for item in chapters if item.start < number <= item.end)
+
+
+def test_a_logged_write_is_told_only_if_a_fault_precedes_its_commit():
+    logs, commits = Headline("a", "logs", Importance.MINOR, is_provisional=True), Headline("a", "commits")
+
+    def titles(*headlines):
+        steps = [Moment(1, "", "", (), (), (), headlines=(item,)) for item in headlines]
+        return [chapter.title for chapter in fold(steps, key_steps=(), loop=None, captions=())]
+
+    assert ["commits: a"] == titles(logs, logs, commits)
+    assert ["logs: a", "dies", "commits: a"] == titles(logs, Headline("dies", "", Importance.KEY), commits)
+
+
+@pytest.mark.slow
+def test_a_python_model_has_no_scope():
+    assert "modelled" not in render_report(check("lease-lock"))
+
+
+def scope_of(name, given):
+    scenario = next(scenario for scenario in SCENARIOS if scenario.name == name)
+    return scenario.describe_scope(scenario.complete(given))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("given", "dead", "verdict"),
+    [
+        ({"deaths": 3}, "cp1,cp2,cp3", "VIOLATED"),
+        ({"deaths": 1}, "cp1", "HOLDS"),
+        ({"deaths": 2, "members": 3}, "db1,db2", "VIOLATED"),
+        ({"deaths": 1, "members": 3, "control-planes": 1}, "cp1", "VIOLATED"),
+    ],
+)
+def test_the_named_command_checks_the_worst_failures(given, dead, verdict):
+    _, unchecked, command = scope_of("kubernetes", given)
+    assert unchecked.startswith("not checked: availability")
+    assert command.endswith(f"--dead {dead}")
+    assert (
+        f"kubernetes-topology: {verdict}"
+        in CliRunner().invoke(check_command, shlex.split(command)[2:]).output
+    )
+
+
+def test_every_named_command_has_valid_parameters():
+    names = {scenario.name for scenario in SCENARIOS}
+    for name in names - {"kubernetes-on-raft", "kubernetes-topology"}:
+        modelled, _, command = scope_of(name, {})
+        assert modelled.startswith("modelled: ")
+        assert isinstance(command, Identifier)
+        words = shlex.split(command)[3:]
+        given = {
+            key[2:]: int(value) if value.isdigit() else value
+            for key, value in zip(words[::2], words[1::2], strict=True)
+        }
+        assert TOPOLOGY.complete(given)["dead"]
+
+
+@pytest.mark.slow
+def test_a_report_says_what_was_modelled():
+    text = unwrapped(render_report(check("kubernetes", {"control-planes": 1})))
+    assert "modelled: 1 control-plane node with stacked etcd, a load balancer and 1 worker node" in text
+    assert "not checked: availability" in text
+
+
+@pytest.mark.parametrize("options", [["--summary"], ["--format", "svg"]])
+def test_verbose_is_never_ignored(options):
+    result = CliRunner().invoke(show, ["ST-INCHUDUPM3", "--verbose", *options])
+    assert isinstance(result.exception, WrongUsage)
