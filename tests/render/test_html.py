@@ -445,7 +445,7 @@ def test_pending_request_is_shown_as_a_summary() -> None:
     )
     (user,) = [table for table in page.states.tables() if "user" in [name for _, name in table.processes]]
     fields = {row[0] for row in user.rows}
-    assert "waits" in fields
+    assert "pending request" in fields
     assert not {"key", "uid", "force", "evict"} & fields, "a request's fields are not listed"
 
 

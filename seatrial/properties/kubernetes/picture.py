@@ -172,7 +172,7 @@ class _Cluster:
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
         """Yield a component's routes or data, and its revision if a backup may turn that back."""
         process = self.processes.get(f"{component.name}-{host.name}")
-        revision = process and _revision(process)
+        revision = None if process is None else _revision(process)
         if isinstance(process, Apiserver) and process.is_hung:
             yield say("hung")
         elif revision is not None and self.has_backup:
