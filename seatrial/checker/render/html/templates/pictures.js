@@ -31,7 +31,7 @@ const createPicture = ({ gettext, isChinese }) => {
     svg.querySelectorAll("[class]").forEach((item) => item.removeAttribute("class"));
     changed.forEach((group) => {
       group.setAttribute("class", "altered");
-      group.append(createShape("circle", { cy: 1, r: 4.5 }));
+      group.append(createShape("circle", { cy: group.querySelector("rect") ? 1 : 10, r: 4.5 }));
     });
     return createElement("figure", { className: "cluster" }, svg, createElement("figcaption", {}, changed.length ? `● ${gettext("changed in this step")}` : ""));
   };
