@@ -323,7 +323,7 @@ def test_markdown_for_every_mutant(name: str) -> None:
     document = trace_markdown(narrative, replayed)
     tokens = MARKDOWN.parse(document)
     heading, *rest = inline_texts(tokens)
-    assert heading == " ".join(f"{narrative.id}: {narrative.message}".split())
+    assert heading == " ".join(f"{narrative.id}: {narrative.headline}".split())
     steps = [" ".join(moment.description.split()) for moment in narrative.steps()]
     assert [text for text in rest if text in set(steps)] == steps
     (ordered,) = [token for token in tokens if token.type == "ordered_list_open"]
@@ -809,4 +809,4 @@ def test_initial_partition_is_reported() -> None:
     diagram_lines = trace_mermaid(zoo_narrative(name)).splitlines()
     assert "    Note over n1,n2: n1 and n2 cannot reach each other" in diagram_lines
     lines = trace_markdown(zoo_narrative(name), zoo_replay(name)).splitlines()
-    assert "n1 and n2 cannot reach each other." in lines
+    assert "- From the start, n1 and n2 cannot reach each other." in lines

@@ -80,6 +80,11 @@ def test_the_explanation_fits_the_bug(mutant, explanation):
     assert explanation == narrate(replay(ZOO / f"{mutant}.json")).explanation
 
 
+def test_a_stale_read_is_called_one():
+    expected = "stale read: c2 read an empty value after x=a was acknowledged"
+    assert expected == narrate(replay("ST-OPFDLTC7FB")).explanation
+
+
 def test_a_forced_eviction_is_told_by_its_commits():
     summary = summarize(replay("ST-INCHUDUPM3"))
     assert ("kubelet-w1", "kubelet-w2") == summary.named

@@ -18,7 +18,7 @@ from seatrial.checker.render.summary import number_ranges, summary_markdown, sum
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.trace.file import make_trace
+from seatrial.checker.trace.file import SCRIPTED, make_trace
 from seatrial.checker.trace.folding import MAX_CHAPTERS
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.slicing import slice_of
@@ -63,7 +63,7 @@ def assert_is_true_summary(replayed: Replay, summary: Summary) -> None:
         figures = list(map(replayed.scenario.description.figure, states[done].locals))
         assert figures == [state.figure for state in phase.states]
     prop = next(iter(replayed.scenario.named(trace.property)), None)
-    if replayed.finding is None or replayed.undetermined:
+    if replayed.finding is None or replayed.undetermined or trace.property == SCRIPTED:
         assert () == summary.omitted
     elif prop is None:
         assert system.is_deadlocked(states[-1])

@@ -202,7 +202,7 @@ def translatable_source(source: str) -> str:
     first, separator, rest = source.partition("; ")
     if separator:
         return say("{}; {}", translatable_source(first), translatable_source(rest))
-    match = re.search(r"([A-Z]\w+|etcd)( paper(?= §)|'s dissertation| documentation(?=,))", source)
+    match = re.search(r"(\w+)( paper(?= §|, Fig)|'s dissertation| documentation(?=,))", source)
     if match is None:
         # A longer phrase may have a translation as a whole. A single word is too likely to be a name.
         return source if source.count(" ") > 3 else Identifier(source)

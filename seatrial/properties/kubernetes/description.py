@@ -69,7 +69,7 @@ class KubernetesDescription(Description):
         if isinstance(local, Store):
             data = committed(local)
             members = [(say("member {}", member.id), _member(member, data)) for member in local.members]
-            objects = [(say("{} {}", *item.key), _object(item.value)) for item in _items(data)]
+            objects = [(_name(item), _object(item.value)) for item in _items(data)]
             snapshot = () if local.snapshot is None else (("snapshot", _data(local.snapshot)),)
             return [("leader", local.leader or "none"), ("term", local.term), *members, *objects, *snapshot]
         if isinstance(local, Kubelet):
@@ -165,6 +165,10 @@ class OnRaftDescription(RaftDescription):
             return super().summary(local)
         text = (joined(", ", sorted(values)) or "nothing" for values in (local.acknowledged, local.under_way))
         return say("acknowledged {}; pending {}", *text)
+
+
+def _name(item: Item) -> str:
+    return say("lease {}", item.key[1]) if isinstance(item.value, Lease) else say("{} {}", *item.key)
 
 
 def _items(data: Data) -> list[Item]:

@@ -29,7 +29,7 @@ from seatrial.model.kubernetes.control_plane.requests import (
 )
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.store.objects import describe_deletion
+from seatrial.model.kubernetes.store.objects import Lease, describe_deletion
 from seatrial.model.kubernetes.store.state import Member, Store
 
 
@@ -62,6 +62,8 @@ def describe_request(request: Request) -> str:  # noqa: PLR0911  # one return pe
     match request:
         case Create(value):
             return say("create {} {}", *value.key)
+        case Update(Lease(name)):  # alone, “lease” is translated as the action kind
+            return say("update lease {}", name)
         case Update(value):
             return say("update {} {}", *value.key)
         case Delete(key):

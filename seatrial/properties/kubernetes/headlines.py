@@ -76,7 +76,7 @@ def _writes(before: Locals, after: Locals, action: Action) -> Iterator[Headline]
     for was, member in zip(*(store.members for store in stores), strict=True):
         if member.tail is not None and member.tail != was.tail:
             current = member.data.find(member.tail.key)
-            write = _write(member.tail.key, current and current.value, member.tail.value, ())
+            write = _write(member.tail.key, current.value if current else None, member.tail.value, ())
             if write is not None:
                 yield minor(
                     write.text, say("etcd on {} logs, but has not committed", member.id), is_provisional=True
@@ -88,7 +88,7 @@ def _writes(before: Locals, after: Locals, action: Action) -> Iterator[Headline]
     requests = _requests(before, after, action)
     for item in sorted(new.items - old.items, key=lambda item: item.revision):
         current = old.find(item.key)
-        write = _write(item.key, current and current.value, item.value, requests)
+        write = _write(item.key, current.value if current else None, item.value, requests)
         if write is not None:
             yield Headline(write.text, say("etcd commits"), write.importance)
 

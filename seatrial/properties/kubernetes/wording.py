@@ -9,7 +9,7 @@ NAMES = {"user": say("user"), "waits": say("pending request")}
 
 
 def plain(text: str) -> str:
-    """Return a step's description, a field's name or a violation's message in plainer words, if there are any."""
+    """Return a step, a field's name or a violation's message in plainer words, if there are any."""
     if not isinstance(text, Text):
         return NAMES.get(text) or text.replace("].tail", "].uncommitted write")
     match text.template:

@@ -5,9 +5,10 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial.core.linearizability import Operation
 from seatrial.core.process import Message
 from seatrial.core.scenario import Fields, Figure
-from seatrial.core.text import Text, clauses, joined, say
+from seatrial.core.text import Identifier, Text, clauses, joined, say
 from seatrial.core.timeline import draw_operations
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.service.messages import (
@@ -19,7 +20,7 @@ from seatrial.model.raft.service.messages import (
     ReadIndexResponse,
 )
 from seatrial.model.raft.service.state import Replica
-from seatrial.model.raft.service.store import Command
+from seatrial.model.raft.service.store import GET, PUT, Command
 from seatrial.properties.raft.description import RaftDescription
 
 
@@ -98,6 +99,13 @@ class ServiceDescription(RaftDescription):
                 return say("{} stores {} again, for a retry", after.id, command)
         return super().milestone(identity, before, after)
 
+    def explain_violation(
+        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
+    ) -> str | None:
+        if prop != "linearizable":
+            return super().explain_violation(prop, run, actions)
+        return _stale_read(next(local.operations for local in run[-1] if isinstance(local, Clients)))
+
     def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:
         steps = [
             (step, local.operations)
@@ -106,6 +114,22 @@ class ServiceDescription(RaftDescription):
             if isinstance(local, Clients)
         ]
         return draw_operations(steps) if steps[-1][1] else ()
+
+
+def _stale_read(operations: Sequence[Operation]) -> Text | None:
+    """Describe a read that returned an older value, although the last write to its key had returned."""
+    for read in (item for item in operations if item.method == GET and item.has_returned):
+        writes = [
+            item for item in operations if item.method != GET and item.arguments[0] == read.arguments[0]
+        ]
+        for last in (item for item in writes if item.method == PUT and item.id in read.earlier):
+            others = [item for item in writes if item is not last]
+            older = {"", *(item.arguments[1] for item in others if item.method == PUT)} - {last.arguments[1]}
+            if read.result in older and all(item.id in last.earlier for item in others):
+                value = Identifier(repr(read.result)) if read.result else say("an empty value")
+                write = Identifier("=".join(last.arguments))
+                return say("stale read: {} read {} after {} was acknowledged", read.id[0], value, write)
+    return None
 
 
 def _describe_confirmation(before: Replica, after: Replica, follower: str) -> Text:
