@@ -1,14 +1,16 @@
-"""Animate the figure of a committed trace, and give it a dark theme, for the README.
+"""Draw committed traces for the README.
 
-Without animation it shows the complete run.
+The figure of a counterexample is animated, and has a dark theme. Without animation it shows the complete run.
 """
 
 from pathlib import Path
 
 from seatrial import replay
 from seatrial.checker.render.svg import style
+from seatrial.checker.render.svg.panels import summary_svg
 from seatrial.checker.render.svg.trace import trace_svg
 from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.summary import summarize
 
 STEP, PAUSE = 1.6, 5
 """Seconds per step, and the pause before the animation repeats."""
@@ -23,6 +25,12 @@ DARK = {
     style.BAD_SOFT: "#3a2120",
 }
 """Maps each light-theme colour to its dark-theme replacement."""
+
+
+def summary_picture(trace: str) -> str:
+    """Return the panels of a trace's summary as SVG."""
+    replayed = replay(trace)
+    return summary_svg(summarize(replayed), narrate(replayed)) + "\n"
 
 
 def picture(trace: Path) -> str:
