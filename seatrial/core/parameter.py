@@ -19,7 +19,7 @@ MAX_SIZE = 10_000
 """The largest value of a built-in parameter that determines how many actions a model has."""
 
 RESERVED_NAMES = frozenset({
-    "add-property", "start-from", "verbose",
+    "add-property", "start-from",
     "checkpoint", "cluster", "coverage", "deadlock", "deepen", "engine", "format", "help", "lang", "late",
     "max-depth", "max-memory", "max-states", "mutant", "never", "no-deepen", "no-fairness", "output",
     "property", "real", "real-version", "recovery-steps", "resume", "run", "runs", "seed", "set", "steps",

@@ -252,7 +252,7 @@ def test_option_names_are_reserved() -> None:
         for option in (*parameter.opts, *parameter.secondary_opts)
         if option.startswith("--")
     }
-    assert option_names == RESERVED_NAMES
+    assert option_names - {"verbose"} == RESERVED_NAMES  # a parameter of that name takes precedence
     assert not RESERVED_NAMES & {
         parameter.name for scenario in catalogue.scenarios() for parameter in scenario.parameters
     }

@@ -236,6 +236,19 @@ def test_a_report_says_what_was_modelled():
     assert "not checked: availability" in text
 
 
+@pytest.mark.slow
+def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):
+    (tmp_path / "chatty.py").write_text(
+        "from attrs import evolve\n"
+        "from seatrial.core.parameter import Parameter\n"
+        "from seatrial.properties.kubernetes.scenarios import TOPOLOGY\n"
+        "scenario = evolve(TOPOLOGY, parameters=(*TOPOLOGY.parameters, Parameter('verbose', 'a level', 0)))\n"
+    )
+    monkeypatch.syspath_prepend(tmp_path)
+    result = CliRunner().invoke(check_command, ["chatty:scenario", "--verbose", "2"])
+    assert "dead cp1, verbose 2" in result.output
+
+
 @pytest.mark.parametrize("options", [["--summary"], ["--format", "svg"]])
 def test_verbose_is_never_ignored(options):
     result = CliRunner().invoke(show, ["ST-INCHUDUPM3", "--verbose", *options])

@@ -103,7 +103,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     deadlock: bool,
     symmetry: bool,
     no_fairness: bool,
-    verbose: bool,
+    verbose: bool = False,
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 

@@ -293,6 +293,9 @@ class ScenarioCommand(click.Command):
             if not parameter.option.startswith("--set ")
         ]
         *options, help_option = super().get_params(ctx)
+        # --verbose is not reserved, because a scenario could have a parameter of that name before it existed.
+        taken = {option.opts[0] for option in scenario_options}
+        options = [option for option in options if taken.isdisjoint(option.opts)]
         return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:

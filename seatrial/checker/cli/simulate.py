@@ -87,7 +87,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     output: Path | None,
     open_checkpoint: CheckpointOpener | None,
     *,
-    verbose: bool,
+    verbose: bool = False,
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
