@@ -17,7 +17,7 @@ ROOT = DOCS.parent
 sys.path[:0] = [str(ROOT), str(DOCS)]
 
 from generator.evidence import bundle
-from generator.picture import picture
+from generator.picture import picture, summary_picture
 from generator.tables import SLOW_TABLES, TABLES
 from generator.transcripts import with_transcripts
 
@@ -55,8 +55,11 @@ def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:
 
 
 def counterexample() -> dict[Path, str]:
-    """Return the picture at the top of the README."""
-    return {DOCS / "counterexample.svg": picture(ROOT / "traces" / "zoo" / "vote-twice.json")}
+    """Return the pictures of the README."""
+    return {
+        DOCS / "counterexample.svg": picture(ROOT / "traces" / "zoo" / "vote-twice.json"),
+        DOCS / "kubernetes.svg": summary_picture("ST-ZODLEPB7QF"),
+    }
 
 
 def article_pages(evaluated: Iterable[ClaimResult] | None = None) -> dict[Path, str]:
