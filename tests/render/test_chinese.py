@@ -200,7 +200,10 @@ def untranslated(texts: Iterable[str | None]) -> dict[str, str]:
 def page_messages(narrative: Narrative) -> Iterator[str | None]:
     """Yield the messages on a trace's page, including those of the correct protocol's run."""
     divergence = narrative.divergence
-    yield from (narrative.message, narrative.explanation, narrative.bug, narrative.rule_description)
+    yield (
+        None if narrative.message == narrative.title else narrative.message
+    )  # an author's text stays as it is
+    yield from (narrative.explanation, narrative.bug, narrative.rule_description)
     yield from (narrative.property_description, narrative.scenario_summary, narrative.returns)
     yield divergence.reason if divergence else None
     for moment in (*narrative.moments[1:], *(divergence.moments if divergence else ())):

@@ -34,3 +34,9 @@ def test_tables():
 def test_other_commands_are_english_only(capsys, command):
     result = run_in_process(capsys, command, "--lang", "zh-TW")
     assert_usage_error(result, f"the output of seatrial {command} is in English only")
+
+
+def test_a_language_before_the_command_is_only_misplaced(capsys):
+    assert (
+        "--lang belongs after the command" in run_in_process(capsys, "--lang", "zh-TW", "check", "raft").err
+    )

@@ -304,3 +304,12 @@ def test_the_number_of_user_pods_grows_with_the_script():
     cluster.settle()
     assert (10, 6, ("w1/1", "w2/1")) == (len({*names}), len(cluster.running), cluster.endpoints)
     assert (10, False) == (cluster.trace.parameters["user-pods"], cluster.trace.unbounded)
+
+
+def test_a_new_partition_leaves_the_hosts_that_stay_cut_off_alone():
+    cluster = Cluster("kubernetes-stacked")
+    cluster.isolate("w1", "w2")
+    length = len(cluster.steps)
+    cluster.partition(["w1"])
+    assert ["w1"] == [host.name for host in cluster.hosts if host.is_cut_off]
+    assert not any("w1" in step for step in cluster.steps[length:])

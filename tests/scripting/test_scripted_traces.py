@@ -173,3 +173,11 @@ def test_the_command_line(saved, tmp_path, capsys):
         run_in_process(capsys, "check", "raft", "--requests=1", "--cuts=2", "--resume", checkpoint)
     )
     assert 0 == run_in_process(capsys, "check", *start, "--resume", checkpoint).code
+
+
+def test_a_story_is_not_credited_to_seatrial(tmp_path, capsys):
+    cluster = Cluster("raft")
+    cluster.elect("n2")
+    cluster.save(tmp_path / "mine.json", title="Mine")
+    assert "authors" not in run_in_process(capsys, "cite", str(tmp_path / "mine.json")).out
+    assert "The seatrial authors" in run_in_process(capsys, "cite", "ST-ZODLEPB7QF").out

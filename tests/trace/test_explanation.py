@@ -5,13 +5,16 @@ import shlex
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 from click.testing import CliRunner
 
 from seatrial import CheckFailed, Cluster
+from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.cli.check import check as check_command
 from seatrial.checker.cli.replay import show
 from seatrial.checker.render.summary import summary_text
+from seatrial.checker.render.svg.panels import summary_svg
 from seatrial.checker.render.text.report import render_report
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.folding import MAX_CHAPTERS, fold
@@ -21,6 +24,7 @@ from seatrial.checker.trace.replay import replay
 from seatrial.checker.trace.summary import summarize
 from seatrial.core.errors import WrongUsage
 from seatrial.core.headline import Headline, Importance
+from seatrial.core.scenario import Description
 from seatrial.core.text import Identifier
 from seatrial.properties.kubernetes.scenarios import SCENARIOS, TOPOLOGY
 
@@ -253,3 +257,39 @@ def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):
 def test_verbose_is_never_ignored(options):
     result = CliRunner().invoke(show, ["ST-INCHUDUPM3", "--verbose", *options])
     assert isinstance(result.exception, WrongUsage)
+
+
+@pytest.mark.parametrize(
+    ("name", "phrase"),
+    [
+        ("silent-workers", "4 worker nodes; no heartbeat from w1"),
+        ("staggered-silence", "2 worker nodes"),
+        ("stateful-set", "kubelet crashes: up to 1"),
+        ("no-control-plane", "container failures: up to"),
+        ("balancer", "an API server may hang"),
+        ("restore", "restored from a backup"),
+    ],
+)
+def test_the_scope_has_every_node_and_fault(name, phrase):
+    case = make_case(f"kubernetes-{name}", {})
+    assert phrase in case.scenario.describe_scope(case.parameters)[0]
+
+
+@pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+@pytest.mark.parametrize("member", [lambda self: "mine", "mine"], ids=["method", "attribute"])
+def test_a_description_may_use_the_name_of_a_newer_hook(member):
+    names = [
+        "reword",
+        "headlines",
+        "highlights",
+        "picture",
+        "explain_stall",
+        "describe_faults",
+        "process_aliases",
+    ]
+    replayed = replay("ST-2PAWDJDPDQ")
+    own = type("Mine", (Description,), dict.fromkeys(names, member))()
+    mine, plain = (
+        evolve(replayed, scenario=evolve(replayed.scenario, description=d)) for d in (own, Description())
+    )
+    assert summary_svg(summarize(plain), narrate(plain)) == summary_svg(summarize(mine), narrate(mine))

@@ -64,7 +64,7 @@ def _offer(query: str, language: str) -> str:
     if names := nearest(query, question_entries, 3):
         parts.append(local(say("Nearest questions: {}.", offered("ask", names, questions))))
     if names := nearest(query, claim_entries, 2):
-        parts.append(local(say("Related statements of the article: {}.", offered("claims", names, claims))))
+        parts.append(local(say("Related statements of the article, which may be false: {}.", offered("claims", names, claims))))
     return spaced(" ".join([local(say("no question matches {}.", repr(query))), *parts])) if parts else ""
 
 

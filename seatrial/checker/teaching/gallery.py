@@ -156,6 +156,7 @@ def _lesson_figures(lesson: Lesson, entries: Mapping[str, GalleryEntry]) -> dict
             lesson.title, walkthrough, entries[walkthrough.trace].narrative, language
         )
         for number, walkthrough in enumerate(lesson.watch, start=1)
+        if walkthrough.pictures
         for language in HTML_LANGUAGES
     }
 

@@ -16,6 +16,7 @@ from seatrial.checker.render.svg.strip import PADDING
 from seatrial.checker.search.verdict import Limits, ProgressCallback
 from seatrial.checker.teaching.transition_table import TransitionTable, reachable_rows
 from seatrial.core.encoding import Json
+from seatrial.core.hooks import picture_of
 from seatrial.core.picture import Picture
 
 MAX_STATES, MAX_ROWS, MAX_PICTURES = 2_000_000, 50_000, 2_000
@@ -26,7 +27,7 @@ T = TypeVar("T", bound=Hashable)
 
 def initial_picture(case: Case) -> Picture | None:
     """Return the picture of the initial state, or None if the scenario has no pictures."""
-    return case.scenario.description.picture(case.system.initial_locals)
+    return picture_of(case.scenario.description, case.system.initial_locals)
 
 
 def draw_bilingual(picture: Picture | None) -> list[str]:
@@ -59,7 +60,7 @@ def tabulate_pictures(
     pictures: dict[Picture | None, int] = {}
     paths = []
     for row in rows.tolist():
-        picture = case.scenario.description.picture(tuple(table.locals[local] for local in row))
+        picture = picture_of(case.scenario.description, tuple(table.locals[local] for local in row))
         paths.append((*row, _intern(pictures, picture)))
         if len(pictures) > MAX_PICTURES:
             return None

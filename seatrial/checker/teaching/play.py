@@ -26,6 +26,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
+from seatrial.core.hooks import picture_of
 from seatrial.core.printable import display_json
 from seatrial.core.property import Property
 from seatrial.core.text import say
@@ -252,7 +253,7 @@ class LivePage:
         table = self.tables[request["model"]]
         if "picture" in request:
             state = table.state_of(request["picture"], ())
-            return {"picture": [*draw_bilingual(self._case.scenario.description.picture(state.locals))]}
+            return {"picture": [*draw_bilingual(picture_of(self._case.scenario.description, state.locals))]}
         for locals_, messages in request["states"]:
             table.expand(table.state_of(locals_, messages))
         self._collect_deltas()

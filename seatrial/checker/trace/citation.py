@@ -8,6 +8,7 @@ from pathlib import Path
 from attrs import evolve, frozen
 
 from seatrial.checker.trace.file import SCRIPTED, Trace
+from seatrial.checker.trace.library import is_shipped
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
     describe_no_violation,
@@ -65,8 +66,11 @@ def make_citation(trace: Trace, path: Path) -> Citation:
     elif trace.title:
         title = f"{trace.title}: {title}"
     command = reproducing_command(replayed, path)
-    text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
-    return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, title, command))
+    is_story = trace.property == SCRIPTED or trace.title is not None
+    author = None if is_story and not is_shipped(trace.id) else AUTHOR  # a trace does not name its author
+    credit = f"{author} ({YEAR}). " if author else ""
+    text = f"{credit}{title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
+    return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, author, title, command))
 
 
 def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
@@ -93,9 +97,9 @@ def _program() -> str:
         return "seatrial"
 
 
-def _bibtex(identifier: str, title: str, command: str) -> str:
+def _bibtex(identifier: str, author: str | None, title: str, command: str) -> str:
     fields = {
-        "author": f"{{{_tex(AUTHOR)}}}",
+        **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
         "title": f"{{{_tex(title)}}}",
         "year": str(YEAR),
         "howpublished": f"Trace {identifier} of {_tex(_program())}",

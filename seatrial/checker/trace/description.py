@@ -1,7 +1,7 @@
 """Format a scenario's states, messages and actions with its `Description`, or by their fields."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, get_args
 
 import attrs
@@ -13,6 +13,7 @@ from seatrial.checker.trace.narrative import NONE, FieldView, ProcessView, State
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
+from seatrial.core.hooks import hook, picture_of
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
@@ -50,13 +51,14 @@ class Describer:
 
     def reword(self, text: str) -> str:
         """Return a text of the model as it is displayed."""
-        return self._description.reword(text)
+        reword: Callable[[str], str] = hook(self._description, "reword")
+        return reword(text)
 
     def headlines(
         self, before: GlobalState, after: GlobalState, action: Action
     ) -> tuple[Headline, ...] | None:
         """Return the events of a step, or None if the scenario does not define any."""
-        headlines = self._description.headlines(before.locals, after.locals, action)
+        headlines = hook(self._description, "headlines")(before.locals, after.locals, action)
         return None if headlines is None else tuple(headlines)
 
     def step(self, step: Step) -> Step:
@@ -110,7 +112,7 @@ class Describer:
 
     def picture(self, local_states: tuple[Local, ...]) -> Picture | None:
         """Return the scenario's drawing of a whole state, if it has one."""
-        return self._description.picture(local_states)
+        return picture_of(self._description, local_states)
 
     def message_status(self, action: Action) -> str | None:
         """Return the effect of an action on its message, or None if it has no message.
@@ -160,13 +162,15 @@ class Describer:
 
     def explain_stall(self, prop: str, loop: Sequence[GlobalState]) -> str:
         """Return what blocks a liveness goal in all the states of a loop, or an empty string."""
-        first, *others = dict.fromkeys(self._description.explain_stall(prop, state.locals) for state in loop)
+        first, *others = dict.fromkeys(
+            hook(self._description, "explain_stall")(prop, state.locals) for state in loop
+        )
         return "" if others else first or ""
 
     def initial_faults(self, system: System) -> str:
         """Describe the faults that are in force before the first step, or return an empty string."""
         local_states = system.initial().locals
-        faults = self._description.describe_faults(local_states)
+        faults = hook(self._description, "describe_faults")(local_states)
         if faults is None:
             pairs = zip(system.processes, local_states, strict=True)
             down = [
@@ -189,7 +193,7 @@ class Describer:
                 for name in (
                     process,
                     self._description.process(process),
-                    *self._description.process_aliases(process),
+                    *hook(self._description, "process_aliases")(process),
                 )
             )
         )

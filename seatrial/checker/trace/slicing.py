@@ -16,6 +16,7 @@ from seatrial.checker.search.liveness.validation import validate_lasso, without_
 from seatrial.checker.search.runs import normalizer, states_of
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
+from seatrial.core.hooks import hook
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System
@@ -91,7 +92,11 @@ def _faults(replayed: Replay, run: Sequence[Action]) -> Iterator[int]:
 
     def faults(state: GlobalState) -> object:
         cuts = {frozenset(ends) for ends in description.cuts(state.locals)}
-        return description.describe_faults(state.locals), cuts, [*map(description.is_down, state.locals)]
+        return (
+            hook(description, "describe_faults")(state.locals),
+            cuts,
+            [*map(description.is_down, state.locals)],
+        )
 
     for index, (before, after) in enumerate(pairwise(map(faults, states_of(replayed.system, run)))):
         if before != after:
@@ -201,7 +206,7 @@ def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
         }
 
     def highlights(states: Sequence[GlobalState]) -> set[str]:
-        return {*scenario.description.highlights([state.locals for state in states]).values()}
+        return {*hook(scenario.description, "highlights")([state.locals for state in states]).values()}
 
     allowed, required = violated(states), highlights(states)
     return lambda actions, states: (

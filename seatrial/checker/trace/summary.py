@@ -20,6 +20,7 @@ from seatrial.checker.trace.narrator import Narrator, chapters_of, explanations
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.slicing import slice_of, take_unbounded
 from seatrial.core.catalogue import find_mutant
+from seatrial.core.hooks import hook
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind
@@ -233,7 +234,7 @@ def _events(
         system, monitor = build_system(scenario, parameters, find_mutant(scenario, replayed.trace.mutant)[0])
         faulty = _first_difference(scenario.build(parameters, None), run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
-    highlights = scenario.description.highlights([state.locals for state in states])
+    highlights = hook(scenario.description, "highlights")([state.locals for state in states])
     repairs = {kind.name for kind in system.kinds if kind.repair}
     for index, (number, action, moment) in enumerate(zip(numbers, run, moments[1:], strict=True)):
         is_faulty = index == faulty

@@ -14,7 +14,7 @@ from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.store.objects import Lease, Thing
+from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of
@@ -247,13 +247,13 @@ class _Cluster:
             if pod.node not in hosts
         ]
         nodes = [
-            Identifier(f"{node.name} NotReady")
+            Identifier(f"{node.name} {'Ready' if node.is_ready else 'NotReady'}")
             for node in view.nodes
-            if not node.is_ready and node.name not in hosts
+            if (self.silent or not node.is_ready) and node.name not in hosts
         ]
         if pods or nodes:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
-        if view.endpoints:
+        if any(True for _ in committed(self.store).values(Endpoints)):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
         if not self.workers:
             for lease in committed(self.store).values(Lease):
@@ -271,7 +271,8 @@ class _Cluster:
                 yield Fact(say("{}: {}", client, say("{}: {}", user.waits, say("no answer yet"))))
             elif user.outcomes:
                 request, result = user.outcomes[-1]
-                text = say("{}: {}", client, say("{}: {}", request, result))
+                outcome = say("timed out") if result is Result.UNKNOWN else result
+                text = say("{}: {}", client, say("{}: {}", request, outcome))
                 yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED)
             if missed := sorted({name for name, _ in user.missed}):
                 yield Fact(say("kubectl: a later read omits {}", missed), is_alarming=True)

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.text import Identifier, joined, say
 from seatrial.model.kubernetes.spec import Spec
+from seatrial.model.kubernetes.store.objects import Lease, Node
 from seatrial.model.kubernetes.topology import Kind
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 
@@ -43,7 +44,12 @@ def availability_command(spec: Spec) -> str:
 
 
 def _cluster(spec: Spec) -> str:
-    topology, workers = spec.topology, len(spec.workers)
+    topology, kubelets = spec.topology, {worker.name for worker in spec.workers}
+    leases = {value.name for value in spec.stored if isinstance(value, Lease)}
+    others = [value.name for value in spec.stored if isinstance(value, Node) and value.name not in kubelets]
+    silent = [name for name in others if name in leases]
+    ready = [name for name in others if name not in leases and name not in topology.hosts]
+    workers = len(kubelets) + len(silent)
     hosts = topology.control_planes
     nodes = say("{} control-plane node" if hosts == 1 else "{} control-plane nodes", hosts)
     if topology.kind is not Kind.EXTERNAL:
@@ -53,7 +59,9 @@ def _cluster(spec: Spec) -> str:
         parts = [nodes, say(members, topology.members)]
     parts += [say("a load balancer")] if spec.balancer else []
     parts += [say("{} worker node" if workers == 1 else "{} worker nodes", workers)] if workers else []
-    return say("{}", parts)
+    details = [say("no heartbeat from {}", silent)] if silent else []
+    details += [say("further nodes that are always Ready: {}", ready)] if ready else []
+    return joined("; ", (say("{}", parts), *details))
 
 
 def _faults(spec: Spec) -> Iterator[str]:
@@ -67,5 +75,13 @@ def _faults(spec: Spec) -> Iterator[str]:
         yield say(template, budgets.deaths, spec.mortal)
     if budgets.cuts:
         yield say("up to {} partition" if budgets.cuts == 1 else "up to {} partitions", budgets.cuts)
+    if budgets.crashes:
+        yield say("kubelet crashes: up to {}", budgets.crashes)
+    if budgets.failures:
+        yield say("container failures: up to {}", budgets.failures)
+    if spec.hangs:
+        yield say("an API server may hang")
+    if spec.operator:
+        yield say("etcd may be restored from a backup")
     if spec.cut_off:
         yield say("every worker is cut off from the control plane")
