@@ -200,10 +200,10 @@ def test_two_lessons_cannot_share_a_page(tmp_path):
 
 @pytest.mark.slow
 def test_a_walkthrough_without_pictures_has_no_figure(tmp_path):
-    copy_lessons(tmp_path, "pods-and-nodes")
-    text = (tmp_path / FILE).read_text(encoding="utf-8")
-    (tmp_path / FILE).write_text(
+    copy_lessons(tmp_path, "election")
+    text = (tmp_path / "course.toml").read_text(encoding="utf-8")
+    (tmp_path / "course.toml").write_text(
         re.sub(r"(?ms)^pictures = \[.*?^\]", "pictures = []", text), encoding="utf-8"
     )
     files = build_gallery(tmp_path)
-    assert ".svg" not in "".join([*files, files["lesson-pods-and-nodes.html"]])
+    assert ".svg" not in "".join([*files, files["lesson-election.html"]])
