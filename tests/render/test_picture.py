@@ -231,3 +231,10 @@ def test_an_embedded_figure_keeps_its_positions() -> None:
     _, _, _, box, wire = elements(document(block, "", "en", has_classes=False))
     assert ["116", "216"] == [box.getAttribute(name) for name in ("x", "y")]
     assert ["127", "238", "129", "240"] == [wire.getAttribute(name) for name in ("x1", "y1", "x2", "y2")]
+
+
+def test_an_isolated_control_plane_says_that_only_etcd_is_cut_off():
+    cluster = Cluster("kubernetes-stacked")
+    cluster.phase("cp2 is isolated")
+    cluster.isolate("cp2")
+    assert 1 == cluster._repr_svg_().count("its etcd only")

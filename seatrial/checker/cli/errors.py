@@ -31,7 +31,7 @@ def format_click_error(error: click.ClickException) -> str:
     if isinstance(error, click.NoSuchOption):
         option, suggestions = error.option_name, error.possibilities
         if option == "--lang" and context and not context.parent and isinstance(context.command, click.Group):
-            return "--lang belongs after the command, as in seatrial check raft --lang zh-TW"
+            return "--lang belongs after the command, as in seatrial show TRACE --lang zh-TW"
         if option == "--lang":
             return f"the output of {path} is in English only; remove --lang"
         accepting = [

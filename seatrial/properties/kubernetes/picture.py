@@ -124,7 +124,10 @@ class _Cluster:
         if above and (host.name not in pool if pool is not None else not host.is_up):
             above = "unused"
         has_peers = self.external or (host.member is not None and len(self.view.etcd.members) > 1)
-        return self._host(host, above, _wire(host) if has_peers or host.is_cut_off else None)
+        drawn = self._host(host, above, _wire(host) if has_peers or host.is_cut_off else None)
+        if host.is_up and host.member is not None and host.member.is_cut_off and not drawn.note:
+            return evolve(drawn, note=say("its etcd only"))
+        return drawn
 
     def _host(self, host: HostView, above: Wire | None = None, below: Wire | None = None) -> Host:
         parts = (*self._components(host), *self._pods(host))
