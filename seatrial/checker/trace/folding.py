@@ -1,4 +1,4 @@
-"""Fold a run into a few chapters, each told by the headlines of its steps. Other steps are routine."""
+"""Fold a run into a few chapters, each described by the headlines of its steps. Other steps are routine."""
 
 from collections.abc import Collection, Sequence
 from itertools import groupby, pairwise
@@ -24,22 +24,22 @@ def fold(
 
     Args:
         steps: The moments after the initial one.
-        key_steps: The indexes of steps that must be told, if need be by their own summary.
+        key_steps: The indexes of steps that must appear, if necessary with their own summary.
         loop: The index at which the steps that repeat forever begin.
         captions: The author's phases, which become the chapters if there are any.
     """
-    told = [_headlines(step, is_key=index in key_steps) for index, step in enumerate(steps)]
+    by_step = [_headlines(step, is_key=index in key_steps) for index, step in enumerate(steps)]
     loop_start = len(steps) if loop is None else loop
-    _drop_superseded(told, {loop_start, *(caption.start for caption in captions)})
+    _drop_superseded(by_step, {loop_start, *(caption.start for caption in captions)})
     if captions:
         spans = captioned_spans(captions, len(steps))
     else:
-        if sum(map(bool, told)) + (loop_start < len(steps)) > MAX_CHAPTERS:
-            told = [[item for item in items if item.importance > Importance.MINOR] for items in told]
-        spans = [(*span, "") for span in pairwise(_boundaries(told, loop_start))] or [(0, 0, "")]
+        if sum(map(bool, by_step)) + (loop_start < len(steps)) > MAX_CHAPTERS:
+            by_step = [[item for item in items if item.importance > Importance.MINOR] for items in by_step]
+        spans = [(*span, "") for span in pairwise(_boundaries(by_step, loop_start))] or [(0, 0, "")]
     chapters = []
     for start, end, caption in spans:
-        headlines = [item for items in told[start:end] for item in items]
+        headlines = [item for items in by_step[start:end] for item in items]
         title = Identifier(caption) if caption else _title(headlines) if end else say("the beginning")
         is_complete = not caption and title == _sentence(headlines)
         details = () if is_complete else _clauses(headlines)
@@ -65,28 +65,28 @@ def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
     return [evolve(item, importance=Importance.KEY) for item in headlines or [Headline(step.summary)]]
 
 
-def _drop_superseded(told: list[list[Headline]], phase_starts: Collection[int]) -> None:
+def _drop_superseded(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:
     final = set[str]()
-    for index in reversed(range(len(told))):
-        if any(item.importance is Importance.KEY for item in told[index]):
+    for index in reversed(range(len(by_step))):
+        if any(item.importance is Importance.KEY for item in by_step[index]):
             final.clear()
-        final.update(item.text for item in told[index] if not item.is_provisional)
-        told[index] = [item for item in told[index] if not (item.is_provisional and item.text in final)]
+        final.update(item.text for item in by_step[index] if not item.is_provisional)
+        by_step[index] = [item for item in by_step[index] if not (item.is_provisional and item.text in final)]
         if index in phase_starts:
             final.clear()
 
 
-def _boundaries(told: Sequence[Sequence[Headline]], loop_start: int) -> list[int]:
+def _boundaries(by_step: Sequence[Sequence[Headline]], loop_start: int) -> list[int]:
     """End a chapter after each step with headlines, then join the neighbours with the shortest title."""
-    fixed = {0, loop_start, len(told)}
+    fixed = {0, loop_start, len(by_step)}
     boundaries = set(fixed)
     for start, end in pairwise(sorted(fixed)):
         # Routine steps at the end belong to the last chapter.
-        boundaries.update([index + 1 for index in range(start, end) if told[index]][:-1])
+        boundaries.update([index + 1 for index in range(start, end) if by_step[index]][:-1])
     result = sorted(boundaries)
 
     def joined_length(index: int) -> int:
-        span = told[result[index - 1] : result[index + 1]]
+        span = by_step[result[index - 1] : result[index + 1]]
         return len(_sentence([item for items in span for item in items]))
 
     while len(result) - 1 > MAX_CHAPTERS:

@@ -161,7 +161,7 @@ class Moment:
 
 @frozen
 class Chapter:
-    """The steps after `start` up to `end`, told in one sentence. `details` has any events that it omits."""
+    """The steps after `start` up to `end`, in one sentence. `details` has any events that it omits."""
 
     start: int
     end: int

@@ -100,7 +100,7 @@ def narrate(replayed: Replay) -> Narrative:
 def chapters_of(
     replayed: Replay, steps: Sequence[Moment], faulty: int | None, loop: int | None
 ) -> tuple[Chapter, ...]:
-    """Fold a run or its slice. The step at index `faulty` is always told, and so is one that ends it."""
+    """Fold a run or its slice. The step at index `faulty` is always kept, and so is one that ends it."""
     key_steps = [] if faulty is None else [faulty]
     if loop is None and replayed.trace.property != SCRIPTED:
         key_steps.append(len(steps) - 1)
