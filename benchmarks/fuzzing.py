@@ -122,7 +122,7 @@ def mistakes() -> list[Subject]:
 def examples() -> list[Subject]:
     """Return the examples' mutants, with the default parameters. Liveness bugs get a recovery check."""
     from seatrial.checker.case import make_case  # noqa: PLC0415  # not needed in the baseline
-    from seatrial.core.catalogue import property_name  # noqa: PLC0415
+    from seatrial.registry.catalogue import property_name  # noqa: PLC0415
 
     subjects = []
     for info in iter_modules(seatrial.examples.__path__):

@@ -8,7 +8,7 @@ without the decorator. The worst case matters, because a search does not control
 from statistics import median
 from time import perf_counter_ns
 
-from seatrial.checker.search.resources import with_large_stack
+from seatrial.support.resources import with_large_stack
 
 DEPTHS, CALLS, REPEATS = 600, 2_000, 5
 

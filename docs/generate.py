@@ -57,7 +57,7 @@ def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:
 def counterexample() -> dict[Path, str]:
     """Return the pictures of the README."""
     return {
-        DOCS / "counterexample.svg": picture(ROOT / "traces" / "zoo" / "vote-twice.json"),
+        DOCS / "counterexample.svg": picture(ROOT / "seatrial" / "traces" / "zoo" / "vote-twice.json"),
         DOCS / "kubernetes.svg": summary_picture("ST-ZODLEPB7QF"),
     }
 

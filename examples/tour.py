@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from seatrial.checker.cli.streams import configure_streams
+from seatrial.cli.streams import configure_streams
 
 VERDICT = r"\S+: HOLDS|(?P<part>.* distinct states, .* depth \d+)"
 

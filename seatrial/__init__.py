@@ -6,9 +6,21 @@ The public API is `__all__` here and in `seatrial.core`; see ``docs/api.md``.
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from seatrial import aliases
+from seatrial._compat import aliases
+from seatrial.registry.components import COMPONENTS as _COMPONENTS
 
 aliases.install()
+
+_COMPONENTS.update(
+    {
+        "models": "seatrial.properties.catalogue",
+        "implementations": "seatrial.real.catalogue",
+        "article": "seatrial.article.catalogue",
+        "audit": "seatrial.audit.catalogue",
+        "examples": "seatrial.examples",
+        "notebook": "seatrial.render.svg.notebook:notebook_svg",
+    }
+)
 
 __all__ = [
     "AuditReport",
@@ -44,8 +56,6 @@ __all__ = [
 
 if TYPE_CHECKING:
     from seatrial.audit.api import AuditReport, audit_cluster
-    from seatrial.checker.assertion import check
-    from seatrial.checker.fuzzing.fuzz import Fuzz
     from seatrial.checker.report import Report
     from seatrial.checker.scripting.cluster import Cluster
     from seatrial.checker.trace.replay import NotPossible, replay
@@ -58,11 +68,13 @@ if TYPE_CHECKING:
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
     from seatrial.objects.unordered import UnorderedDict
+    from seatrial.testing.assertion import check
+    from seatrial.testing.fuzz import Fuzz
 else:
     _EXPORTS = {
         "seatrial.audit.api": ("AuditReport", "audit_cluster"),
-        "seatrial.checker.assertion": ("check",),
-        "seatrial.checker.fuzzing.fuzz": ("Fuzz",),
+        "seatrial.testing.assertion": ("check",),
+        "seatrial.testing.fuzz": ("Fuzz",),
         "seatrial.checker.report": ("Report",),
         "seatrial.checker.scripting.cluster": ("Cluster",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),

@@ -13,7 +13,7 @@ def main() -> None:
     # OpenBLAS would start one thread per CPU, and seatrial multiplies no matrices.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     try:
-        from seatrial.checker.cli.main import main as run  # noqa: PLC0415  # inside the try block
+        from seatrial.cli.main import main as run  # noqa: PLC0415  # inside the try block
 
         run()
     except KeyboardInterrupt:

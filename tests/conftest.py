@@ -16,9 +16,8 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
 from seatrial.article.evaluation import ClaimEvaluator
-from seatrial.checker import clock
 from seatrial.checker.search import budget
-from seatrial.core import platform
+from seatrial.support import clock, platform
 
 pytest_plugins = ["tiers"]
 

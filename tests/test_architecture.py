@@ -123,7 +123,7 @@ def test_traces_need_no_renderer() -> None:
     """Renderers import traces, never the reverse. Only a notebook's display hook looks one up, by name."""
     traces = files_in("checker/trace")
     assert traces
-    rendered = "seatrial.checker.render"
+    rendered = "seatrial.render"
     assert [
         path for path in traces if any(item.startswith(rendered) for item in imports_of(parse(path)))
     ] == []
@@ -170,7 +170,7 @@ def test_platform_code_is_seen() -> None:
 
 @pytest.mark.slow
 def test_platform_code_is_in_one_module() -> None:
-    others = [path for path in FILES if path != "seatrial/core/platform.py"]
+    others = [path for path in FILES if path != "seatrial/support/platform.py"]
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
 
 
@@ -229,7 +229,7 @@ PROTOCOL_WORDS = {
 
 EXEMPT_WORDS = {
     "seatrial/checker/__init__.py": {"raft", "kubernetes"},
-    "seatrial/checker/fuzzing/fuzz.py": {"raft"},
+    "seatrial/testing/fuzz.py": {"raft"},
     "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "raft", "voted"},
 }
 """Words in the examples of public docstrings."""

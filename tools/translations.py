@@ -22,9 +22,9 @@ from seatrial.article.questions import QUESTIONS
 from seatrial.article.subject import Subject
 from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
-from seatrial.core.catalogue import inductions, scenarios
 from seatrial.core.property import instances_in
 from seatrial.core.rule import rules_of
+from seatrial.registry.catalogue import inductions, scenarios
 
 PACKAGE = Path(seatrial.__file__).parent
 CATALOGUE = PACKAGE / "locale" / "zh_TW.po"

@@ -5,15 +5,15 @@ from importlib import import_module
 from pkgutil import resolve_name
 from typing import Any
 
-from seatrial import aliases
+from seatrial._compat import aliases
 
 MODULES = {
     "checker.case": "checker.case",
-    "checker.catalogue": "core.catalogue",
+    "checker.catalogue": "registry.catalogue",
     "checker.check": "checker.check",
-    "checker.citation": "checker.trace.citation",
+    "checker.citation": "checker.citation",
     "checker.claims": "article.evaluation",
-    "checker.cli": "checker.cli.main",
+    "checker.cli": "cli.main",
     "checker.compiled.search": "checker.search.compiled.search",
     "checker.compiled.simulate": "checker.fuzzing.plan checker.fuzzing.walks",
     "checker.encoding": "core.encoding",
@@ -23,13 +23,13 @@ MODULES = {
     "checker.machine": "checker.fuzzing.state_machine",
     "checker.quotient": "checker.search.runs",
     "checker.reference": "checker.search.reference",
-    "checker.render.trace": "checker.render.text.trace",
+    "checker.render.trace": "render.text.trace",
     "checker.replay": "checker.trace.replay",
     "checker.report": "checker.report",
     "checker.shrink": "checker.fuzzing.shrink",
     "checker.simulation": "checker.fuzzing.simulate",
     "checker.smt": "checker.proof.lemmas",
-    "checker.stateful": "checker.fuzzing.fuzz",
+    "checker.stateful": "testing.fuzz",
     "checker.story": "checker.trace.narrative",
     "checker.storyteller": "checker.trace.narrator",
     "checker.table": "checker.table",
@@ -169,7 +169,7 @@ NAMES = {
     "checker.trace:read": "seatrial_compat.running:read",
     "checker.trace:tell": "seatrial.checker.trace.step:steps_of",
     "checker.verdict:BROKEN_PROMISE": "seatrial.checker.search.verdict:LIVENESS_VIOLATED",
-    "checker.verdict:WRONG_USAGE": "seatrial.checker.cli.main:WRONG_USAGE",
+    "checker.verdict:WRONG_USAGE": "seatrial.cli.main:WRONG_USAGE",
     "properties.catalogue:CLAIMS": "seatrial.article.claims:CLAIMS",
     "properties.catalogue:SCENARIOS": "seatrial.properties.catalogue:SCENARIOS",
     "properties.promise:Promise": "seatrial.core.liveness:LivenessProperty",

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import wraps
 
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing import fuzz
+from seatrial.testing import fuzz
 from seatrial_compat.running import optional_names
 
 

@@ -14,7 +14,7 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.trace import file
 from seatrial.checker.trace.trust import modules_of
 from seatrial.core.guard import no_failure
-from seatrial.core.modules import load_module
+from seatrial.registry.modules import load_module
 
 GENERATED_TEST = "the trace of this test"
 """The `path` that a test written by ``--format pytest`` passes to `read`."""

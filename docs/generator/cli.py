@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 import click
 from generator.transcripts import printed
 
-from seatrial.checker.cli.help import help_data
-from seatrial.checker.cli.main import seatrial
+from seatrial.cli.help import help_data
+from seatrial.cli.main import seatrial
 
 JSON_SAMPLES = (
     "simulate raft --mutant vote-twice",

@@ -6,11 +6,11 @@ The figure of a counterexample is animated, and has a dark theme. Without animat
 from pathlib import Path
 
 from seatrial import replay
-from seatrial.checker.render.svg import style
-from seatrial.checker.render.svg.panels import summary_svg
-from seatrial.checker.render.svg.trace import trace_svg
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.summary import summarize
+from seatrial.render.svg import style
+from seatrial.render.svg.panels import summary_svg
+from seatrial.render.svg.trace import trace_svg
 
 STEP, PAUSE = 1.6, 5
 """Seconds per step, and the pause before the animation repeats."""

@@ -6,9 +6,9 @@ from attrs import frozen
 
 from seatrial.checker.proof.counterexample import counterexample_without
 from seatrial.checker.proof.lemmas import prove
-from seatrial.core.catalogue import find_lemma
 from seatrial.core.lemma import Lemma
 from seatrial.properties.raft.proof import RAFT_IS_SAFE as PROOF
+from seatrial.registry.catalogue import find_lemma
 
 
 @frozen

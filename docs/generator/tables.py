@@ -14,7 +14,6 @@ from generator.proof import story
 
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.mutation import zoo
-from seatrial.core.catalogue import find_scenario, lemmas
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
@@ -30,6 +29,7 @@ from seatrial.properties.catalogue import SCENARIOS_OF
 from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
 from seatrial.properties.raft.extensions import EXTENSIONS
 from seatrial.properties.raft.scenarios import RAFT_SCENARIOS
+from seatrial.registry.catalogue import find_scenario, lemmas
 
 ROOT = Path(__file__).parents[2]
 
@@ -135,7 +135,9 @@ def mutation_tests() -> Lines:
     """Tabulate the mutation tests, using the test manifest and the committed traces."""
     rows = []
     for entry in zoo.zoo_entries():
-        trace = json.loads((ROOT / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8"))
+        trace = json.loads(
+            (ROOT / "seatrial" / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8")
+        )
         mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhaustible else ""
         searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhaustible else None
         steps = f"{len(trace['actions'])}{star}"

@@ -15,7 +15,7 @@ from pathlib import Path
 from shutil import copy
 from tempfile import TemporaryDirectory
 
-from seatrial.checker.cli.main import WRONG_USAGE, main
+from seatrial.cli.main import WRONG_USAGE, main
 
 ROOT = Path(__file__).parents[2]
 

@@ -1,4 +1,4 @@
-"""Register the article's claims, scenarios and lemmas with `seatrial.core.catalogue`."""
+"""Register the article's claims, scenarios and lemmas with `seatrial.registry.catalogue`."""
 
 from seatrial.article.evidence import lemmas
 from seatrial.core.lemma import Lemma, lemmas_in

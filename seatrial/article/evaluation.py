@@ -28,8 +28,8 @@ from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
-from seatrial.core.text import say
 from seatrial.model.raft.rules import Raft
+from seatrial.support.text import say
 
 LIMITS = Limits(seconds=120.0, memory=6 * 2**30)
 """Time and memory limits for each search."""

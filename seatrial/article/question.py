@@ -15,7 +15,7 @@ from seatrial.article.evaluation import ClaimEvaluator, EvidenceResult, missing_
 from seatrial.article.subject import Subject
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import Trace
-from seatrial.core.text import Text, say
+from seatrial.support.text import Text, say
 
 UNDECIDED = "Undecided, because the evidence is incomplete: {}"
 """Replaces a sentence whose evidence is inconclusive."""

@@ -15,7 +15,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.search.verdict import Result
 from seatrial.core.process import Local
 from seatrial.core.system import Action, System
-from seatrial.core.text import joined
+from seatrial.support.text import joined
 
 Locals = tuple[Local, ...]
 

@@ -18,7 +18,7 @@ from seatrial.audit.findings import Findings, severity
 from seatrial.audit.text import render_text
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed, WrongUsage
-from seatrial.core.printable import printable
+from seatrial.support.printable import printable
 
 if TYPE_CHECKING:
     from seatrial.checker.trace.file import Trace

@@ -1,4 +1,4 @@
-"""Register the scenario of audit traces with `seatrial.core.catalogue`."""
+"""Register the scenario of audit traces with `seatrial.registry.catalogue`."""
 
 from seatrial.core.scenario import Scenario
 

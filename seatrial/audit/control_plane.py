@@ -10,8 +10,8 @@ from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster, Node
 from seatrial.audit.dump.members import Member
 from seatrial.audit.model.problem import Phase
-from seatrial.core.plural import plural
 from seatrial.model.raft.quorum import is_quorum, majority
+from seatrial.support.text import plural
 
 _ROLE = "node-role.kubernetes.io/"
 _COMPONENTS = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")

@@ -8,7 +8,7 @@ from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.problem import Obstacle, Phase, Spec
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.translation import specs
-from seatrial.core.plural import plural
+from seatrial.support.text import plural
 
 _FILTERS = {
     specs.DOWN: Cause("down", "add a node"),

@@ -10,8 +10,8 @@ from seatrial.audit import phrases
 from seatrial.audit.answers import Case
 from seatrial.audit.cluster import Node, Pod
 from seatrial.audit.findings import Findings
-from seatrial.checker.render.html.page import content_policy, environment, read
 from seatrial.core.encoding import Json
+from seatrial.render.html.page import content_policy, environment, read
 
 
 def render_html(findings: Findings) -> str:

@@ -9,7 +9,7 @@ from seatrial.audit.cluster import Kind
 from seatrial.audit.findings import Findings, some_of
 from seatrial.audit.model.problem import Phase
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core.plural import plural
+from seatrial.support.text import plural
 
 _RECOVERIES = {
     Recovery.NEVER: "never",

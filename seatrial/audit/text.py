@@ -9,7 +9,7 @@ from seatrial.audit.cause import Cause
 from seatrial.audit.findings import BadOrder, Findings, some_of
 from seatrial.audit.scenario import describe_step
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core.plural import plural
+from seatrial.support.text import plural
 
 WIDTH = 110
 _MAX_CASES, _MAX_CAUSES, _MAX_ROWS, _MAX_STEPS = 8, 4, 12, 12

@@ -14,5 +14,5 @@
 ==============  ==============================================================
 
 Nothing here is specific to Raft or Kubernetes. The checker imports neither `model` nor `properties`, and
-looks up scenarios through `seatrial.core.catalogue`.
+looks up scenarios through `seatrial.registry.catalogue`.
 """

@@ -12,14 +12,14 @@ from attrs import evolve
 
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
-from seatrial.core.catalogue import property_name, reference_name
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.local import PREFIX, LocalName
-from seatrial.core.modules import load_module
 from seatrial.core.property import Property, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.registry.catalogue import property_name, reference_name
+from seatrial.registry.local import PREFIX, LocalName
+from seatrial.registry.modules import load_module
 
 AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
 """A function of the cluster, a property of the low-level API, or ``module:name`` for either."""

@@ -10,15 +10,24 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty, allow_properties, with_properties
-from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
-from seatrial.checker.mutation.deviation import RuleCalls
-from seatrial.checker.mutation.monitor import RuleMonitor, build_system
+from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
+from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import Start, inherited_properties, recorded_run, start_of
 from seatrial.checker.trace.file import Caption, Trace, make_trace
-from seatrial.core.catalogue import (
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.guard import no_failure
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.property import Property, PropertyKind, Shape
+from seatrial.core.rule import rules_of
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+from seatrial.registry.catalogue import (
     find_listed,
     find_mutant,
     find_properties,
@@ -27,17 +36,8 @@ from seatrial.core.catalogue import (
     scenario_name,
     scenario_of,
 )
-from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.guard import no_failure
-from seatrial.core.liveness import LivenessProperty
-from seatrial.core.local import LocalName
-from seatrial.core.property import Property, PropertyKind, Shape
-from seatrial.core.renamed import renamed
-from seatrial.core.rule import rules_of
-from seatrial.core.scenario import Scenario
-from seatrial.core.system import System
-from seatrial.core.text import say
+from seatrial.registry.local import LocalName
+from seatrial.support.text import say
 
 
 @renamed(

@@ -7,10 +7,11 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
-from seatrial.checker.mutation.monitor import PURITY_REMEDY
+from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -36,7 +37,6 @@ from seatrial.checker.trace.replay import NotPossible, replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
-from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 
 VACUITY_LIMITS = Limits(states=5_000)

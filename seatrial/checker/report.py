@@ -4,8 +4,9 @@ from collections.abc import Mapping
 
 from attrs import asdict, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.case import Case
-from seatrial.checker.mutation.deviation import RuleCalls
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import Trace
@@ -13,7 +14,6 @@ from seatrial.checker.trace.replay import replay_in
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
-from seatrial.core.renamed import renamed
 
 
 @frozen

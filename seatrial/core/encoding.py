@@ -9,7 +9,7 @@ from typing import Any
 
 import attrs
 
-from seatrial.core.text import joined, say
+from seatrial.support.text import joined, say
 
 Json = Any
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from difflib import get_close_matches
 from typing import Any
 
-from seatrial.core.printable import printable
+from seatrial.support.printable import printable
 
 
 class SeatrialError(Exception):

@@ -8,9 +8,9 @@ from typing import Any
 
 from attrs import Factory, field, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.process import Event, Local, Outcome
 from seatrial.core.property import instances_in
-from seatrial.core.renamed import renamed
 from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System

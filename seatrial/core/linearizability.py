@@ -3,7 +3,7 @@
 from collections.abc import Callable, Hashable, Sequence
 from typing import Any, NamedTuple, TypeVar
 
-from seatrial.core.text import joined, say
+from seatrial.support.text import joined, say
 
 State = TypeVar("State", bound=Hashable)
 

@@ -11,8 +11,8 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.property import Projection, PropertyKind
-from seatrial.core.renamed import renamed
 from seatrial.core.rule import description_of
 
 GoalResult = str | None

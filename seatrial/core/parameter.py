@@ -7,8 +7,8 @@ from typing import Any, TypeVar
 
 from attrs import field, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.errors import WrongUsage
-from seatrial.core.renamed import renamed
 
 T = TypeVar("T")
 

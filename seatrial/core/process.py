@@ -12,7 +12,7 @@ from typing import Any, TypeAlias, TypeVar
 from attrs import frozen
 
 from seatrial.core.encoding import arguments_of
-from seatrial.core.text import say
+from seatrial.support.text import say
 
 # Any immutable, hashable value. Typed as Any because each model has its own classes.
 Local: TypeAlias = Any

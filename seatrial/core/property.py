@@ -12,7 +12,7 @@ from typing import Any, Protocol, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.core.renamed import renamed
+from seatrial._compat.renamed import renamed
 from seatrial.core.rule import description_of
 
 PropertyResult = str | None

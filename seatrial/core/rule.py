@@ -12,8 +12,8 @@ from typing import Any, TypeVar
 
 from attrs import frozen
 
-from seatrial.core.annotations import signature
-from seatrial.core.renamed import renamed
+from seatrial._compat.renamed import renamed
+from seatrial.support.annotations import signature
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)

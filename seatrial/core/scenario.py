@@ -7,6 +7,7 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
@@ -15,7 +16,6 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
-from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 from seatrial.core.verbs import Verbs

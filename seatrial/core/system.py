@@ -10,12 +10,12 @@ from typing import Any, TypeAlias
 
 from attrs import Factory, field, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
-from seatrial.core.renamed import renamed
-from seatrial.core.text import say
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

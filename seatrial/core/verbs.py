@@ -8,7 +8,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Cut, Heal, Partition, Reunite
 from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import listed
+from seatrial.support.text import listed
 
 MAX_SETTLE_STEPS = 20_000
 """Far more steps than a built-in model takes to settle. It turns a model that never rests into an error."""

@@ -1,14 +1,14 @@
 """Translate messages.
 
 Translations are keyed by English template. The built-in ones are in ``zh_TW.po``; plugins add their own
-through ``PHRASES`` (see `seatrial.core.catalogue.phrases`).
+through ``PHRASES`` (see `seatrial.registry.catalogue.phrases`).
 """
 
 import re
 from collections.abc import Mapping
 
-from seatrial.core.catalogue import phrases
-from seatrial.core.text import Identifier, Series, Text
+from seatrial.registry.catalogue import phrases
+from seatrial.support.text import Identifier, Series, Text
 
 LANGUAGES = ("en", "zh-TW")
 """Supported language tags. The first is the default."""

@@ -11,13 +11,13 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 
 from attrs import frozen
 
-from seatrial.core.annotations import signature
 from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.bytecode import layers
 from seatrial.objects.fields import classes_by_name
 from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
 from seatrial.objects.system import System
+from seatrial.support.annotations import signature
 
 BEFORE, AFTER, MESSAGE, MESSAGES = "<before>", "<after>", "<message>", "<messages>"
 """Used in a binding, instead of a process name, for the sides of a step, one message, and all messages."""

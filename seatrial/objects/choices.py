@@ -10,13 +10,13 @@ from typing import Any, Literal, Self, Union, get_args, get_origin, get_type_hin
 
 from attrs import frozen
 
-from seatrial.core.annotations import signature
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.fields import classes_by_name
 from seatrial.objects.marks import definitions_of, local_types_of, marks_of, parameters_of
 from seatrial.objects.process import Process
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import System
+from seatrial.support.annotations import signature
 
 
 @frozen

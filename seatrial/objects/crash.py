@@ -8,7 +8,6 @@ from inspect import getsource
 from types import FunctionType, ModuleType
 from typing import Any
 
-from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.fields import class_attribute, class_location, scope_of, user_bases
@@ -18,6 +17,7 @@ from seatrial.objects.process import Participant
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer, Thawer
 from seatrial.objects.usage import functions_of, location_of
+from seatrial.support.annotations import class_annotations, signature
 
 
 @cache

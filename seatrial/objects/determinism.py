@@ -7,11 +7,11 @@ from functools import lru_cache, partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, Plan, current
 from seatrial.objects.origin import user_location
 from seatrial.objects.watchdog import call_with_timeout
+from seatrial.support.cleanup import on_finish
 
 if TYPE_CHECKING:
     from seatrial.objects.monitor import Monitor

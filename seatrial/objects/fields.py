@@ -12,12 +12,12 @@ from weakref import WeakKeyDictionary
 
 import attrs
 
-from seatrial.core.annotations import class_annotations
 from seatrial.objects.field_types import Scope, Undefined, alternatives, has_qualifier, resolve
 from seatrial.objects.origin import is_internal, location
 from seatrial.objects.scope import per_check
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import Named
+from seatrial.support.annotations import class_annotations
 
 BOOKKEEPING = frozenset({"_abc_impl", "_is_protocol", "_is_runtime_protocol"})
 """Class attributes that the standard library adds."""

@@ -7,7 +7,6 @@ from functools import update_wrapper
 from types import FunctionType
 from typing import Any
 
-from seatrial.core.annotations import signature
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.linearizability import Operation, OperationId, explain_nonlinearizable
 from seatrial.objects.attempt import current
@@ -17,6 +16,7 @@ from seatrial.objects.reason import Reason
 from seatrial.objects.scope import per_check
 from seatrial.objects.sets import UnorderedDict, members
 from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.support.annotations import signature
 
 
 class History(Shared):

@@ -19,7 +19,6 @@ from weakref import WeakSet
 
 from bytecode import Bytecode, Instr, Label
 
-from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import ModelError
 from seatrial.objects.assembly import assemble
 from seatrial.objects.attempt import running_attempt
@@ -29,6 +28,7 @@ from seatrial.objects.purity import guard_impure
 from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, SetMirror, StandIn, StateSet, mirror, original
 from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
 from seatrial.objects.watchdog import Interrupted
+from seatrial.support.cleanup import on_finish
 
 MAX_SWALLOWED = 100
 """After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""

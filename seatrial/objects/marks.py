@@ -8,9 +8,9 @@ from types import FunctionType, ModuleType, UnionType
 from typing import Any, TypeVar, overload
 from weakref import WeakKeyDictionary
 
-from seatrial.core.annotations import signature
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.scope import per_check
+from seatrial.support.annotations import signature
 
 M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
 

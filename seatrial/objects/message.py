@@ -11,7 +11,6 @@ from typing import Any, Final, Never
 
 from attrs import frozen
 
-from seatrial.core.annotations import signature
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError
 from seatrial.objects.field_types import has_qualifier
@@ -32,6 +31,7 @@ from seatrial.objects.process import (
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.usage import usage_of
+from seatrial.support.annotations import signature
 
 
 @frozen(cache_hash=True)

@@ -12,11 +12,11 @@ from collections.abc import Callable, Mapping, Sequence
 from types import CodeType, FrameType
 from typing import Any, NamedTuple
 
-from seatrial.core.cleanup import on_finish
 from seatrial.objects.choose import choose
 from seatrial.objects.elements import COMPARISONS, Comparison
 from seatrial.objects.origin import ORIGINALS, instructions_of
 from seatrial.objects.process import require
+from seatrial.support.cleanup import on_finish
 
 _PUSHES = ("LOAD_FAST", "LOAD_CONST", "LOAD_SMALL_INT", "LOAD_DEREF", "LOAD_GLOBAL", "PUSH_NULL")
 _COMPUTATIONS = {

@@ -9,12 +9,28 @@ from traceback import walk_stack, walk_tb
 from types import CodeType, FrameType
 from typing import Any
 
-from seatrial.core.modules import is_installed
+from seatrial.registry.modules import is_installed
 
 STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
 
 ORIGINALS: dict[int, CodeType] = {}
 """The original of each instrumented code object, by the id of the latter."""
+
+_INTERNAL = tuple(
+    f"seatrial.{package}."
+    for package in (
+        "_compat",
+        "checker",
+        "cli",
+        "core",
+        "objects",
+        "registry",
+        "render",
+        "support",
+        "teaching",
+        "testing",
+    )
+)
 
 _model_packages: set[str] = set()
 
@@ -39,7 +55,7 @@ def add_model_package(module: str) -> None:
 
 def is_internal(module: object) -> bool:
     """Return whether a module name belongs to the checker itself."""
-    return f"{module}.".startswith(("seatrial.objects.", "seatrial.core.", "seatrial.checker."))
+    return f"{module}.".startswith(_INTERNAL)
 
 
 def is_process(value: object) -> bool:

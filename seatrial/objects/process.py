@@ -10,7 +10,6 @@ from functools import cache, cached_property, partial, wraps
 from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
-from seatrial.core.annotations import class_annotations
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.objects.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.fields import (
@@ -32,6 +31,7 @@ from seatrial.objects.snapshot import PLAIN, copy_default
 from seatrial.objects.thread import make_thread
 from seatrial.objects.usage import is_passing_self
 from seatrial.objects.values import Named
+from seatrial.support.annotations import class_annotations
 
 T = TypeVar("T")
 

@@ -11,10 +11,10 @@ from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.core.platform import is_idle_poller
 from seatrial.objects.attempt import running_attempt
 from seatrial.objects.origin import is_internal, is_user_code, user_location
 from seatrial.objects.sets import FrozenStateSet, SetMirror, StateSet, has_stable_hash
+from seatrial.support.platform import is_idle_poller
 
 _IMPURE_MODULES = {
     *("time", "posix", "nt", "io", "_io", "_socket", "socket", "select"),

@@ -10,20 +10,17 @@ from typing import Any, TypeVar, cast, overload
 
 from attrs import evolve, field, frozen
 
+from seatrial._compat.migrations import mentions_instance
+from seatrial._compat.renamed import renamed
 from seatrial.core import system as core
-from seatrial.core.annotations import class_annotations, signature
-from seatrial.core.catalogue import property_name
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
-from seatrial.core.migrations import mentions_instance
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Property, PropertyKind
-from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
-from seatrial.core.text import Identifier, say
 from seatrial.objects.actions import compile_system
 from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
@@ -43,6 +40,9 @@ from seatrial.objects.system import State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
+from seatrial.registry.catalogue import property_name
+from seatrial.support.annotations import class_annotations, signature
+from seatrial.support.text import Identifier, say
 
 F = TypeVar("F", bound=PropertyFunction)
 

@@ -10,11 +10,11 @@ from typing import Any, ClassVar
 import attrs
 from attrs import frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
 from seatrial.core.process import ProcessId
-from seatrial.core.renamed import renamed
 from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.budgets import Budgets, check_budget

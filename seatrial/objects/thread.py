@@ -14,7 +14,6 @@ from itertools import pairwise
 from types import FunctionType
 from typing import Any
 
-from seatrial.core.annotations import class_annotations
 from seatrial.core.errors import ModelError
 from seatrial.objects.marks import definitions_of, mode_of
 from seatrial.objects.origin import original_code
@@ -23,6 +22,7 @@ from seatrial.objects.threads.loans import SharedReferenceEncoder, SharedReferen
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
 from seatrial.objects.threads.syntax import generated_name, thread_error
 from seatrial.objects.values import Unset
+from seatrial.support.annotations import class_annotations
 
 DONE = "done"
 """The position of a thread that has returned."""

@@ -14,13 +14,10 @@ from functools import cache, cached_property, lru_cache
 from traceback import walk_tb
 from typing import Any
 
-from seatrial.core.annotations import signature
-from seatrial.core.catalogue import property_name
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
-from seatrial.core.text import Identifier
 from seatrial.core.view import ClusterView
 from seatrial.objects.bytecode import Body, layers, reachable
 from seatrial.objects.external import ExternalState
@@ -29,6 +26,9 @@ from seatrial.objects.predicate import located
 from seatrial.objects.preflight import check_runs_as_written
 from seatrial.objects.reason import under_both_readings
 from seatrial.objects.results import Interpreter
+from seatrial.registry.catalogue import property_name
+from seatrial.support.annotations import signature
+from seatrial.support.text import Identifier
 
 INVARIANT = "hypothesis_stateful_invariant"
 """The attribute that Hypothesis's ``@invariant`` sets on a method."""

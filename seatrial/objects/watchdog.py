@@ -5,9 +5,9 @@ from time import process_time
 from types import TracebackType
 from typing import Any
 
-from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import ModelError
-from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
+from seatrial.support.cleanup import on_finish
+from seatrial.support.platform import POLL_SECONDS, call_with_watchdog
 
 MAX_CALL_SECONDS = 5.0
 """The CPU time that one call may take, in seconds."""

@@ -1,4 +1,4 @@
-"""The built-in scenarios, lemmas and tables, for `seatrial.core.catalogue`.
+"""The built-in scenarios, lemmas and tables, for `seatrial.registry.catalogue`.
 
 Everything is imported lazily, so that checking Raft does not load Kubernetes, Z3 or the translations.
 """
@@ -6,11 +6,7 @@ Everything is imported lazily, so that checking Raft does not load Kubernetes, Z
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from seatrial.core.catalogue import COMMAND
 from seatrial.core.scenario import Scenario
-
-REAL = {"etcd": "seatrial.real.scenarios:on_etcd", COMMAND: "seatrial.real.scenarios:on_command"}
-"""Real implementations by name: see `seatrial.core.catalogue.real_implementations`."""
 
 
 def _raft() -> tuple[Scenario, ...]:

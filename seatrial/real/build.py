@@ -9,9 +9,9 @@ from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from seatrial.core import platform
-from seatrial.core.cache import cache, mark_used
 from seatrial.core.errors import WrongUsage
+from seatrial.support import platform
+from seatrial.support.cache import cache, mark_used
 
 SOURCES = Path(__file__).with_name("go")
 

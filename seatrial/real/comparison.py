@@ -14,13 +14,13 @@ from collections.abc import Iterable
 from seatrial.core.encoding import format_value
 from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.core.text import Text, joined, say
 from seatrial.model.raft import handlers
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.real.server import Beat, InstallSnapshot, RealServer, TimeoutNow, Torn, is_heartbeat
+from seatrial.support.text import Text, joined, say
 
 Observation = dict[str, object]
 """The values to compare, keyed by display name."""

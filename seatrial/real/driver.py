@@ -17,9 +17,9 @@ from threading import Thread
 from typing import IO, Any
 from weakref import finalize
 
-from seatrial.core import platform
 from seatrial.core.errors import WrongUsage
 from seatrial.real.response import Response, first_difference, protocol_error, truncate
+from seatrial.support import platform
 
 RESPONSE_SECONDS = 60.0
 """Seconds to wait for output before concluding that the driver has hung."""

@@ -12,13 +12,13 @@ from seatrial.core.faults import ENVIRONMENT, Spend, budget
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.state import ServerId
 from seatrial.properties.raft.description import RaftDescription
 from seatrial.properties.raft.service.description import ServiceDescription
 from seatrial.real.group import FIRST_LEADER
 from seatrial.real.operations import Attempt, Read, Requests, observe_commit
 from seatrial.real.server import RealServer
+from seatrial.support.text import say
 
 FORWARDING = (
     Parameter("retries", "reads that a server requests again after a timeout", 1),

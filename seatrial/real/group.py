@@ -13,7 +13,6 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import ENVIRONMENT, Spend
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, MessageAction, System
-from seatrial.core.text import Text, say
 from seatrial.model.raft.events import ChangeRequest, ElectionTimeout
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
@@ -48,6 +47,7 @@ from seatrial.real.server import (
     encode_request,
     number_of,
 )
+from seatrial.support.text import Text, say
 
 CRASH_POINTS = ("before", "while", "after")
 

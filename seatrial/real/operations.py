@@ -11,9 +11,9 @@ from seatrial.core.faults import ENVIRONMENT, Environment, Spend
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Outcome, Passed
 from seatrial.core.system import Action, ActionKind
-from seatrial.core.text import say
 from seatrial.model.raft.service.store import GET, Command
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
+from seatrial.support.text import say
 
 OPERATIONS = (
     Parameter("torn", "1 also allows crashes within a step: before, while or after saving", 0, maximum=1),

@@ -6,14 +6,12 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.core.text import say
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.messages import ReadIndexResponse
 from seatrial.model.raft.variants.clients import Sessions
@@ -32,6 +30,8 @@ from seatrial.real.forwarding import FORWARDING, ReadDescription, with_forwardin
 from seatrial.real.group import real_group, with_first_leader
 from seatrial.real.operations import BUDGETS, OPERATIONS, STEP_DOWN, Change
 from seatrial.real.server import InstallSnapshot, RealServer, TimeoutNow
+from seatrial.registry.catalogue import find_scenario
+from seatrial.support.text import say
 
 
 @always(Shape.ONE, RealServer, cites="")

@@ -10,7 +10,6 @@ from collections.abc import Hashable, Iterable, Mapping
 from attrs import evolve, frozen
 
 from seatrial.core.process import Event, Message, Receive
-from seatrial.core.text import say
 from seatrial.model.raft.events import (
     ChangeRequest,
     ClientRequest,
@@ -59,6 +58,7 @@ from seatrial.real.operations import (
     encode_change,
 )
 from seatrial.real.response import Response
+from seatrial.support.text import say
 
 NO_MEMBERS = Configuration(frozenset())
 

@@ -18,7 +18,6 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Outcome
 from seatrial.core.property import Property
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.events import Crash
 from seatrial.model.kubernetes.control_plane import apiserver as kube_apiserver
 from seatrial.model.kubernetes.mutants import apiserver, control, node, store
@@ -32,6 +31,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Role, Server, ServerId, Volatile
 from seatrial.model.raft.variants.new_leader import Prompt
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
+from seatrial.support.text import say
 
 BY_ID = {claim.id: claim for claim in CLAIMS}
 

@@ -13,7 +13,6 @@ from page_languages import FUNCTION_WORDS
 
 from seatrial.article.claim import Claim, Count, Search
 from seatrial.article.claims import CLAIMS
-from seatrial.article.commands.claims import caption_of
 from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, ClaimVerdict, EvidenceResult, exit_code
 from seatrial.article.evidence import counts, messages
 from seatrial.article.render.formatter import Formatter
@@ -23,9 +22,10 @@ from seatrial.article.studies.practice import EXACT_TABLES, cheapest, cost, expo
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_protocol
+from seatrial.cli.article.claims import caption_of
 from seatrial.core.process import ProcessId
 from seatrial.locale.zh_tw import CHINESE
+from seatrial.registry.catalogue import find_protocol
 
 pytestmark = pytest.mark.xdist_group("claims")
 """Use one worker, so that each claim is evaluated once."""

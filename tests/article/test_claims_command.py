@@ -12,13 +12,13 @@ from rich.cells import cell_len
 
 from seatrial.article.claim import Claim
 from seatrial.article.claims import topologies
-from seatrial.article.commands import claims as commands
 from seatrial.article.evaluation import ClaimEvaluator, ClaimResult
 from seatrial.article.render import page
 from seatrial.article.render.formatter import LANGUAGES, Formatter
-from seatrial.checker.cli.main import main
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.article import claims as commands
+from seatrial.cli.main import main
 
 Run = Callable[..., CliResult]
 

@@ -21,9 +21,9 @@ from seatrial.article.render.answer import answer_page, command_of, sentences
 from seatrial.article.render.formatter import Formatter
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_protocol
-from seatrial.core.text import say
 from seatrial.locale.zh_tw import CHINESE
+from seatrial.registry.catalogue import find_protocol
+from seatrial.support.text import say
 
 ROOT = Path(__file__).parents[2]
 
@@ -327,7 +327,7 @@ def test_answer_without_trace_rejects_html_but_allows_markdown(
 ) -> None:
     whole = answered["two-failures"]
     without_trace = evolve(whole, short=whole.short[:1])
-    monkeypatch.setattr("seatrial.article.commands.ask.answer", lambda *_: without_trace)
+    monkeypatch.setattr("seatrial.cli.article.ask.answer", lambda *_: without_trace)
     file = tmp_path / "answer"
     result = run("ask", "two-failures", "--format", "html", "-o", str(file))
     assert_usage_error(result, "has no trace to show as html. Use --format text, json or markdown")

@@ -7,10 +7,10 @@ import pytest
 
 from seatrial.article.studies import elections, raft_time
 from seatrial.article.studies.clock import MS, Experiment, Scheduler, TimedTrace, trial_random
-from seatrial.core.catalogue import scenarios
 from seatrial.model.raft.mutants.votes import NoLogCheckInVote
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
+from seatrial.registry.catalogue import scenarios
 
 RAFT_MUTANTS = sorted(
     {

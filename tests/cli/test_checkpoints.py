@@ -14,9 +14,9 @@ import pytest
 from console import ROOT, CliResult, assert_usage_error, run_in_process
 from filelock import FileLock, SoftFileLock
 
-from seatrial.checker.cli import zoo as zoo_command
-from seatrial.checker.cli.checkpoint import estimate_remaining
 from seatrial.checker.search.checkpoint import HEADER_FILE, LOCK, read_header
+from seatrial.cli import zoo as zoo_command
+from seatrial.cli.checkpoint import estimate_remaining
 from seatrial.model.raft.rules import Raft
 
 Run = Callable[..., CliResult]

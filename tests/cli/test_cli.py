@@ -27,18 +27,18 @@ from console import (
     wait_for_exit,
 )
 
-from seatrial.checker.cli import list as catalogue_command
-from seatrial.checker.cli import main as cli
-from seatrial.checker.cli import prove as prove_command
-from seatrial.checker.cli import screen
-from seatrial.checker.cli.options import ScenarioCommand
-from seatrial.checker.cli.output import publish, write_text
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
-from seatrial.core import catalogue
+from seatrial.cli import list as catalogue_command
+from seatrial.cli import main as cli
+from seatrial.cli import prove as prove_command
+from seatrial.cli import screen
+from seatrial.cli.options import ScenarioCommand
+from seatrial.cli.output import publish, write_text
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma, Row, Table
 from seatrial.core.parameter import RESERVED_NAMES
 from seatrial.core.scenario import Scenario
+from seatrial.registry import catalogue
 
 Run = Callable[..., CliResult]
 
@@ -508,7 +508,7 @@ def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
     file.write_text("older", encoding="utf-8")
     program = f"""if True:
         import os, pathlib, signal
-        from seatrial.checker.cli.output import write_text
+        from seatrial.cli.output import write_text
         os.replace = lambda *_, **__: os._exit(9)  # exit at the last step
         write_text(pathlib.Path({str(file)!r}), "newer")"""
     result = subprocess.run(
@@ -581,7 +581,10 @@ def test_output_option_is_consistent_across_commands(run: Run) -> None:
 )
 def test_output_of_any_command(run: Run, tmp_path: Path, args: str) -> None:
     """The file has the same JSON or text as standard output would, and the text is printed too."""
-    file, command = tmp_path / "report", args.format(ROOT / "traces" / "zoo" / "create-over.json").split()
+    file, command = (
+        tmp_path / "report",
+        args.format(ROOT / "seatrial" / "traces" / "zoo" / "create-over.json").split(),
+    )
     text, json_output = run(*command), run(*command, "--format", "json").out
     result = run(*command, "-o", file)
     assert (result.code, result.err) == (text.code, "")
@@ -1078,7 +1081,7 @@ def test_prove_raft_by_induction(run: Run) -> None:
         ("--mutant", "match-index-regress", "No difference from the proof was found within these bounds: "),
         (
             "--trace",
-            ROOT / "traces" / "zoo" / "match-index-regress.json",
+            ROOT / "seatrial" / "traces" / "zoo" / "match-index-regress.json",
             "The proof allows all 12 steps of this run.",
         ),
     ],

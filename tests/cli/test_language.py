@@ -11,9 +11,9 @@ from markdown_it import MarkdownIt
 from narratives import TRACES
 
 from seatrial import check
-from seatrial.checker.render.language import localize
 from seatrial.checker.trace.file import serialize
-from seatrial.core.text import Identifier, say
+from seatrial.render.language import localize
+from seatrial.support.text import Identifier, say
 
 Run = Callable[..., CliResult]
 

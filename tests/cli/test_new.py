@@ -6,7 +6,7 @@ import pytest
 from console import run_in_process
 
 from seatrial import check
-from seatrial.core.catalogue import examples, find_scenario
+from seatrial.registry.catalogue import examples, find_scenario
 
 Capsys = pytest.CaptureFixture[str]
 

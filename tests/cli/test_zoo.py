@@ -17,8 +17,8 @@ from console import CliResult, assert_usage_error, run_in_process
 from narratives import TRACES
 
 from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.monitoring.source import correct_and_mutated, side_by_side
 from seatrial.checker.mutation import zoo
-from seatrial.checker.mutation.source import correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import (
     Controls,
     ZooEntry,
@@ -28,14 +28,14 @@ from seatrial.checker.mutation.zoo import (
     simulate_mutant,
     zoo_entries,
 )
-from seatrial.checker.render.text import zoo as rendered
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import scenarios
 from seatrial.core.rule import mutant_of
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import System
+from seatrial.registry.catalogue import scenarios
+from seatrial.render.text import zoo as rendered
 
 Run = Callable[..., CliResult]
 

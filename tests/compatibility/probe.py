@@ -116,7 +116,7 @@ def describe_signature(function):
     if [p.name for p in parameters if p.kind in {p.VAR_POSITIONAL, p.VAR_KEYWORD}] == ["args", "kwargs"]:
         return {"()": ANY}  # an adapter that forwards its arguments; the programs test those
     named = [p for p in parameters if p.kind not in {p.VAR_POSITIONAL, p.VAR_KEYWORD}]
-    # `seatrial.core.renamed` keeps accepting the released keywords, so describe those.
+    # `seatrial._compat.renamed` keeps accepting the released keywords, so describe those.
     target = function.__init__ if inspect.isclass(function) else function
     released = {new: old for old, new in getattr(target, "renamed_keywords", {}).items()}
     named = [p.replace(name=released.get(p.name, p.name)) for p in named]
@@ -175,7 +175,7 @@ def part_of(case):
 
 def observe(release, *, until, recording):
     """Return the results by command, or by import."""
-    cli = resolve_name("checker.cli" if release.name == "f8a2c34" else "seatrial.checker.cli.main")
+    cli = resolve_name("checker.cli" if release.name == "f8a2c34" else "seatrial.cli.main")
     results = {"options": describe_command(cli.seatrial)}
     recorded = set() if recording else None
     for name in read_lines(release / "imports.txt"):

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 from seatrial import replay
-from seatrial.checker.trace.citation import make_citation
+from seatrial.checker.citation import make_citation
 from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.library import find_trace
-from seatrial.core.modules import load_module
+from seatrial.registry.modules import load_module
 
 PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
 
@@ -49,7 +49,7 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
     del sys.modules[module]
     monkeypatch.setattr(sys, "path", [*sys.path])
-    monkeypatch.setattr("seatrial.core.modules._directories", [])
+    monkeypatch.setattr("seatrial.registry.modules._directories", [])
     load_module(str(PROGRAMS / f"{module}.py"), module)
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from platformdirs import user_cache_path
 
-from seatrial.core.cache import MAX_UNUSED_SECONDS, cache, mark_used
+from seatrial.support.cache import MAX_UNUSED_SECONDS, cache, mark_used
 
 
 def test_missing_home_directory_behaves_like_an_unwritable_one(monkeypatch: pytest.MonkeyPatch) -> None:

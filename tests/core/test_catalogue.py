@@ -12,13 +12,13 @@ import dining
 import pytest
 from attrs import evolve
 
-from seatrial.core import catalogue
-from seatrial.core.catalogue import find_lemma, find_mutant, find_property, find_scenario, find_table
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.parameter import NameSet, Parameter
 from seatrial.core.rule import overridden
 from seatrial.core.scenario import Scenario
 from seatrial.properties.raft.scenarios import RAFT
+from seatrial.registry import catalogue
+from seatrial.registry.catalogue import find_lemma, find_mutant, find_property, find_scenario, find_table
 
 
 def scenario_with(

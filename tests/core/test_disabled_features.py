@@ -3,8 +3,8 @@
 import pytest
 
 from seatrial.checker.check import check
-from seatrial.core.catalogue import scenarios
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.catalogue import scenarios
 
 
 @pytest.mark.slow_except(

@@ -7,11 +7,11 @@ from attrs import evolve
 
 from seatrial import Fuzz
 from seatrial.checker.check import check
-from seatrial.checker.cli.main import main
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.main import main
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import guarded
 from seatrial.core.liveness import Fairness, eventually

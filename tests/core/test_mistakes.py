@@ -18,7 +18,6 @@ from seatrial import Fuzz
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.core import (
@@ -38,6 +37,7 @@ from seatrial.core import (
     sometimes,
 )
 from seatrial.core.errors import WrongUsage
+from seatrial.render.text.simulation import render_simulation
 
 A, B = ProcessId("a"), ProcessId("b")
 

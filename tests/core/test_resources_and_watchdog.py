@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from seatrial.core import platform
+from seatrial.support import platform
 
 V1 = "4:cpu,memory:/a/b", "1 1 0:1 / {} rw - cgroup cgroup rw,cpu,memory"
 V2 = "0::/a/b", "1 1 0:1 / {} rw shared:9 - cgroup2 cgroup2 rw"

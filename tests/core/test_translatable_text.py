@@ -4,9 +4,9 @@ import pickle
 
 import pytest
 
-from seatrial.core import catalogue
-from seatrial.core.text import Text, joined, listed, say
 from seatrial.locale import translated
+from seatrial.registry import catalogue
+from seatrial.support.text import Text, joined, listed, say
 
 TWO_LEADERS = say("{} and {} both lead", "n1", "n2")
 GERMAN = {

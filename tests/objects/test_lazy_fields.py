@@ -13,7 +13,7 @@ from outcomes import counts, search, steps
 
 from seatrial import Process, Shared, System, WrongUsage, may, require
 from seatrial.checker.search.engines import COMPILED
-from seatrial.core.modules import load_module
+from seatrial.registry.modules import load_module
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 

@@ -9,9 +9,9 @@ import pytest
 
 from seatrial import InFlight, Process, System, check, may, require, will
 from seatrial.checker.check import check as search
-from seatrial.checker.render.text.report import render_report
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.scenario import Scenario
+from seatrial.render.text.report import render_report
 
 
 class Lamp(Process):

@@ -270,7 +270,7 @@ def failure_message(monkeypatch: pytest.MonkeyPatch, changes: Changes, error=Ass
         assert before in source
         source = source.replace(before, after)
     # Some changes make the space infinite: bound the work, not the time.
-    monkeypatch.setattr("seatrial.checker.assertion.Limits", lambda seconds: Limits(states=20_000))
+    monkeypatch.setattr("seatrial.testing.assertion.Limits", lambda seconds: Limits(states=20_000))
     module = ModuleType("changed_lock")
     monkeypatch.setitem(sys.modules, module.__name__, module)
     with pytest.raises(error) as excinfo:  # noqa: PT012  # either line may raise

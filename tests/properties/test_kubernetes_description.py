@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
@@ -31,8 +30,9 @@ from seatrial.model.kubernetes.store.objects import Address, Lease, NodeName, Po
 from seatrial.model.kubernetes.store.state import ETCD, Store, Tail, store_of
 from seatrial.properties.kubernetes.disabled import disabled_reason
 from seatrial.properties.kubernetes.parameters import MUTANTS
+from seatrial.render.text.trace import render_trace
 
-ZOO = Path(__file__).parents[2] / "traces" / "zoo"
+ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 W1, W2 = NodeName("w1"), NodeName("w2")
 API, KUBELET = ProcessId("apiserver-cp1"), ProcessId("kubelet-w1")

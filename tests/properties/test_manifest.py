@@ -15,7 +15,7 @@ from tiers import marks_for
 from seatrial.checker.mutation.zoo import Controls, ZooEntry, zoo_entries
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.file import load
-from seatrial.core.catalogue import scenarios
+from seatrial.registry.catalogue import scenarios
 
 ROOT = Path(__file__).parents[2]
 OUTCOMES = manifest.read()
@@ -70,7 +70,7 @@ def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: s
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)
     assert report.result.untriggered == (), "a liveness property holds only because it is never triggered"
     if mutant is not None:
-        committed = load(ROOT / "traces" / "zoo" / f"{mutant}.json")
+        committed = load(ROOT / "seatrial" / "traces" / "zoo" / f"{mutant}.json")
         assert report.trace is not None
         assert (committed.id, committed.property, committed.loop) == (
             *(report.trace.id, report.trace.property, report.trace.loop),

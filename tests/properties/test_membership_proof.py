@@ -17,10 +17,10 @@ from seatrial.checker.proof.induction import (
 )
 from seatrial.checker.proof.mutant import analyze_run
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_scenario
 from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as PROOF
+from seatrial.registry.catalogue import find_scenario
 
-ZOO = Path(__file__).parents[2] / "traces" / "zoo"
+ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 
 @pytest.mark.slow

@@ -13,7 +13,7 @@ from console import run_in_process
 from seatrial.checker import proof
 from seatrial.checker.proof.hints import compute_hints
 from seatrial.checker.proof.solver import interruptible, solve
-from seatrial.core.catalogue import find_induction
+from seatrial.registry.catalogue import find_induction
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="os.kill cannot send SIGINT on Windows")
 

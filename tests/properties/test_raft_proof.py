@@ -17,17 +17,17 @@ from seatrial.checker.proof.induction import (
     symbolic_transition,
 )
 from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
-from seatrial.checker.render.text.induction import render_analysis
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.lemma import Conjunct
 from seatrial.core.rule import mutant
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, last_index, term_at
 from seatrial.model.raft.variants.etcd import EtcdPreVote
 from seatrial.properties.raft.proof import RAFT_IS_SAFE as PROOF
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.text.induction import render_analysis
 
-ZOO = Path(__file__).parents[2] / "traces" / "zoo"
+ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 STEPS = {step.name: step for step in PROOF.steps}
 

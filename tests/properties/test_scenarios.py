@@ -9,7 +9,6 @@ from attrs import fields
 from seatrial.checker.check import check
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core.catalogue import scenarios
 from seatrial.core.errors import WrongUsage
 from seatrial.core.rule import Rule, mutants_in, rules_of
 from seatrial.core.scenario import Scenario
@@ -30,6 +29,7 @@ from seatrial.properties.kubernetes.parameters import MUTANTS as KUBERNETES_MUTA
 from seatrial.properties.raft.operations import PARTITIONED, REPLACED
 from seatrial.properties.raft.parameters import build_raft, validate_prevote, with_defaults
 from seatrial.properties.raft.scenarios import RAFT, RAFT_SCENARIOS
+from seatrial.registry.catalogue import scenarios
 
 MUTANTS = mutants_in(votes, logs, commitment, disks, leases, membership)
 MUTATION_TESTS = {

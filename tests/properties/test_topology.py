@@ -16,7 +16,6 @@ from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.table import confirm
 from seatrial.checker.trace.file import trace_id
-from seatrial.core.catalogue import find_table
 from seatrial.core.lemma import lemmas_in
 from seatrial.model.kubernetes.topology import Kind, Topology, external, stacked
 from seatrial.model.raft.quorum import majority
@@ -31,6 +30,7 @@ from seatrial.properties.kubernetes.topology import (
     survived,
 )
 from seatrial.properties.lemmas import topology as topology_lemmas
+from seatrial.registry.catalogue import find_table
 
 SEARCHED = [
     pytest.param(topology, id=str(topology), marks=[pytest.mark.deep] * (len(topology.hosts) > 3))

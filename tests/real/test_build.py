@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
 from seatrial.real.build import etcd
-from seatrial.real.command import driver
 
 FAKE_GO = """#!/bin/sh
 echo "$@" >> "$GO_LOG"
@@ -56,7 +56,7 @@ def test_build_command_prints_driver_paths(go_log: Path) -> None:
 
 
 def test_a_windows_driver_is_an_exe(go_log, monkeypatch):
-    monkeypatch.setattr("seatrial.core.platform.WINDOWS", True)
+    monkeypatch.setattr("seatrial.support.platform.WINDOWS", True)
     (program,) = etcd()
     assert program.endswith(".exe")
     assert Path(program).is_file()

@@ -9,8 +9,8 @@ import pytest
 from click.testing import CliRunner
 
 from seatrial.checker.check import check
+from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
-from seatrial.real.command import driver
 from seatrial.real.conformance import ConformanceError, check_conformance
 
 TOY = Path(__file__).parents[2] / "examples" / "python" / "toy_raft.py"

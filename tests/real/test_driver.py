@@ -78,7 +78,7 @@ def test_long_response_with_windows_line_ending():
     ],
 )
 def test_windows_commands_keep_their_backslashes(command, argv, monkeypatch):
-    monkeypatch.setattr("seatrial.core.platform.WINDOWS", True)
+    monkeypatch.setattr("seatrial.support.platform.WINDOWS", True)
     assert argv == split_command(command) == split_command(join_command(argv))
 
 

@@ -15,12 +15,10 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.report import Report
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.file import load, make_trace, serialize
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.process import Event, Message, Receive
 from seatrial.core.system import Action
 from seatrial.model.raft.events import ElectionTimeout, LeaderTimeout
@@ -28,6 +26,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.real.server import Beat
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.text.trace import render_trace
 
 ROOT = Path(__file__).parents[2]
 TOY = ROOT / "examples" / "python" / "toy_raft.py"

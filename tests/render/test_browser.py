@@ -20,10 +20,10 @@ from postmen import letters_narrative
 from prerequisites import missing, required_module
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.teaching.play import LivePage, encode_run, play_html
-from seatrial.checker.teaching.server import PageServer
 from seatrial.checker.trace.replay import replay
+from seatrial.render.html.page import trace_html
+from seatrial.teaching.play import LivePage, encode_run, play_html
+from seatrial.teaching.server import PageServer
 
 pytestmark = pytest.mark.slow
 

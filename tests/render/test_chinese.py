@@ -20,10 +20,10 @@ from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_scenario, inductions, phrases, scenarios
 from seatrial.core.scenario import Scenario
-from seatrial.core.text import say
 from seatrial.locale import translated
+from seatrial.registry.catalogue import find_scenario, inductions, phrases, scenarios
+from seatrial.support.text import say
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "tools"))
 

@@ -14,9 +14,9 @@ from hypothesis import strategies as st
 from systems.controls import CONTROLS, controls
 
 from seatrial import CheckFailed, Fuzz, audit_cluster, check
-from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.trace.file import load, serialize
-from seatrial.core.printable import display_json, printable, printable_json
+from seatrial.render import TRACE_FORMATS
+from seatrial.support.printable import display_json, printable, printable_json
 
 MODULE = "systems.controls"
 SCENARIO = f"{MODULE}:controls"

@@ -14,11 +14,11 @@ from console import run_in_process
 from narratives import TRACES
 from pages import ParsedPage
 
-from seatrial.checker.teaching.course import load_course, load_courses
-from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import find_trace
 from seatrial.core.errors import WrongUsage
+from seatrial.teaching.course import load_course, load_courses
+from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
 

@@ -23,15 +23,15 @@ from random_systems import scenarios
 from toys import one_token
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render.html.diagram import Diagram, DiagramRun
-from seatrial.checker.render.html.layout import lay_out
-from seatrial.checker.render.html.page import environment, trace_html
-from seatrial.checker.render.html.page import read as read_file
-from seatrial.checker.render.html.view import Page
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.narrative import Flight, Moment, ProcessView, StateView
 from seatrial.checker.trace.narrator import Narrator, narrate
 from seatrial.core.scenario import Scenario
+from seatrial.render.html.diagram import Diagram, DiagramRun
+from seatrial.render.html.layout import lay_out
+from seatrial.render.html.page import environment, trace_html
+from seatrial.render.html.page import read as read_file
+from seatrial.render.html.view import Page
 
 COMPLEX_TRACES = (
     "vote-twice",

@@ -33,19 +33,19 @@ from narratives import (
 from prerequisites import required_program
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render import TRACE_FORMATS, dot, markdown, mermaid, phrases
-from seatrial.checker.render.dot import trace_dot
-from seatrial.checker.render.formats import render_in_format
-from seatrial.checker.render.itf import trace_itf
-from seatrial.checker.render.markdown import trace_markdown
-from seatrial.checker.render.mermaid import trace_mermaid
-from seatrial.checker.render.regression_test import trace_pytest
-from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.file import Trace, trace_id
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Description
+from seatrial.render import TRACE_FORMATS, dot, markdown, mermaid, phrases
+from seatrial.render.dot import trace_dot
+from seatrial.render.formats import render_in_format
+from seatrial.render.itf import trace_itf
+from seatrial.render.markdown import trace_markdown
+from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.regression_test import trace_pytest
+from seatrial.render.text.trace import render_trace
 
 Run = Callable[..., CliResult]
 

@@ -18,15 +18,15 @@ from narratives import TRACES, stored_replay, zoo_replay, zoo_trace
 from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
-from seatrial.checker.render.html.bilingual import Bilingual
-from seatrial.checker.teaching.course import load_course, match_pictures
-from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 from seatrial.checker.trace.file import load, trace_id
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
-from seatrial.core.plural import plural
 from seatrial.locale import translated
+from seatrial.render.html.bilingual import Bilingual
+from seatrial.support.text import plural
+from seatrial.teaching.course import load_course, match_pictures
+from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 
 Run = Callable[..., CliResult]
 

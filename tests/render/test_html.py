@@ -19,17 +19,17 @@ from page_languages import FUNCTION_WORDS, HAN, texts_by_language
 from pages import TRACES, ParsedPage, long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
 
-from seatrial.checker.render.html.bilingual import Bilingual, to_bilingual
-from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.html.steps import MIN_ELIDED_LENGTH, elide_common_text
-from seatrial.checker.render.html.view import Page
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import load, make_trace
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.core.catalogue import find_scenario
 from seatrial.properties.raft.liveness import a_leader_is_elected
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.render.html.page import trace_html
+from seatrial.render.html.steps import MIN_ELIDED_LENGTH, elide_common_text
+from seatrial.render.html.view import Page
 
 LONGEST = "partial-connectivity-livelock"
 """The trace with the most steps, 34; it is a lasso."""
@@ -382,7 +382,7 @@ def test_text_is_classified_by_language() -> None:
 
 def test_template_strings_are_translated() -> None:
     pattern = re.compile(r'(?:say|gettext|button|key|legend|filter)\((?:"[\w-]+", )?"([^"]+)"')
-    directory = ROOT / "seatrial/checker/render/html/templates"
+    directory = ROOT / "seatrial/render/html/templates"
     strings = {text for file in directory.iterdir() for text in pattern.findall(file.read_text("utf-8"))}
     assert len(strings) > 120
     assert [text for text in sorted(strings) if to_bilingual(text).chinese is None] == []

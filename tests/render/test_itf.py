@@ -12,9 +12,9 @@ import pytest
 
 from seatrial import Process, System, core, may, require, scenario
 from seatrial.checker.check import check
-from seatrial.checker.render.itf import trace_itf
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.trace.replay import Replay
+from seatrial.render.itf import trace_itf
 
 itf_py = pytest.importorskip("itf_py", reason="itf-py is not installed")
 

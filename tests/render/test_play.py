@@ -18,17 +18,17 @@ from console import ROOT
 from prerequisites import required_program
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.cli.main import main
-from seatrial.checker.cli.play import trace_from_link
-from seatrial.checker.render.html.page import read
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.teaching.play import LivePage, build_page_data, play_html, with_correct_variant
-from seatrial.checker.teaching.server import PageServer
-from seatrial.checker.teaching.transition_table import transition_table
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.main import main
+from seatrial.cli.play import trace_from_link
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.system import GlobalState
+from seatrial.render.html.page import read
+from seatrial.teaching.play import LivePage, build_page_data, play_html, with_correct_variant
+from seatrial.teaching.server import PageServer
+from seatrial.teaching.transition_table import transition_table
 
 WALK = """
 const [address, steps, depth] = process.argv.slice(1);
@@ -209,7 +209,7 @@ def test_play_command_writes_small_self_contained_page(
 def test_oversized_or_infinite_model_is_rejected(
     scenario: str, parameters: dict[str, int | None], message: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("seatrial.checker.teaching.transition_table.MAX_REACTIONS", 1_000)
+    monkeypatch.setattr("seatrial.teaching.transition_table.MAX_REACTIONS", 1_000)
     with pytest.raises(WrongUsage, match=rf"{scenario} does not fit in a file: .*{message}.* [Oo]mit -o"):
         play_html(make_case(scenario, parameters), max_states=1_000)
 

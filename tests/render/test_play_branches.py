@@ -7,11 +7,11 @@ from test_play import assert_walk_matches_model, random_walks
 
 from seatrial import check
 from seatrial.checker.case import make_case
-from seatrial.checker.cli.play import trace_from_link
-from seatrial.checker.teaching.play import LivePage, build_page_data, encode_run, with_correct_variant
-from seatrial.checker.teaching.server import PageServer
-from seatrial.checker.teaching.transition_table import transition_table
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.play import trace_from_link
+from seatrial.teaching.play import LivePage, build_page_data, encode_run, with_correct_variant
+from seatrial.teaching.server import PageServer
+from seatrial.teaching.transition_table import transition_table
 
 REGISTER = "systems.registers:register"
 MUTANTS = ["systems.registers:Stale", "systems.registers:Eager", "systems.registers:Forgetful"]

@@ -14,10 +14,10 @@ from numpy import base_repr
 from prerequisites import required_program
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render.html.page import read
-from seatrial.checker.render.svg.strip import picture_svg
-from seatrial.checker.teaching.play import LivePage, build_page_data, play_html
-from seatrial.checker.teaching.server import PageServer
+from seatrial.render.html.page import read
+from seatrial.render.svg.strip import picture_svg
+from seatrial.teaching.play import LivePage, build_page_data, play_html
+from seatrial.teaching.server import PageServer
 
 NO_QUORUM = ("kubernetes-topology", {"dead": "cp1,cp2"})
 NO_PICTURES = "too many states to include their pictures"
@@ -176,7 +176,7 @@ def test_picture_marks_what_the_step_changed(visit, make_page):
 
 @pytest.mark.slow
 def test_page_with_too_many_pictures_says_so_and_keeps_its_cards(visit, monkeypatch):
-    monkeypatch.setattr("seatrial.checker.teaching.picture_table.MAX_PICTURES", 1)
+    monkeypatch.setattr("seatrial.teaching.picture_table.MAX_PICTURES", 1)
     body = visit(play_html(make_case(*NO_QUORUM), "en"))
     assert NO_PICTURES in body
     assert ["cp1", "cp2"] == re.findall(r'class="process[^"]* down[^>]*><h2>(\w+)', body)
@@ -185,5 +185,5 @@ def test_page_with_too_many_pictures_says_so_and_keeps_its_cards(visit, monkeypa
 def test_pictures_are_dropped_before_a_page_is_refused_for_its_size(monkeypatch):
     case = make_case(*NO_QUORUM)
     size = len(play_html(case))
-    monkeypatch.setattr("seatrial.checker.teaching.play.MAX_BYTES", size - 1)
+    monkeypatch.setattr("seatrial.teaching.play.MAX_BYTES", size - 1)
     assert len(play_html(case)) < size

@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from narratives import ZOO_MUTANTS, each_trace, replay_of_run, runs, zoo_narrative
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render import shiviz
-from seatrial.checker.render.shiviz import trace_shiviz
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
+from seatrial.render import shiviz
+from seatrial.render.shiviz import trace_shiviz
 
 DEFAULT_PATTERN = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
 """ShiViz's default event pattern, from its documentation."""

@@ -5,9 +5,9 @@ import re
 import pytest
 from console import assert_usage_error, run_in_process
 
-from seatrial.checker.render.text.tables import render_table
 from seatrial.checker.table import Confirmation
-from seatrial.core.catalogue import tables
+from seatrial.registry.catalogue import tables
+from seatrial.render.text.tables import render_table
 
 TERMS = {"etcd", "External", "JSON", "Pod", "Stacked"}
 """The words that stay in English."""

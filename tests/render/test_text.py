@@ -15,20 +15,20 @@ from narratives import trace_of, zoo_replay
 
 from seatrial.checker.case import Case
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
-from seatrial.checker.render.phrases import sentence
-from seatrial.checker.render.text import lines as text_lines
-from seatrial.checker.render.text.catalogue import listing_json, render_listing
-from seatrial.checker.render.text.lines import WIDTH, paragraph
-from seatrial.checker.render.text.report import render_report
-from seatrial.checker.render.text.tables import proofs_json, render_proof, render_summary
-from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.step import FieldChange, Step
-from seatrial.core import catalogue
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
+from seatrial.registry import catalogue
+from seatrial.render.phrases import sentence
+from seatrial.render.text import lines as text_lines
+from seatrial.render.text.catalogue import listing_json, render_listing
+from seatrial.render.text.lines import WIDTH, paragraph
+from seatrial.render.text.report import render_report
+from seatrial.render.text.tables import proofs_json, render_proof, render_summary
+from seatrial.render.text.trace import render_trace
 
 
 @pytest.fixture(autouse=True)

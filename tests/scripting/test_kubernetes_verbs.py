@@ -15,11 +15,11 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from seatrial import Cluster, NotPossible, WrongUsage, replay
 from seatrial.checker.case import make_case
-from seatrial.checker.render import TRACE_FORMATS
-from seatrial.core.catalogue import find_scenario
 from seatrial.model.kubernetes.mutants.node import KeepOldBackends
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.properties.kubernetes.scenarios import SCENARIOS
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render import TRACE_FORMATS
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 STORIES = runpy.run_path(str(EXAMPLES / "test_kubernetes_stories.py"))

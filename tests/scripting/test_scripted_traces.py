@@ -8,10 +8,10 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
-from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import serialize
 from seatrial.model.raft.rules import Raft
+from seatrial.render import TRACE_FORMATS
 
 TITLE, FIRST, SECOND = "A <b>leader</b> & {0} votes", "the beginning", "Then *n1* is <cut> off\u202e"
 

@@ -25,7 +25,7 @@ from seatrial import (
 )
 from seatrial.checker.case import make_case
 from seatrial.checker.search.runs import states_of
-from seatrial.core.catalogue import scenarios
+from seatrial.registry.catalogue import scenarios
 
 STORIES = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "test_raft_stories.py"))
 

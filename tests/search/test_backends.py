@@ -10,7 +10,7 @@ from console import ROOT, assert_usage_error, run_in_process, start_subprocess, 
 
 from seatrial.checker.jit import dispatch, loader
 from seatrial.checker.search.compiled import kernels
-from seatrial.core import platform
+from seatrial.support import platform
 
 pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
 

@@ -13,17 +13,17 @@ import seatrial
 from seatrial import Process, System, may, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, confirm_vacuity
+from seatrial.checker.fuzzing import macro_search
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.mutation.monitor import RuleMonitor
+from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.proof import mutant
-from seatrial.checker.render.text.induction import render_analysis
 from seatrial.checker.search import budget
-from seatrial.checker.search.compiled import macro_search
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.core.catalogue import find_induction
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.catalogue import find_induction
+from seatrial.render.text.induction import render_analysis
 
 GIB = 2**30
 MACHINE: dict[str, int] = {}
@@ -32,7 +32,7 @@ MACHINE: dict[str, int] = {}
 @pytest.fixture(autouse=True)
 def machine(monkeypatch):
     MACHINE.update(now=0, resident=0, available=8 * GIB)
-    monkeypatch.setattr("seatrial.checker.clock.monotonic", lambda: MACHINE["now"])
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: MACHINE["now"])
     monkeypatch.setattr(budget.clock, "_state", (0.0, None))
     monkeypatch.setattr(budget, "resident_bytes", lambda: MACHINE["resident"])
     monkeypatch.setattr(budget, "available_memory", lambda: MACHINE["available"])

@@ -6,13 +6,13 @@ import macro_step_oracle
 import pytest
 
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.macro_search import _Search, search_macro_steps
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.budget import Budget
-from seatrial.checker.search.compiled.macro_search import _Search, search_macro_steps
 from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.core.system import GlobalState, System
+from seatrial.render.text.simulation import render_simulation
 
 ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 

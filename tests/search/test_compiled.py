@@ -19,13 +19,13 @@ from seatrial.checker.search.compiled.arrays import Visited
 from seatrial.checker.search.compiled.kernels import interleave
 from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
 from seatrial.checker.search.compiled.worker import Worker, WorkerPool
-from seatrial.checker.search.resources import with_large_stack
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Message, Outcome, ProcessId
 from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.support.resources import with_large_stack
 
 
 @pytest.mark.parametrize(

@@ -12,9 +12,9 @@ from seatrial.checker.search import reference
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.process import Event, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.registry.catalogue import find_scenario
 
 OUTCOMES = manifest.read()
 QUICK_STATES, SLOW_STATES, DEEP_STATES = 300, 3_000, 200_000

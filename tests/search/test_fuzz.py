@@ -6,7 +6,6 @@ import pytest
 from hypothesis import settings
 
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing import fuzz
 from seatrial.properties.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,
@@ -21,6 +20,7 @@ from seatrial.properties.kubernetes.scenarios import (
     WRITES,
 )
 from seatrial.properties.raft.scenarios import RAFT
+from seatrial.testing import fuzz
 
 
 class ReachesEveryWitness(fuzz.Fuzz):

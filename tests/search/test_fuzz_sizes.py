@@ -18,14 +18,14 @@ from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing import models, shrink_size
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.explorer import Explorer
-from seatrial.checker.fuzzing.pytest_plugin import summary
 from seatrial.checker.fuzzing.table import Table
-from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft
+from seatrial.testing import models, shrink_size
+from seatrial.testing.pytest_plugin import summary
+from seatrial.testing.time_budget import TIME_BUDGET
 
 ROOT = Path(__file__).parents[2]
 QUICK = settings(max_examples=20, stateful_step_count=5, derandomize=True, database=None)
@@ -152,7 +152,7 @@ def test_the_database_replays_the_size():
 @pytest.mark.slow
 def test_a_long_test_keeps_few_models(monkeypatch):
     """The clock advances by a second with each example."""
-    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
     monkeypatch.setattr(models, "MAX_MODELS", 2)
     kept, select = [], models.Models.select
 

@@ -6,7 +6,7 @@ from threading import Thread
 
 import pytest
 
-from seatrial.checker.search.resources import defer_sigint
+from seatrial.support.resources import defer_sigint
 
 pytestmark = pytest.mark.usefixtures("ctrl_c")
 

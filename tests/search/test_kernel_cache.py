@@ -16,8 +16,8 @@ from seatrial.checker.jit import compiler, dispatch, loader
 from seatrial.checker.jit.decorators import inline
 from seatrial.checker.jit.dispatch import Kernel
 from seatrial.checker.jit.primitives import scratch
-from seatrial.core import platform
 from seatrial.core.errors import WrongUsage
+from seatrial.support import platform
 
 pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
 

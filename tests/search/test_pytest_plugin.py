@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from seatrial.checker.fuzzing import pytest_plugin
-from seatrial.checker.fuzzing.time_budget import share
+from seatrial.testing import pytest_plugin
+from seatrial.testing.time_budget import share
 
 PYTHON = os.environ.get("SEATRIAL_PYTEST_PYTHON", sys.executable)
 
@@ -26,7 +26,7 @@ def test_own(request):
 """
 RECORDS_BUDGET = """
 import os
-import seatrial.checker.fuzzing.fuzz as module
+import seatrial.testing.fuzz as module
 
 def record(test, seconds):
     with open(os.environ.get("PYTEST_XDIST_WORKER", "main") + ".budgets", "a") as file:
@@ -170,7 +170,7 @@ import checker, model, properties
 
 def test_own():
     assert checker.OWN and model.OWN and properties.OWN
-    assert not {"numpy", "z3", "seatrial.checker.fuzzing.fuzz"} & sys.modules.keys()
+    assert not {"numpy", "z3", "seatrial.testing.fuzz"} & sys.modules.keys()
 """
     run(tmp_path, files, *arguments)
 

@@ -8,13 +8,13 @@ import pytest
 from hypothesis import settings
 
 from seatrial import Fuzz, Process, System, core, may, require, scenario, will
-from seatrial.checker.cli.main import main
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.recovery import check_recovery
 from seatrial.checker.fuzzing.state_machine import NotRecovered, Violated
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.main import main
 from seatrial.examples.saga import Silent, saga
 
 

@@ -19,16 +19,16 @@ from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Limits, Result, Verdict
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Property, Shape, always, sometimes
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.text.simulation import render_simulation
 
 each_strategy = pytest.mark.parametrize("strategy", Strategy, ids=lambda strategy: strategy.value)
 default_and_plain = pytest.mark.parametrize(
@@ -414,7 +414,7 @@ def test_interrupt_returns_partial_counts(strategy: Strategy) -> None:
 def test_time_limit(monkeypatch: pytest.MonkeyPatch, strategy: Strategy) -> None:
     case = make_case("raft", {})
     batches: list[Any] = []
-    monkeypatch.setattr("seatrial.checker.clock.monotonic", lambda: 0.04 * len(batches))
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: 0.04 * len(batches))
     plan = Plan(runs=500_000, steps=100, strategy=strategy, seconds=0.1)
     result = walk(case.system, case.checked, plan, batches.append)
     assert len(batches) == 3

@@ -21,10 +21,7 @@ from tiers import slow
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
 from seatrial.checker.fuzzing.explorer import FAILURES
-from seatrial.checker.fuzzing.fuzz import Fuzz
-from seatrial.checker.fuzzing.pytest_plugin import summary
 from seatrial.checker.fuzzing.state_machine import Violated, make_state_machine
-from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
@@ -35,6 +32,9 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.mutants.votes import VoteTwice
 from seatrial.properties.raft.scenarios import RAFT
+from seatrial.testing.fuzz import Fuzz
+from seatrial.testing.pytest_plugin import summary
+from seatrial.testing.time_budget import TIME_BUDGET
 
 ROOT = Path(__file__).parents[2]
 KINDS = {"deliver", "send", "request", "time-out", "restart", "heal", "duplicate", "lose", "crash", "cut"}
@@ -170,7 +170,7 @@ def test_invalid_setting_is_rejected(members: Any, message: str, tmp_path: Path)
 
 def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The clock advances by a second each time that the budget is checked."""
-    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
     test = fuzz(tmp_path, scenario=HONEST_TOKEN, settings=settings(QUICK, max_examples=1))
     token = TIME_BUDGET.set(17)
     try:
@@ -181,7 +181,7 @@ def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch
 
 
 def test_time_budget_does_not_hide_an_exception(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
     monkeypatch.setattr("seatrial.checker.fuzzing.explorer.Explorer._begin", lambda *_, **__: 1 / 0)
     token = TIME_BUDGET.set(1)
     try:

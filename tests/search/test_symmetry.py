@@ -8,12 +8,12 @@ from attrs import evolve
 from engine_oracles import build_from_catalogue
 
 from seatrial.checker.search.compiled import search as compiled
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import MutationTest
 from seatrial.core.system import Action, ActionKind, GlobalState, System
+from seatrial.registry.catalogue import find_scenario
 
 OUTCOMES = manifest.read()
 MUTATIONS = [

@@ -9,9 +9,9 @@ import pytest
 from attrs import evolve
 from console import assert_usage_error, run_in_process
 
-from seatrial.checker.cli import prove, screen
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.table import Confirmation, _mismatch, confirm
+from seatrial.cli import prove, screen
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Row, Table
 from seatrial.core.scenario import Scenario

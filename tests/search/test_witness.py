@@ -10,9 +10,9 @@ from console import CliResult, assert_usage_error, run_in_process
 from seatrial import Process, System, may, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.render.text.report import render_report
 from seatrial.checker.search.engines import NAMES, Engine
 from seatrial.checker.trace.file import load
+from seatrial.render.text.report import render_report
 
 Run = Callable[..., CliResult]
 

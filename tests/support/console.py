@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from attrs import frozen
 
-from seatrial.checker.cli.main import main
 from seatrial.checker.jit.loader import COMPILING
+from seatrial.cli.main import main
 
 ROOT = Path(__file__).parents[2]
 SUPPORT_DIR = Path(__file__).parent

@@ -16,10 +16,10 @@ from typing import Any
 from attrs import asdict, frozen
 
 from seatrial.checker.search.verdict import Result
-from seatrial.core.catalogue import find_mutant, find_scenario
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
+from seatrial.registry.catalogue import find_mutant, find_scenario
 
 
 def comparable(result: Result) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, Verdict
-from seatrial.core.catalogue import scenarios
+from seatrial.registry.catalogue import scenarios
 
 FILE = Path(__file__).with_name("manifest.json")
 CONTROLS_FILE = Path(__file__).with_name("controls.json")

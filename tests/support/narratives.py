@@ -17,7 +17,7 @@ from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.step import steps_of
 
-TRACES = Path(__file__).parents[2] / "traces"
+TRACES = Path(__file__).parents[2] / "seatrial" / "traces"
 """The directory of committed traces, from which the gallery is built."""
 
 ZOO_MUTANTS = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))

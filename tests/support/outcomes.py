@@ -2,10 +2,10 @@
 
 from seatrial import scenario
 from seatrial.checker.check import check
-from seatrial.checker.render.text.report import render_report
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
+from seatrial.render.text.report import render_report
 
 
 def search(build, *, after=None, engines=(REFERENCE, COMPILED), **properties):

@@ -10,15 +10,15 @@ from typing import Any
 
 from narratives import TRACES, zoo_narrative
 
-from seatrial.checker.render.html.page import trace_html
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.teaching.course import COURSE, load_course
-from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
-from seatrial.core.catalogue import find_scenario
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.html.page import trace_html
+from seatrial.teaching.course import COURSE, load_course
+from seatrial.teaching.gallery import CAPTIONS, build_gallery
 
 EXTRA_GALLERY_TRACES = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/must-be-odd.json")
 """Traces that tests look for in the gallery, besides those of the course."""

@@ -37,7 +37,7 @@ else:
     del signal.SIGVTALRM, signal.SIGALRM, signal.ITIMER_VIRTUAL, signal.setitimer, os.sysconf, select.poll
 
 from seatrial.__main__ import main
-from seatrial.core import platform
+from seatrial.support import platform
 
 platform.WINDOWS = mode == "win3"
 results = {}

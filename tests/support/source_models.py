@@ -5,7 +5,7 @@ from itertools import count
 
 import pytest
 
-from seatrial.core.modules import load_module
+from seatrial.registry.modules import load_module
 
 _serial = count()
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from console import CliResult, run_in_process
 
-from seatrial.checker.cli import screen
+from seatrial.cli import screen
 
 MUTANT_TEMPLATE = """
 import itertools

@@ -13,10 +13,10 @@ import pytest
 from console import ROOT, CliResult, assert_usage_error, run_in_process
 from narratives import STORED, TRACES, each_trace, trace_of
 
+from seatrial.checker.citation import AUTHOR, YEAR, command_of, make_citation
 from seatrial.checker.mutation.zoo import zoo_entries
-from seatrial.checker.trace.citation import AUTHOR, YEAR, command_of, make_citation
 from seatrial.checker.trace.file import Trace, load, trace_id
-from seatrial.core.catalogue import find_scenario
+from seatrial.registry.catalogue import find_scenario
 
 Run = Callable[..., CliResult]
 

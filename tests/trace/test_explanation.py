@@ -11,22 +11,22 @@ from click.testing import CliRunner
 from seatrial import CheckFailed, Cluster
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.cli.check import check as check_command
-from seatrial.checker.cli.replay import show
-from seatrial.checker.render.summary import summary_text
-from seatrial.checker.render.svg.panels import summary_svg
-from seatrial.checker.render.text.report import render_report
-from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.folding import MAX_CHAPTERS, fold
 from seatrial.checker.trace.narrative import Moment
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.checker.trace.summary import summarize
+from seatrial.cli.check import check as check_command
+from seatrial.cli.replay import show
 from seatrial.core.errors import WrongUsage
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.scenario import Description
-from seatrial.core.text import Identifier
 from seatrial.properties.kubernetes.scenarios import SCENARIOS, TOPOLOGY
+from seatrial.render.summary import summary_text
+from seatrial.render.svg.panels import summary_svg
+from seatrial.render.text.report import render_report
+from seatrial.render.text.trace import render_trace
+from seatrial.support.text import Identifier
 
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 

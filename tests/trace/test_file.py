@@ -255,7 +255,7 @@ def test_lone_surrogate_is_rejected(run: Run, file: Path) -> None:
 
 # Random corruption
 
-COMMITTED = sorted((ROOT / "traces").glob("*/*.json"))
+COMMITTED = sorted((ROOT / "seatrial" / "traces").glob("*/*.json"))
 SMALL = [path for path in COMMITTED if path.stat().st_size < 12_000]
 """Traces that replay quickly."""
 

@@ -11,15 +11,15 @@ from console import CliResult, assert_usage_error
 from hypothesis import settings
 from toys import ANNA, Holder, Token, passing
 
-from seatrial.checker.fuzzing.fuzz import Fuzz
-from seatrial.checker.mutation.deviation import Deviation, format_result
-from seatrial.checker.mutation.monitor import RuleMonitor
+from seatrial.checker.monitoring.deviation import Deviation, format_result
+from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.search.reference import search
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import guarded
 from seatrial.core.process import Event, Message, Outcome, ProcessId
 from seatrial.core.rule import mutant_of, rule
 from seatrial.properties.raft.scenarios import RAFT
+from seatrial.testing.fuzz import Fuzz
 
 Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]

@@ -21,11 +21,7 @@ from postmen import letters_narrative
 from toys import Count, count, counters
 
 from seatrial.checker.case import make_case
-from seatrial.checker.mutation.monitor import RuleMonitor
-from seatrial.checker.render import phrases
-from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.markdown import trace_markdown
-from seatrial.checker.render.text.trace import render_trace
+from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.trace.divergence import prevented_in
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import (
@@ -43,6 +39,10 @@ from seatrial.core.process import Bound, Event, Outcome, ProcessId
 from seatrial.core.property import PropertyKind
 from seatrial.core.rule import mutant_of, rule
 from seatrial.core.system import System
+from seatrial.render import phrases
+from seatrial.render.html.page import trace_html
+from seatrial.render.markdown import trace_markdown
+from seatrial.render.text.trace import render_trace
 
 
 def test_vote_twice() -> None:

@@ -28,9 +28,9 @@ from seatrial.checker.check import check
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import scenarios
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import PropertyKind
+from seatrial.registry.catalogue import scenarios
 
 Run = Callable[..., CliResult]
 
@@ -68,7 +68,7 @@ def test_round_trip(run: Run, file: Path, scenario: str, mutant: str) -> None:
 
 
 def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> None:
-    written = load_json(ROOT / "traces" / "claims" / "backup-rebuilds.json")
+    written = load_json(ROOT / "seatrial" / "traces" / "claims" / "backup-rebuilds.json")
     write(file, written | {"property": "a-restore-loses-nothing"})
     replayed = replay(file)
     assert (replayed.trace.property, replayed.kind) == ("restore-loses-write", PropertyKind.SOMETIMES)
@@ -277,9 +277,11 @@ def test_suggested_import_option_is_escaped(run: Run, file: Path) -> None:
 @pytest.mark.slow
 def test_local_file_does_not_shadow_a_library(tmp_path: Path) -> None:
     """A jinja2.py in the working directory is not imported when rendering HTML."""
-    file = ROOT / "traces" / "claims" / "apiserver-authorises.json"  # its mutant is given as module:Class
+    file = (
+        ROOT / "seatrial" / "traces" / "claims" / "apiserver-authorises.json"
+    )  # its mutant is given as module:Class
     tmp_path.joinpath("jinja2.py").write_text("raise SystemExit('imported')", encoding="utf-8")
-    program = "import sys; sys.path.remove(''); from seatrial.checker.cli.main import main; main()"
+    program = "import sys; sys.path.remove(''); from seatrial.cli.main import main; main()"
     result = subprocess.run(
         [sys.executable, "-c", program, "show", file, "--format", "html"],
         cwd=tmp_path,

@@ -10,7 +10,7 @@ import pytest
 from console import ROOT, run_in_process
 
 from seatrial import Cluster, Fuzz, replay
-from seatrial.checker.trace import reproduction
+from seatrial.checker import reproduction
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
 
 pytestmark = pytest.mark.slow

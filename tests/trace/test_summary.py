@@ -14,7 +14,6 @@ from narratives import STORED, each_trace, stored_replay, trace_of
 from seatrial import Process, System, choose, initially, may, require, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.render.summary import number_ranges, summary_markdown, summary_text
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
@@ -26,6 +25,7 @@ from seatrial.checker.trace.summary import MAX_PHASES, Summary, summarize
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import GlobalState
 from seatrial.examples import gossip, primary_backup, two_phase_commit
+from seatrial.render.summary import number_ranges, summary_markdown, summary_text
 
 FIGURE_8 = "zoo/commit-old-term-by-count"
 

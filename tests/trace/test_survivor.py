@@ -9,7 +9,7 @@ from console import CliResult
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import search_case
-from seatrial.checker.mutation.deviation import RuleCalls
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 

@@ -11,8 +11,8 @@ from narratives import zoo_trace
 from trace_files import VOTE_TWICE_TRACE, edited_trace, write
 
 from seatrial import check, replay
-from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
-from seatrial.core import modules
+from seatrial.registry import modules
+from seatrial.support.quantities import parse_integer, parse_mebibytes, parse_seconds
 
 MODEL = """
 from seatrial import Process, System, may, scenario

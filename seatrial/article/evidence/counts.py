@@ -14,8 +14,8 @@ from seatrial.article.studies.practice import (
     exponential_wait,
     format_price,
 )
-from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import stacked
+from seatrial.support.text import say
 
 UP = Fraction(99, 100)
 """The probability that a host is up. Hosts fail independently."""

@@ -10,7 +10,6 @@ from seatrial.core.parameter import NameSet, Parameter
 from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.system import ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.events import ChangeRequest, ClientRequest, Crash, Restart, SendAppendEntries
 from seatrial.model.raft.group import MembershipBounds, membership_group, servers_of
 from seatrial.model.raft.initial_states import with_crashed, with_entry
@@ -21,6 +20,7 @@ from seatrial.model.raft.variants.membership import Membership, SingleChange
 from seatrial.properties.raft.operations import REPLACED_ONE, names_of, servers_in_mask
 from seatrial.properties.raft.parameters import invalid
 from seatrial.properties.raft.safety import election_safety, leader_completeness
+from seatrial.support.text import say
 
 Values = Mapping[str, Any]
 

@@ -12,7 +12,6 @@ from attrs import evolve
 from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -27,6 +26,7 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.liveness import BUSY
 from seatrial.properties.kubernetes.store import stores_and_users
 from seatrial.properties.kubernetes.traffic import stale_backend
+from seatrial.support.text import say
 
 Parts = tuple[ProcessState, ...]
 

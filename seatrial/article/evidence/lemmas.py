@@ -10,11 +10,11 @@ from typing import Any
 from z3 import And, Implies, Not
 
 from seatrial.core.lemma import lemma
-from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Kind, tolerated_by
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.symbolic import symbolic_int
 from seatrial.properties.lemmas.topology import external_survives, stacked_survives
+from seatrial.support.text import say
 
 Assignment = Mapping[str, Any]
 

@@ -8,9 +8,9 @@ from seatrial.article.evidence.kubernetes_scenarios import NODE, STORE_ON_RAFT
 from seatrial.article.evidence.outages import DOOR
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.scenario import Scenario
-from seatrial.core.text import say
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.rules import Raft
+from seatrial.support.text import say
 
 APISERVER, MEMBER = "kube-apiserver", "etcd"
 

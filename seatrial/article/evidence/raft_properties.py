@@ -8,10 +8,10 @@ from collections.abc import Iterator
 
 from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.property import PropertyResult, Shape, always, each_step
-from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Role, Server
 from seatrial.properties.raft.liveness import RANDOM
+from seatrial.support.text import say
 
 Servers = tuple[Server, ...]
 

@@ -7,7 +7,7 @@ from seatrial.article.claim import Trials
 from seatrial.article.studies import elections
 from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import Row
-from seatrial.core.text import joined, say
+from seatrial.support.text import joined, say
 
 Rows = Sequence[Row]
 

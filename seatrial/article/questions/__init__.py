@@ -10,8 +10,8 @@ from seatrial.article.questions import cluster, members, store
 from seatrial.article.questions.nearest import STOP_WORDS, Entry, nearest
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import instances_in
-from seatrial.core.text import say
 from seatrial.locale import LANGUAGES, spaced, translated
+from seatrial.support.text import say
 
 QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster), Question)
 

@@ -8,12 +8,12 @@ from seatrial.article.question import AnsweredQuestion, LineResult
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import table_lines, trace_lines
 from seatrial.article.render.report import evidence_json
-from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
-from seatrial.checker.trace.reproduction import options_of, search_command
+from seatrial.checker.reproduction import options_of, search_command
 from seatrial.core.encoding import Json
 from seatrial.core.lemma import Lemma
 from seatrial.core.rule import description_of
 from seatrial.locale import LANGUAGES
+from seatrial.render.html.bilingual import Bilingual, Caption, to_bilingual
 
 INTRODUCTION = (
     "Each answer is computed on demand from evidence: a search that exhausts a small cluster's states or "

@@ -7,7 +7,7 @@ from seatrial.article.render.plot import Axis, Chart, Curve, Panel, fitted_panel
 from seatrial.article.studies import practice
 from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import ExperimentResult, Row, StudyResult
-from seatrial.core.text import say
+from seatrial.support.text import say
 
 PANELS = {
     "randomness": "Varying the randomness",

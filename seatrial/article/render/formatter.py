@@ -8,8 +8,8 @@ from seatrial.article.claim import Count, Search
 from seatrial.article.evaluation import ClaimResult, ClaimVerdict, EvidenceResult
 from seatrial.article.studies.study import Columns
 from seatrial.core.lemma import Lemma
-from seatrial.core.text import joined, say
 from seatrial.locale import LANGUAGES, translated
+from seatrial.support.text import joined, say
 
 MARKS = {True: "✓", False: "✗", None: "?"}
 

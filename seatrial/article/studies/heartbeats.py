@@ -16,9 +16,9 @@ from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
 from seatrial.core.process import Message
 from seatrial.core.system import GlobalState
-from seatrial.core.text import say
 from seatrial.model.raft.events import ElectionTimeout, SendHeartbeat
 from seatrial.model.raft.state import Role, ServerId
+from seatrial.support.text import say
 
 ROUNDS = 20
 """Heartbeat intervals in a trial whose fault affects all followers."""

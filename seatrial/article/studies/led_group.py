@@ -10,12 +10,12 @@ from attrs import evolve, frozen
 
 from seatrial.core.process import Event
 from seatrial.core.system import GlobalState, System
-from seatrial.core.text import say
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
 from seatrial.model.raft.group import RaftBounds, group_from_rules, servers_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
+from seatrial.support.text import say
 
 UNBOUNDED = 10**9
 """A bound that no simulation reaches."""

@@ -11,10 +11,10 @@ from fractions import Fraction
 from attrs import field, frozen
 
 from seatrial.article.studies.study import Columns, Row
-from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.lemmas.availability import available
+from seatrial.support.text import say
 
 MAX_SIZE = 9
 """The largest size in the tables."""

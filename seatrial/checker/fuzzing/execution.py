@@ -7,8 +7,8 @@ from typing import NamedTuple, Optional
 from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
-from seatrial.core.printable import printable
 from seatrial.core.system import Action, GlobalState
+from seatrial.support.printable import printable
 
 History = Optional[tuple[Move, "History"]]  # noqa: UP045  # `|` cannot follow a forward reference
 """The moves so far as a linked list, latest first, so that snapshots share their common prefix."""

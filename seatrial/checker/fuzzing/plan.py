@@ -6,11 +6,11 @@ from math import inf
 
 from attrs import Factory, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.renamed import renamed
 from seatrial.core.system import GlobalState, System
 
 LOW_WEIGHT = 0.1

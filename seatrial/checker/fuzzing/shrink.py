@@ -9,13 +9,13 @@ breadth-first search guarantees the shortest run.
 from collections.abc import Hashable, Iterator, Sequence
 from contextlib import suppress
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.table import Move, Table
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.property import Property
-from seatrial.core.renamed import renamed
 from seatrial.core.system import Action, System
 
 MAX_PAIRWISE = 50

@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
@@ -45,7 +46,6 @@ from seatrial.checker.search.verdict import (
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 
 MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
@@ -312,8 +312,8 @@ def _run_macro_searches(
     if plan.late is None or not any(kind.for_message for kind in case.system.kinds):
         return ()
     # Imported late because the kernels are slow to load.
+    from seatrial.checker.fuzzing.macro_search import search_macro_steps  # noqa: PLC0415
     from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
-    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415
 
     searches: list[MacroStepResult] = []
     if not is_cached("expand_macro_steps"):

@@ -15,6 +15,7 @@ from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.execution import Violated as Violated  # noqa: PLC0414  # released under this name
 from seatrial.checker.fuzzing.explorer import Explorer
@@ -24,7 +25,6 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
-from seatrial.core.renamed import renamed
 from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)

@@ -17,13 +17,13 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.records import SimulationRecord
-from seatrial.checker.search.resources import defer_sigint
 from seatrial.checker.search.source import source_digest
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.encoding import Json
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import System
+from seatrial.support.resources import defer_sigint
 
 PROGRESS_INTERVAL = 0.1
 """The target duration of a batch of runs, short enough to notice a time limit or Ctrl-C promptly."""

@@ -30,7 +30,7 @@ from seatrial.checker.jit import intrinsics, primitives
 from seatrial.checker.jit.arguments import entry_point_ir, make_unpacker, numba_type
 from seatrial.checker.jit.decorators import COLD_PREFIX, rebind
 from seatrial.checker.jit.intrinsics import widened
-from seatrial.checker.search.resources import with_large_stack
+from seatrial.support.resources import with_large_stack
 
 
 class _Library(CPUCodeLibrary):

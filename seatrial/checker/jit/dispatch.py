@@ -16,11 +16,11 @@ from typing import Any
 
 import numpy as np
 
-from seatrial.checker.clock import clock
 from seatrial.checker.jit import loader
 from seatrial.checker.jit.decorators import KernelSource
-from seatrial.core import platform
 from seatrial.core.errors import WrongUsage
+from seatrial.support import platform
+from seatrial.support.clock import clock
 
 LOG = getLogger("seatrial")
 

@@ -19,10 +19,9 @@ from warnings import catch_warnings
 
 import numpy as np
 
-from seatrial import checker
-from seatrial.core.atomic import write_atomically
-from seatrial.core.cache import cache as user_cache_directory
-from seatrial.core.cache import mark_used
+from seatrial.support.atomic import write_atomically
+from seatrial.support.cache import cache as user_cache_directory
+from seatrial.support.cache import mark_used
 
 LOG = getLogger("seatrial")
 
@@ -35,7 +34,7 @@ NO_CACHE = (
 
 HERE = Path(__file__).parent
 
-KERNEL_SOURCES = Path(checker.__file__).parent / "search" / "compiled" / "kernels"
+KERNEL_SOURCES = HERE.parent / "search" / "compiled" / "kernels"
 """Kernels may use only code and constants from this directory and `HERE`, which the cache key covers."""
 
 CHECKSUM_SIZE = 32

@@ -9,10 +9,10 @@ from typing import TypedDict
 
 from attrs import frozen
 
+from seatrial._compat.zoo_checkpoint import read_results
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import MacroStepResult, Plan, Simulation
 from seatrial.checker.fuzzing.simulate import ShrinkResult, SimulationReport
-from seatrial.checker.mutation.legacy_checkpoint import read_results
 from seatrial.checker.mutation.zoo import Controls, MutationResult, ZooEntry
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import Checkpoint

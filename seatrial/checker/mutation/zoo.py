@@ -12,6 +12,7 @@ from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
@@ -28,12 +29,11 @@ from seatrial.checker.search.verdict import (
 )
 from seatrial.checker.search.verdict import exit_code as combined_exit_code
 from seatrial.checker.trace.file import Trace
-from seatrial.core.catalogue import find_scenario, scenarios
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.renamed import renamed
 from seatrial.core.scenario import MutationTest, Scenario
+from seatrial.registry.catalogue import find_scenario, scenarios
 
 LIMITS = Limits(seconds=300.0, memory=6 * 2**30)
 """Default limits for each search."""

@@ -21,7 +21,7 @@ from seatrial.core.guard import Failure
 from seatrial.core.lemma import AbstractStep, Constraints, Formula, Induction
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, PartResult, System
-from seatrial.core.text import Text, say
+from seatrial.support.text import Text, say
 
 REFINEMENT_HINT = "reading"
 """The hint that lists the invariant conjuncts needed for refinement checks."""

@@ -15,8 +15,8 @@ from seatrial.checker.proof.conformance import REFINEMENT_HINT
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import FIRST, Obligation, hints_path, load_hints, proof_obligations
 from seatrial.checker.proof.solver import interruptible, solve
-from seatrial.core.catalogue import find_induction, inductions
 from seatrial.core.lemma import Formula, Induction
+from seatrial.registry.catalogue import find_induction, inductions
 
 FULL_SECONDS = 30.0
 """The solver budget for an obligation that assumes the whole invariant."""

@@ -14,10 +14,10 @@ from time import monotonic
 import z3
 from attrs import frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
-from seatrial.core.renamed import renamed
 
 FIRST, ALWAYS = "first", "always"
 """Used instead of a step name for obligations about the initial state and about every state."""

@@ -13,9 +13,9 @@ from typing import Any
 import z3
 from attrs import Factory, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import Lemma
-from seatrial.core.renamed import renamed
 
 SEED = 0
 

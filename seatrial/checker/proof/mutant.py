@@ -13,7 +13,7 @@ from attrs import evolve, frozen
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.mutation.monitor import build_system
+from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.mutation.zoo import ZooEntry, zoo_entries
 from seatrial.checker.proof.conformance import (
     Conformance,
@@ -30,12 +30,12 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.core.catalogue import find_mutant, find_scenario, inductions
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Induction
 from seatrial.core.rule import Mutant
 from seatrial.core.system import System
-from seatrial.core.text import say
+from seatrial.registry.catalogue import find_mutant, find_scenario, inductions
+from seatrial.support.text import say
 
 MACRO_STEP_LIMITS = Limits(states=2_000_000)
 """Limits for mutants too large to search exhaustively. A state count is the same on every machine."""
@@ -107,7 +107,7 @@ def analyze_mutant(induction: Induction, name: str) -> MutantAnalysis:
 
 def _macro_step_search(entry: ZooEntry) -> tuple[Trace | None, str]:
     """Run a macro-step search. Return its counterexample, if any, and why it is not exhaustive."""
-    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415  # it loads NumPy
+    from seatrial.checker.fuzzing.macro_search import search_macro_steps  # noqa: PLC0415  # it loads NumPy
 
     case = make_case(entry.found_as, {}, entry.name, entry.test.killed_by)
     projection = case.scenario.description.projection

@@ -18,13 +18,13 @@ from seatrial.checker.scripting.run import MAX_LISTED, Impossible, Run
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace, serialize
-from seatrial.core.atomic import write_atomically
-from seatrial.core.cleanup import with_cleanup
 from seatrial.core.errors import WrongUsage, suggest_name
-from seatrial.core.modules import prefer_current_directory
 from seatrial.core.process import Message
 from seatrial.core.system import Action
 from seatrial.core.view import Member
+from seatrial.registry.modules import prefer_current_directory
+from seatrial.support.atomic import write_atomically
+from seatrial.support.cleanup import with_cleanup
 
 T = TypeVar("T")
 

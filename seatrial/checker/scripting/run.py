@@ -23,9 +23,9 @@ from seatrial.checker.start import follow
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
-from seatrial.core.printable import printable
 from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.support.printable import printable
 
 MAX_LISTED = 12
 """The number of steps that an error lists."""

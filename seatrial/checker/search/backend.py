@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from seatrial.checker.clock import clock
 from seatrial.checker.search.budget import memory_limit
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled.kernels import can_share_cache, is_cached
@@ -26,10 +25,11 @@ from seatrial.checker.search.distributed.coordinator import Coordinator
 from seatrial.checker.search.distributed.node import Problem
 from seatrial.checker.search.distributed.transport import Transport
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
-from seatrial.core.cache import cache
-from seatrial.core.platform import usable_memory
 from seatrial.core.property import Property
 from seatrial.core.system import System
+from seatrial.support.cache import cache
+from seatrial.support.clock import clock
+from seatrial.support.platform import usable_memory
 
 if TYPE_CHECKING:
     from seatrial.checker.search.liveness.graph import Graph

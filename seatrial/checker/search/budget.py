@@ -15,11 +15,11 @@ from pathlib import Path
 from threading import get_ident
 from typing import NamedTuple, TypeVar
 
-from seatrial.checker.clock import clock
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, describe_exception
-from seatrial.core.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
+from seatrial.support.clock import clock
+from seatrial.support.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
 T = TypeVar("T")
 

@@ -27,11 +27,11 @@ from typing import Any
 
 from seatrial.checker.search.records import Header, InvalidRecordError, parse
 from seatrial.checker.search.source import seatrial_digest, source_digest
-from seatrial.core.atomic import write_atomically
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.core.files import read_text
-from seatrial.core.platform import sync_directory
+from seatrial.support.atomic import write_atomically
+from seatrial.support.files import read_text
+from seatrial.support.platform import sync_directory
 
 FORMAT = 2
 """The format that is written. Format 1, of seatrial 0.1, has no ``format`` key."""

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.search import reference
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property
-from seatrial.core.renamed import renamed
 from seatrial.core.system import System
 
 if TYPE_CHECKING:

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
+from seatrial._compat.renamed import renamed
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normalizer
@@ -24,7 +25,6 @@ from seatrial.checker.search.verdict import (
     verdict_of,
 )
 from seatrial.core.property import Property
-from seatrial.core.renamed import renamed
 from seatrial.core.system import Action, GlobalState, System
 
 ENGINE = "reference"

@@ -5,8 +5,8 @@ from enum import Enum
 
 from attrs import Factory, frozen
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.property import Property
-from seatrial.core.renamed import renamed
 from seatrial.core.system import Action
 
 LIVENESS_VIOLATED = 13

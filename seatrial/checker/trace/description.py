@@ -7,8 +7,8 @@ from typing import Any, get_args
 import attrs
 from attrs import evolve
 
-from seatrial.checker.mutation.deviation import Deviation, format_fields, truncate
-from seatrial.checker.mutation.monitor import RuleMonitor
+from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
+from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.trace.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.encoding import contains_value, format_value
@@ -18,7 +18,7 @@ from seatrial.core.picture import Picture
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
-from seatrial.core.text import Text, joined, say, verbatim
+from seatrial.support.text import Text, joined, say, verbatim
 
 MAX_LABEL_LENGTH = 32
 """The maximum length of a default message label, which must fit on an arrow in a diagram."""

@@ -3,12 +3,12 @@
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from seatrial.checker.mutation.monitor import RuleMonitor
+from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer, parts_of
 from seatrial.checker.trace.narrative import NONE, Difference, Divergence, Flight, Moment, Prevented
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import joined, say
+from seatrial.support.text import joined, say
 
 DescribedRun = tuple[tuple[Moment, ...], tuple[Flight, ...]]
 

@@ -21,12 +21,12 @@ from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.library import find_trace, is_trace_id
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
-from seatrial.core.catalogue import recorded_scenario
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import WrongUsage
-from seatrial.core.files import read_text
-from seatrial.core.printable import printable_json
 from seatrial.core.system import Action, System
+from seatrial.registry.catalogue import recorded_scenario
+from seatrial.support.files import read_text
+from seatrial.support.printable import printable_json
 
 if TYPE_CHECKING:
     from cattrs import Converter

@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.checker.trace.file import Caption
 from seatrial.checker.trace.narrative import Chapter, Moment
 from seatrial.core.headline import Headline, Importance
-from seatrial.core.text import Identifier, joined, say
+from seatrial.support.text import Identifier, joined, say
 
 MAX_CHAPTERS = 8
 """As many panels as fit on a slide, in two rows."""

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
-from seatrial.core.files import read_text
+from seatrial.support.files import read_text
 
 TRACES = "seatrial-traces"
 """The default directory for traces saved by failing tests."""

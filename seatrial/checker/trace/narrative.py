@@ -11,7 +11,7 @@ from typing import Literal
 import attrs
 from attrs import frozen
 
-from seatrial.checker.mutation.deviation import Deviation
+from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.trace.file import Caption
 from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture

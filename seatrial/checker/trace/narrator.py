@@ -9,9 +9,10 @@ from typing import Any
 
 from attrs import asdict, evolve, frozen
 
-from seatrial.checker.mutation.deviation import Deviation
-from seatrial.checker.mutation.monitor import RuleMonitor, build_system
-from seatrial.checker.mutation.source import correct_and_mutated
+from seatrial.checker.monitoring.deviation import Deviation
+from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
+from seatrial.checker.monitoring.source import correct_and_mutated
+from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer, parts_of
@@ -21,15 +22,14 @@ from seatrial.checker.trace.flights import FlightTracker
 from seatrial.checker.trace.folding import fold
 from seatrial.checker.trace.narrative import Chapter, Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import Replay
-from seatrial.checker.trace.reproduction import reproducing_command
-from seatrial.core.catalogue import find_mutant
 from seatrial.core.encoding import contains_value
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import say
+from seatrial.registry.catalogue import find_mutant
+from seatrial.support.text import say
 
 
 def narrate(replayed: Replay) -> Narrative:

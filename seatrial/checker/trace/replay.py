@@ -7,8 +7,10 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial._compat.migrations import former_wording, to_format_v1
+from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty, allow_properties, recorded_property, with_properties
-from seatrial.checker.mutation.monitor import build_system
+from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import DEADLOCK
@@ -16,22 +18,20 @@ from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, load, read
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.vocabulary import check_known
-from seatrial.core.catalogue import (
+from seatrial.core.errors import WrongUsage
+from seatrial.core.guard import no_failure
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.property import Property, PropertyKind
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import Action, GlobalState, System
+from seatrial.registry.catalogue import (
     find_mutant,
     find_properties,
     find_property,
     find_scenario,
     recorded_scenario,
 )
-from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import no_failure
-from seatrial.core.liveness import LivenessProperty
-from seatrial.core.migrations import former_wording, to_format_v1
-from seatrial.core.property import Property, PropertyKind
-from seatrial.core.renamed import renamed
-from seatrial.core.scenario import Scenario
-from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import Identifier, say
+from seatrial.support.text import Identifier, say
 
 MISMATCH_HINT = "the file was edited, or the model has changed since"
 

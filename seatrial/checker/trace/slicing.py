@@ -20,7 +20,7 @@ from seatrial.core.hooks import hook
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import Series, Text
+from seatrial.support.text import Series, Text
 
 MAX_EFFORT = 40_000
 """How many steps slicing may execute. It is not a time limit, so that every machine gets the same slice."""

@@ -10,8 +10,8 @@ from itertools import pairwise
 
 from attrs import frozen
 
-from seatrial.checker.mutation.deviation import Deviation
-from seatrial.checker.mutation.monitor import build_system
+from seatrial.checker.monitoring.deviation import Deviation
+from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.folding import captioned_spans, chapter_label
@@ -19,13 +19,13 @@ from seatrial.checker.trace.narrative import Chapter, Moment, ProcessView, State
 from seatrial.checker.trace.narrator import Narrator, chapters_of, explanations
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.slicing import slice_of, take_unbounded
-from seatrial.core.catalogue import find_mutant
 from seatrial.core.hooks import hook
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import Identifier, joined, say
+from seatrial.registry.catalogue import find_mutant
+from seatrial.support.text import Identifier, joined, say
 
 MAX_PHASES = 6
 """As many panels as fit on a slide."""

@@ -12,10 +12,10 @@ from importlib import import_module
 from pathlib import Path
 from shlex import quote
 
-from seatrial.core.catalogue import built_in_scenario, current_reference, is_command, scenarios
 from seatrial.core.errors import WrongUsage
-from seatrial.core.local import PREFIX
-from seatrial.core.modules import as_typed, is_path, split_reference
+from seatrial.registry.catalogue import built_in_scenario, current_reference, is_command, scenarios
+from seatrial.registry.local import PREFIX
+from seatrial.registry.modules import as_typed, is_path, split_reference
 
 _MODEL_MODULE = re.compile(r"seatrial\.(model|properties|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII)
 

@@ -8,7 +8,6 @@ from attrs import evolve
 from seatrial.core.faults import ENVIRONMENT, Partition, Reunite
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.events import CrashMember, RestartMember, Show
 from seatrial.model.kubernetes.actions.faults import FAULTS, Spend
 from seatrial.model.kubernetes.actions.on_nodes import pods_of
@@ -32,6 +31,7 @@ from seatrial.model.raft.events import Crash, Restart
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.support.text import say
 
 Parts = tuple[tuple[ProcessId, Event], ...]
 

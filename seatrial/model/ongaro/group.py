@@ -8,7 +8,6 @@ from attrs.validators import ge, in_, le
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind, MessageAction, System
-from seatrial.core.text import say
 from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
     AppendEntry,
@@ -30,6 +29,7 @@ from seatrial.model.ongaro.state import Server, new_server
 from seatrial.model.ongaro.transitions import TRANSITIONS
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse, Payload, RequestVoteResponse
 from seatrial.model.raft.state import ServerId, Value
+from seatrial.support.text import say
 
 REACTIONS = {**TRANSITIONS, **HANDLERS}
 

@@ -8,8 +8,8 @@ from functools import cache
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.raft.state import Durable, Log, Progress, Role, ServerId
+from seatrial.support.text import say
 
 FIRST_TERM = 1
 

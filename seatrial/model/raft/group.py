@@ -11,7 +11,6 @@ from seatrial.core.faults import ENVIRONMENT, Ask, Carry, Cut, Environment, Heal
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive, replace
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft import handlers
 from seatrial.model.raft.events import (
     ChangeRequest,
@@ -26,6 +25,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.timing import TimedActions, Timing, subsets
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
+from seatrial.support.text import say
 
 
 @frozen

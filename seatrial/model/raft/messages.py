@@ -5,8 +5,8 @@ Stored traces contain the ``__str__`` output, and citing a trace compares it, so
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.raft.state import Entry
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

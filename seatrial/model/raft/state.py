@@ -10,7 +10,7 @@ from enum import Enum
 from attrs import frozen
 
 from seatrial.core.process import ProcessId
-from seatrial.core.text import Text, joined, say
+from seatrial.support.text import Text, joined, say
 
 
 class ServerId(ProcessId):

@@ -15,12 +15,12 @@ from typing import Any
 
 import attrs
 
+from seatrial._compat.renamed import renamed
 from seatrial.core.network import order_of
 from seatrial.core.process import replace
-from seatrial.core.renamed import renamed
 from seatrial.core.system import GlobalState, Quotient
-from seatrial.core.text import say
 from seatrial.model.raft.state import History, Server
+from seatrial.support.text import say
 
 TERM_FIELDS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
 """Names of the fields that hold a term, in any class."""

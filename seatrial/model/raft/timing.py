@@ -17,7 +17,6 @@ from attrs import frozen
 from seatrial.core.faults import ENVIRONMENT, AreCut, Link
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action, ActionKind
-from seatrial.core.text import say
 from seatrial.model.raft.events import (
     DoesNotLead,
     ElectionTimeout,
@@ -29,6 +28,7 @@ from seatrial.model.raft.events import (
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
+from seatrial.support.text import say
 
 Parts = tuple[tuple[ProcessId, Event], ...]
 

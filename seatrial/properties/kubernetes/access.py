@@ -5,7 +5,6 @@ Properties that read ``members[0]`` are used only in scenarios with a single etc
 
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import (
     Ask,
     Ended,
@@ -19,6 +18,7 @@ from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.objects import Pod, Role
 from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.kubernetes.user import User
+from seatrial.support.text import say
 
 
 def _is_api_endpoint(process: ProcessId) -> bool:

@@ -1,8 +1,8 @@
 """Invariants that each request of a scheduler or controller is justified by the state it observed."""
 
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.support.text import say
 
 
 def _unjustified(component: Component, verb: str) -> str | None:

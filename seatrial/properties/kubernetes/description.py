@@ -7,7 +7,6 @@ from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description, Fields, Hosted
-from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.actions.faults import FAULTS, Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -30,6 +29,7 @@ from seatrial.properties.kubernetes.verbs import KubernetesVerbs
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.wording import plain
 from seatrial.properties.raft.description import RaftDescription
+from seatrial.support.text import Identifier, clauses, joined, say
 
 
 class KubernetesDescription(Description):

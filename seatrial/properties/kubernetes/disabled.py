@@ -3,7 +3,6 @@
 from typing import Any
 
 from seatrial.core.process import Message
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.events import (
     Admit,
     Elect,
@@ -31,6 +30,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.store.objects import Lease, describe_deletion
 from seatrial.model.kubernetes.store.state import Member, Store
+from seatrial.support.text import say
 
 
 def disabled_reason(process: str, local: Any, event: Any) -> str | None:  # noqa: PLR0911  # one return per case

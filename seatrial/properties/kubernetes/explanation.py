@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -12,6 +11,7 @@ from seatrial.model.kubernetes.store.objects import Pod
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of
+from seatrial.support.text import joined, say
 
 Locals = tuple[Any, ...]
 

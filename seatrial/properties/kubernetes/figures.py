@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from seatrial.core.scenario import Box, Figure, Hosted
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -13,6 +12,7 @@ from seatrial.model.kubernetes.node.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.store.data import Item
 from seatrial.model.kubernetes.store.objects import Lease, Node, Pod
 from seatrial.model.kubernetes.store.state import Member, Store
+from seatrial.support.text import say
 
 
 def hosted(identity: str, local: Any) -> Iterator[Hosted]:

@@ -11,7 +11,6 @@ from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import System
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import Create, Payload
 from seatrial.model.kubernetes.full_cluster import full_cluster
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -32,6 +31,7 @@ from seatrial.properties.kubernetes.wording import with_host_names
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
+from seatrial.support.text import say
 
 SPARE_POD_NAMES = 4
 """Names for replacement pods. Each adds actions at every node."""

@@ -5,7 +5,6 @@ from functools import partial
 
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.system import Action
-from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.spec import USER
@@ -18,6 +17,7 @@ from seatrial.model.raft.variants.new_leader import NO_OP
 from seatrial.properties.kubernetes.explanation import Locals, store_in, view_of
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import HostView
+from seatrial.support.text import joined, say
 
 key, minor = (partial(Headline, importance=level) for level in (Importance.KEY, Importance.MINOR))
 

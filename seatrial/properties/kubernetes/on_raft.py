@@ -7,7 +7,6 @@ from seatrial.core.parameter import MAX_SIZE, Parameter
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
-from seatrial.core.text import say
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver, cluster_on_raft
 from seatrial.model.raft.group import RaftBounds
 from seatrial.model.raft.mutants.disks import AckBeforeFsync
@@ -16,6 +15,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.description import ON_RAFT_DESCRIPTION
 from seatrial.properties.raft import safety as raft_safety
+from seatrial.support.text import say
 
 
 def disks_and_apiserver(local: Any) -> Any:

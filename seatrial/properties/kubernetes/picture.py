@@ -10,7 +10,6 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire
-from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -26,6 +25,7 @@ from seatrial.properties.kubernetes.view_parts import (
     PodView,
     SandboxView,
 )
+from seatrial.support.text import Identifier, clauses, joined, say
 
 CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
 

@@ -4,7 +4,6 @@ One occurrence is enough for a witness, so these read only the first etcd member
 """
 
 from seatrial.core.property import PropertyResult, Shape, sometimes
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.component import Component, Memory
 from seatrial.model.kubernetes.control_plane.decision import FullDisruption
@@ -15,6 +14,7 @@ from seatrial.model.kubernetes.store.objects import Node, NodeName, Pod, Process
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.store import IGNORED_STATE
+from seatrial.support.text import say
 
 
 def _pods_per_node(store: Store) -> dict[NodeName, int]:

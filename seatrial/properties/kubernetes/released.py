@@ -5,8 +5,8 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
+from seatrial._compat.migrations import to_format_v1
 from seatrial.core.encoding import Json, encode
-from seatrial.core.migrations import to_format_v1
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.cluster import cluster

@@ -7,7 +7,6 @@ from attrs import evolve
 
 from seatrial.core.process import ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -16,6 +15,7 @@ from seatrial.model.kubernetes.store.objects import Leadership, ProcessState, Th
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority
+from seatrial.support.text import say
 
 IGNORED_STATE = ProcessState(ProcessId(""))
 """The projection of a process that a property does not depend on."""

@@ -9,7 +9,6 @@ from attrs import evolve
 
 from seatrial.core.process import ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -21,6 +20,7 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.store import IGNORED_STATE
+from seatrial.support.text import say
 
 
 def backends_and_running_pods(state: ProcessState) -> ProcessState:

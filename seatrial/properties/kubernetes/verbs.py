@@ -6,7 +6,6 @@ from typing import Any, ClassVar
 from seatrial.core.faults import Partition
 from seatrial.core.process import Message
 from seatrial.core.system import Action
-from seatrial.core.text import listed
 from seatrial.model.kubernetes.actions.events import CutMember, Submit
 from seatrial.model.kubernetes.actions.faults import CutOff, Die, Return
 from seatrial.model.kubernetes.control_plane.requests import Create, Result
@@ -16,6 +15,7 @@ from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine
 from seatrial.properties.kubernetes.view import host_of
+from seatrial.support.text import listed
 
 
 class KubernetesVerbs(Routine):

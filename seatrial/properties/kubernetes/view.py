@@ -6,7 +6,6 @@ from typing import Any, NamedTuple, Self, cast
 from attrs import frozen
 
 from seatrial.core.faults import Environment
-from seatrial.core.text import say
 from seatrial.core.view import ClusterView
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -33,6 +32,7 @@ from seatrial.properties.kubernetes.view_parts import (
     SandboxView,
     StateLabel,
 )
+from seatrial.support.text import say
 
 
 @frozen(repr=False)

@@ -5,9 +5,9 @@ from typing import Literal, get_args
 from attrs import frozen
 
 from seatrial.core.errors import unknown_name
-from seatrial.core.text import say
 from seatrial.core.view import Label, as_member
 from seatrial.model.raft.quorum import majority
+from seatrial.support.text import say
 
 Phase = Literal["Pending", "Running", "Terminating"]
 SandboxState = Literal["starting", "running", "failed", "stopping"]

@@ -2,7 +2,7 @@
 
 from itertools import groupby
 
-from seatrial.core.text import Identifier, Series, Text, say
+from seatrial.support.text import Identifier, Series, Text, say
 
 NAMES = {"user": say("user"), "waits": say("pending request")}
 """The display names of a process and a field."""

@@ -10,10 +10,10 @@ from typing import Any
 from z3 import And, ForAll, Implies, Not
 
 from seatrial.core.lemma import Lemma, lemma
-from seatrial.core.plural import plural
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.symbolic import symbolic_int
 from seatrial.properties.lemmas.venn import Venn
+from seatrial.support.text import plural
 
 Counterexample = Mapping[str, Any]
 

@@ -10,11 +10,10 @@ from typing import Any
 from z3 import And, ForAll, Implies, Not
 
 from seatrial.core.lemma import Lemma, lemma
-from seatrial.core.plural import plural
-from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Kind, Topology, tolerated_by
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.symbolic import symbolic_int
+from seatrial.support.text import plural, say
 
 Counterexample = Mapping[str, Any]
 

@@ -9,11 +9,11 @@ from functools import cache
 from attrs import evolve
 
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
-from seatrial.core.text import say
 from seatrial.model.ongaro.state import Server, Volatile
 from seatrial.model.raft.state import Durable, Log, Role, ServerId
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
+from seatrial.support.text import say
 
 
 def _leadership_and_log(server: Server) -> Server:

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from seatrial.core.process import Message
-from seatrial.core.text import Text, say
 from seatrial.model.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -13,6 +12,7 @@ from seatrial.model.raft.messages import (
     RequestVoteResponse,
 )
 from seatrial.model.raft.state import Role, Server
+from seatrial.support.text import Text, say
 
 
 def describe_delivery(  # noqa: PLR0911  # one return per message type

@@ -6,7 +6,6 @@ from typing import Any
 from seatrial.core.faults import ENVIRONMENT, Environment, Link
 from seatrial.core.process import Message
 from seatrial.core.scenario import Box, Description, Fields, Figure
-from seatrial.core.text import Text, clauses, joined, listed, say
 from seatrial.core.verbs import Verbs
 from seatrial.model.raft.messages import (
     AppendEntries,
@@ -22,6 +21,7 @@ from seatrial.properties.raft.explanation import explain_violation, leaders_cut_
 from seatrial.properties.raft.milestones import describe_milestone
 from seatrial.properties.raft.verbs import RaftVerbs
 from seatrial.properties.raft.view import RaftView
+from seatrial.support.text import Text, clauses, joined, listed, say
 
 
 def format_entry(entry: Entry) -> Text:

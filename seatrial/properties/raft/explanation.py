@@ -11,11 +11,11 @@ from attrs import frozen
 
 from seatrial.core.faults import Environment
 from seatrial.core.process import Message
-from seatrial.core.text import say
 from seatrial.model.raft.messages import RequestVoteResponse
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Committed, Server, ServerId
 from seatrial.properties.raft.safety import election_safety, leader_completeness
+from seatrial.support.text import say
 
 Run = Sequence[tuple[Any, ...]]
 """The local states of all processes, initially and after each step."""

@@ -13,7 +13,6 @@ from seatrial.core.liveness import (
     eventually_always,
     leads_to,
 )
-from seatrial.core.text import say
 from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import (
     Configuration,
@@ -26,6 +25,7 @@ from seatrial.model.raft.state import (
     term_at,
 )
 from seatrial.properties.raft import projections
+from seatrial.support.text import say
 
 DELIVERED = Fairness(
     "strong for each message delivery; weak for a leader's sends to each peer; none for other actions, "

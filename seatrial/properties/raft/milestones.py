@@ -1,8 +1,8 @@
 """Name the changes that divide a Raft run into phases: won elections, changed logs and commits."""
 
-from seatrial.core.text import Text, say
 from seatrial.model.raft.state import Server
 from seatrial.properties.raft.deliveries import describe_log_change, newly_committed
+from seatrial.support.text import Text, say
 
 
 def describe_milestone(before: Server, after: Server) -> Text | None:

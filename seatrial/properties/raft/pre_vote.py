@@ -1,9 +1,9 @@
 """Properties of Raft's PreVote and CheckQuorum extensions."""
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.raft.state import Role, Server
 from seatrial.properties.raft import projections
+from seatrial.support.text import say
 
 
 @always(Shape.ONE, Server, cites="Ongaro's dissertation §9.6; daos-stack/raft#70")

@@ -4,10 +4,10 @@ Each function returns a description if the situation has been reached, and None 
 """
 
 from seatrial.core.property import PropertyResult, Shape, sometimes
-from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Configuration, Server
 from seatrial.properties.raft import projections
+from seatrial.support.text import say
 
 
 @sometimes(Shape.ONE, Server, cites="Raft paper §5.2")

@@ -5,10 +5,10 @@ transitions, so it is in `seatrial.properties.raft.steps`.
 """
 
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Log, Server, term_at
 from seatrial.properties.raft import projections
+from seatrial.support.text import say
 
 
 @always(

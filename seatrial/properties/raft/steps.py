@@ -4,8 +4,8 @@ Each function compares a server before and after a step, and returns a violation
 """
 
 from seatrial.core.property import PropertyResult, each_step
-from seatrial.core.text import say
 from seatrial.model.raft.state import Server
+from seatrial.support.text import say
 
 
 @each_step(Server, cites="Raft paper, Figure 3, §5.3")

@@ -4,11 +4,11 @@ from collections.abc import Collection, Iterable, Sequence
 
 from seatrial.core.process import Message
 from seatrial.core.system import Action
-from seatrial.core.text import listed
 from seatrial.core.verbs import Verbs
 from seatrial.model.raft.events import SendAppendEntries
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.properties.raft.view import RaftView
+from seatrial.support.text import listed
 
 VOTING = (RequestVote, RequestVoteResponse, RequestPreVote, PreVoteResponse)
 

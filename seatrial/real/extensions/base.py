@@ -7,13 +7,13 @@ from typing import Generic, TypeVar
 from attrs import frozen
 
 from seatrial.core.process import Event, Message, Outcome
-from seatrial.core.text import Text
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.real.comparison import Observation, comparable_state, describe_difference, not_possible
 from seatrial.real.response import Response
 from seatrial.real.server import RealServer, Torn
+from seatrial.support.text import Text
 
 Rules = TypeVar("Rules", bound=Raft)
 Local = TypeVar("Local", bound=Server)

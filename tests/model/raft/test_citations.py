@@ -3,8 +3,8 @@
 import re
 
 from seatrial.article.claims import claim_scenarios
-from seatrial.core.catalogue import lemmas, scenarios
 from seatrial.core.rule import rules_of
+from seatrial.registry.catalogue import lemmas, scenarios
 
 
 def test_section_numbers_come_with_the_name_of_the_work():

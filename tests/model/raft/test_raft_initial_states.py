@@ -3,7 +3,6 @@
 import pytest
 from raft_helpers import N1, N2, N3, make_server_ids, server_in
 
-from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import System
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
@@ -13,6 +12,7 @@ from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.new_leader import PromptChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
+from seatrial.registry.catalogue import find_scenario
 
 GROUP = raft_group(RaftBounds())
 

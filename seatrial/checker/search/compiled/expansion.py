@@ -25,10 +25,10 @@ from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import Worker, WorkerPool
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.resources import defer_sigint
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.support.resources import defer_sigint
 
 STEPS_PER_ROW = 8
 """Initial estimate of steps per state. It sizes batches so that a state limit is not overshot by much."""

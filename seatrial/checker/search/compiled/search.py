@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING
 import numpy as np
 from attrs import evolve
 
-from seatrial.checker.clock import clock
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
@@ -25,7 +24,6 @@ from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS
-from seatrial.checker.search.resources import defer_sigint, with_large_stack
 from seatrial.checker.search.runs import take
 from seatrial.checker.search.verdict import (
     DEADLOCK,
@@ -42,6 +40,8 @@ from seatrial.checker.search.verdict import (
 from seatrial.core.encoding import Json
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
+from seatrial.support.clock import clock
+from seatrial.support.resources import defer_sigint, with_large_stack
 
 if TYPE_CHECKING:
     from seatrial.checker.search.compiled.store.resume import Baseline

@@ -12,7 +12,7 @@ from pathlib import Path
 from secrets import token_hex
 from tempfile import mkdtemp
 
-from seatrial.core.platform import WINDOWS
+from seatrial.support.platform import WINDOWS
 
 LOOPBACK = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
 """Selects the loopback address, on Linux too. Ray reads it on import."""

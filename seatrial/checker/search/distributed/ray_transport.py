@@ -27,7 +27,7 @@ from seatrial.checker.search.distributed.node import Problem, QueryLog, SearchNo
 from seatrial.checker.search.distributed.transport import NodeLostError
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.core.modules import as_typed, load_module
+from seatrial.registry.modules import as_typed, load_module
 
 ray: Any = None
 """The ``ray`` module, once `_import_ray` has loaded it."""

@@ -14,7 +14,7 @@ from seatrial.checker.search.runs import index_of, normalizer, states_of, take
 from seatrial.core.liveness import Fairness, GoalResult, LivenessProperty, TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import joined, listed, say
+from seatrial.support.text import joined, listed, say
 
 GoalArgument = tuple[Any, ...]
 """The local states as a liveness property receives them."""
@@ -163,7 +163,7 @@ def _describe_violation(
 ) -> GoalResult:
     """Return the violation message of a lasso, or None if it satisfies the property.
 
-    Generated regression tests compare these messages exactly; see `seatrial.core.migrations.former_wording`.
+    Generated regression tests compare these messages exactly; see `seatrial._compat.migrations.former_wording`.
     """
     reaches_goal = None in unmet[loop:]
     missing = next((message for message in unmet[loop:] if message is not None), None)

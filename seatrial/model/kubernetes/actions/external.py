@@ -5,7 +5,6 @@ from itertools import product
 
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions import events, faults
 from seatrial.model.kubernetes.actions.faults import FAULTS
 from seatrial.model.kubernetes.control_plane.requests import Create
@@ -22,6 +21,7 @@ from seatrial.model.kubernetes.spec import (
 )
 from seatrial.model.kubernetes.store.objects import BarePod, Role
 from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.support.text import say
 
 ProcessEvent = tuple[ProcessId, Event]
 

@@ -5,7 +5,6 @@ from functools import partial
 
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions import events, external, on_nodes
 from seatrial.model.kubernetes.control_plane.requests import Ask
 from seatrial.model.kubernetes.spec import (
@@ -22,6 +21,7 @@ from seatrial.model.kubernetes.spec import (
 )
 from seatrial.model.kubernetes.store.objects import NodeName, Role
 from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.support.text import say
 
 FAULT_KINDS = frozenset({"fail", "crash", "cut", "hang", "die"})
 REPAIR_KINDS = frozenset({"restart", "heal", "return"})

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from seatrial.core.process import Event, Message, ProcessId
 from seatrial.core.system import Action
-from seatrial.core.text import say
 from seatrial.model.kubernetes.actions import events, faults
 from seatrial.model.kubernetes.actions.faults import FAULTS
 from seatrial.model.kubernetes.control_plane.requests import Ask, Create, Heartbeat
@@ -20,6 +19,7 @@ from seatrial.model.kubernetes.spec import (
 )
 from seatrial.model.kubernetes.store.objects import Lease, NodeName, Pod, Role
 from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.support.text import say
 
 
 def pods_of(spec: Spec) -> tuple[str, ...]:

@@ -4,11 +4,11 @@ from collections.abc import Callable
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import Request
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.store.data import Item
 from seatrial.model.kubernetes.store.objects import Lease, NodeName
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

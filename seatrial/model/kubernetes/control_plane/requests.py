@@ -9,9 +9,9 @@ from enum import Enum
 from attrs import frozen
 
 from seatrial.core.process import ProcessId
-from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.store.data import Item
 from seatrial.model.kubernetes.store.objects import Address, Key, NodeName, TaintEffect, Value
+from seatrial.support.text import joined, say
 
 
 @frozen(cache_hash=True)

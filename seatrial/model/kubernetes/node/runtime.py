@@ -8,8 +8,8 @@ from enum import Enum
 from attrs import frozen
 
 from seatrial.core.process import replace
-from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.store.objects import Address, NodeName
+from seatrial.support.text import joined, say
 
 
 class State(Enum):

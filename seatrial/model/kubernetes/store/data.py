@@ -10,8 +10,8 @@ from typing import TypeVar
 from attrs import frozen
 
 from seatrial.core.process import replace
-from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.store.objects import Key, Pod, Value, describe_deletion
+from seatrial.support.text import joined, say
 
 V = TypeVar("V")
 

@@ -5,7 +5,7 @@ from enum import Enum
 from attrs import field, frozen
 
 from seatrial.core.process import ProcessId
-from seatrial.core.text import Text, joined, say
+from seatrial.support.text import Text, joined, say
 
 
 class NodeName(str):

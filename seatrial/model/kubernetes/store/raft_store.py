@@ -11,11 +11,11 @@ from attrs import frozen
 from seatrial.core.faults import ENVIRONMENT, Ask
 from seatrial.core.process import Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId, Value
+from seatrial.support.text import say
 
 APISERVER = ProcessId("apiserver")
 

@@ -3,10 +3,10 @@
 from attrs import frozen
 
 from seatrial.core.rule import mutant
-from seatrial.core.text import say
 from seatrial.model.raft.messages import RequestVoteResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, Role, ServerId, last_index, term_at
+from seatrial.support.text import say
 
 
 @mutant("quorum-half", cites="Raft paper §5.2; akka-raft#42")

@@ -9,7 +9,6 @@ from seatrial.core import faults as environment
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import Bound, Event, Local, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.group import RaftBounds, drop_undeliverable, group_from_rules, servers_of
 from seatrial.model.raft.service import clients, handlers
@@ -29,6 +28,7 @@ from seatrial.model.raft.service.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
+from seatrial.support.text import say
 
 
 @frozen(kw_only=True)

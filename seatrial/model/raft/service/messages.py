@@ -2,8 +2,8 @@
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.raft.service.store import Command
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

@@ -2,9 +2,9 @@
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.raft.service.store import Command, Pairs, Session
 from seatrial.model.raft.state import Server, ServerId, format_servers
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

@@ -4,7 +4,7 @@ from typing import TypeAlias
 
 from attrs import frozen
 
-from seatrial.core.text import say
+from seatrial.support.text import say
 
 GET, PUT, APPEND = "get", "put", "append"
 

@@ -6,7 +6,7 @@ from operator import itemgetter
 from typing import Any
 
 from seatrial.core.lemma import Facts, Formula, implies
-from seatrial.core.text import listed
+from seatrial.support.text import listed
 
 
 def is_realistic(s: Any) -> Formula:

@@ -14,7 +14,6 @@ from typing import Any
 from seatrial.core.lemma import Abstraction, Constraints, implies
 from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.core.system import System
-from seatrial.core.text import say
 from seatrial.model.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -25,6 +24,7 @@ from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Log, Role, Server, last_index
 from seatrial.properties.raft.proof.formatting import format_state, is_realistic
 from seatrial.properties.raft.proof.relations import is_current_term
+from seatrial.support.text import say
 
 Domains = Mapping[str, Sequence[Any]]
 StepCall = tuple[str, Mapping[str, Any]]

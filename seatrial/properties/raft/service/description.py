@@ -8,7 +8,6 @@ from attrs import evolve
 from seatrial.core.linearizability import Operation
 from seatrial.core.process import Message
 from seatrial.core.scenario import Fields, Figure
-from seatrial.core.text import Identifier, Text, clauses, joined, say
 from seatrial.core.timeline import draw_operations
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.service.messages import (
@@ -22,6 +21,7 @@ from seatrial.model.raft.service.messages import (
 from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.service.store import GET, PUT, Command
 from seatrial.properties.raft.description import RaftDescription
+from seatrial.support.text import Identifier, Text, clauses, joined, say
 
 
 class ServiceDescription(RaftDescription):

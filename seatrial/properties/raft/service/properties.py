@@ -2,10 +2,10 @@
 
 from seatrial.core.linearizability import Operation, explain_nonlinearizable
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
-from seatrial.core.text import say
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.service.store import GET, PUT, Command, Pairs, execute
+from seatrial.support.text import say
 
 _EMPTY: Pairs = ()
 

@@ -5,13 +5,13 @@ from typing import Any
 
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Box, Fields, Figure
-from seatrial.core.text import Text, clauses, say
 from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.model.raft.variants.snapshots.rules import latest_configuration
 from seatrial.model.raft.variants.snapshots.state import InstallSnapshot, SnapshotServer
 from seatrial.model.raft.variants.snapshots.storage import data_of
 from seatrial.properties.raft.description import RaftDescription, format_log
 from seatrial.properties.raft.snapshots.properties import is_install
+from seatrial.support.text import Text, clauses, say
 
 
 class SnapshotDescription(RaftDescription):

@@ -4,10 +4,10 @@ The properties of basic Raft also apply. They read a snapshot's data as the log 
 """
 
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
-from seatrial.core.text import say
 from seatrial.model.raft.state import Configuration
 from seatrial.model.raft.variants.snapshots.state import SnapshotServer
 from seatrial.model.raft.variants.snapshots.storage import data_of
+from seatrial.support.text import say
 
 
 @always(Shape.ONE, SnapshotServer, cites="Raft paper §7")

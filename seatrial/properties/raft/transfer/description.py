@@ -5,9 +5,9 @@ from typing import Any
 
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Fields, Figure
-from seatrial.core.text import Text, clauses, say
 from seatrial.model.raft.variants.transfer.state import TimeoutNow, TransferServer, TransferVote
 from seatrial.properties.raft.description import RaftDescription
+from seatrial.support.text import Text, clauses, say
 
 
 class TransferDescription(RaftDescription):

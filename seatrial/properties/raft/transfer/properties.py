@@ -1,9 +1,9 @@
 """Invariants and witnesses of leadership transfer."""
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.core.text import say
 from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.transfer.state import TransferServer
+from seatrial.support.text import say
 
 
 @always(Shape.PAIR, TransferServer, cites="Ongaro's dissertation §3.10")

@@ -30,7 +30,7 @@ from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.checker.search.records import StoreRecord
 from seatrial.core.encoding import Json
-from seatrial.core.platform import resident_bytes
+from seatrial.support.platform import resident_bytes
 
 UNLIMITED_MEMORY = 2**62
 """A memory limit that is never reached, so that the store does not spill."""

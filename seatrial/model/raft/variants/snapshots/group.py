@@ -4,13 +4,13 @@ from functools import partial
 from itertools import permutations
 
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.extension import extended
 from seatrial.model.raft.variants.snapshots.handlers import react
 from seatrial.model.raft.variants.snapshots.rules import JointSnapshots, Snapshots
 from seatrial.model.raft.variants.snapshots.state import Compact, SendSnapshot, SnapshotServer
+from seatrial.support.text import say
 
 
 def snapshot_group(bounds: RaftBounds, protocol: type[Snapshots] = Snapshots) -> System:

@@ -6,8 +6,8 @@ Stored traces contain the ``__str__`` output, so it must not change.
 from attrs import frozen
 
 from seatrial.core.encoding import Opaque
-from seatrial.core.text import say
 from seatrial.model.raft.state import Configuration, Entry, Log, Server, ServerId
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

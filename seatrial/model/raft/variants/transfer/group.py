@@ -4,7 +4,6 @@ from functools import partial
 from itertools import permutations
 
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.core.text import say
 from seatrial.model.raft.group import RaftBounds, raft_group, servers_of
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.extension import extended
@@ -16,6 +15,7 @@ from seatrial.model.raft.variants.transfer.state import (
     TransferServer,
     TransferTimeout,
 )
+from seatrial.support.text import say
 
 
 def transfer_group(bounds: RaftBounds, protocol: type[Transfer] = PreVoteTransfer) -> System:

@@ -5,9 +5,9 @@ Stored traces contain the ``__str__`` output, so it must not change.
 
 from attrs import frozen
 
-from seatrial.core.text import say
 from seatrial.model.raft.messages import RequestVote
 from seatrial.model.raft.state import Server, ServerId
+from seatrial.support.text import say
 
 
 @frozen(cache_hash=True)

@@ -18,13 +18,13 @@ from attrs import evolve
 from seatrial.core.lemma import Abstraction, Constraints, same
 from seatrial.core.process import Event, Message, Outcome
 from seatrial.core.system import System
-from seatrial.core.text import say
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Configuration, Entry, Log, Server, Value, last_index, term_at
 from seatrial.properties.raft.proof import refinement as raft
 from seatrial.properties.raft.proof.formatting import is_realistic
 from seatrial.properties.raft.proof.membership.formatting import format_state
+from seatrial.support.text import say
 
 Position = tuple[int, int]
 """The term and index of a configuration entry. (0, 0) is the initial configuration."""

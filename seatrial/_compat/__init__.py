@@ -1,0 +1,1 @@
+"""Keep programs and data of earlier releases working."""

@@ -1,0 +1,124 @@
+"""Cite a trace by its id and the command that reproduces it, after verifying the whole file by replay."""
+
+import re
+from collections.abc import Iterator, Sequence
+from importlib.metadata import PackageNotFoundError, version
+from pathlib import Path
+
+from attrs import evolve, frozen
+
+from seatrial.checker.reproduction import options_of, reproducing_command, search_command
+from seatrial.checker.trace.file import SCRIPTED, Trace
+from seatrial.checker.trace.library import is_shipped
+from seatrial.checker.trace.replay import (
+    MISMATCH_HINT,
+    describe_no_violation,
+    describe_outcome,
+    differences,
+    has_same_values,
+    mismatches,
+    replay,
+    steps_as_released,
+)
+from seatrial.checker.trace.step import Step
+from seatrial.core.errors import WrongUsage
+from seatrial.core.scenario import Scenario
+from seatrial.support.printable import printable
+from seatrial.support.text import plural
+
+__all__ = ["Citation", "command_of", "make_citation", "options_of", "reproducing_command", "search_command"]
+
+AUTHOR = "The seatrial authors"
+
+YEAR = 2026
+"""The release year from CHANGELOG.md. It is fixed so that citations do not change over time."""
+
+
+@frozen
+class Citation:
+    """A trace's id, the command that reproduces it, and its citation as plain text and BibTeX."""
+
+    id: str
+    command: str
+    text: str
+    bibtex: str
+
+
+def make_citation(trace: Trace, path: Path) -> Citation:
+    """Return the citation of a trace. Raises WrongUsage if a replay does not match the file."""
+    replayed = replay(trace)
+    contradictions = tuple(differences(trace, replayed))
+    if replayed.finding is None and not contradictions:
+        reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
+        raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
+    steps_differ = tuple(_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps))
+    released = steps_as_released(trace) if steps_differ else None
+    if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
+        steps_differ = ()  # the same actions had other effects before the model was corrected
+    for difference in (*steps_differ, *contradictions):
+        raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
+    with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
+    steps = plural(len(trace.steps), "step")
+    outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
+    title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
+    if trace.property == replayed.trace.property == SCRIPTED:
+        title = f"{trace.title or 'A scripted run'} ({trace.scenario}{with_mutant}, {steps})"
+    elif trace.title:
+        title = f"{trace.title}: {title}"
+    command = reproducing_command(replayed, path)
+    is_story = trace.property == SCRIPTED or trace.title is not None
+    author = None if is_story and not is_shipped(trace.id) else AUTHOR  # a trace does not name its author
+    credit = f"{author} ({YEAR}). " if author else ""
+    text = f"{credit}{title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
+    return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, author, title, command))
+
+
+def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
+    """Yield the differences between the stored and the replayed steps."""
+    yield from mismatches("number of steps", len(stored), len(replayed))
+    for number, (old, new) in enumerate(zip(stored, replayed, strict=False), start=1):
+        if scenario.is_stable_text(old.sentence) and not has_same_values(old.sentence, new.sentence):
+            yield from mismatches(f"step {number}", old.sentence, new.sentence)
+        for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
+            if scenario.is_stable_text(text := "; ".join(map(str, expected))):
+                yield from mismatches(f"step {number}, {field}", text, "; ".join(map(str, actual)))
+
+
+def command_of(trace: Trace, scenario: Scenario) -> str:
+    """Return the command that reproduces a trace of a scenario."""
+    return reproducing_command(evolve(replay(trace), scenario=scenario))
+
+
+def _program() -> str:
+    """Return the program with its version, if it is installed."""
+    try:
+        return f"seatrial {version('seatrial')}"
+    except PackageNotFoundError:
+        return "seatrial"
+
+
+def _bibtex(identifier: str, author: str | None, title: str, command: str) -> str:
+    fields = {
+        **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
+        "title": f"{{{_tex(title)}}}",
+        "year": str(YEAR),
+        "howpublished": f"Trace {identifier} of {_tex(_program())}",
+        "note": f"Reproduce with \\texttt{{{_tex(command)}}}",
+    }
+    lines = (f"  {name:12} = {{{value}}}," for name, value in fields.items())
+    return "\n".join([f"@misc{{{identifier},", *lines, "}"])
+
+
+_TEX_ESCAPES = {
+    "\\": r"\textbackslash{}",
+    "~": r"\textasciitilde{}",
+    "^": r"\textasciicircum{}",
+    "→": r"$\rightarrow$",
+    **{char: f"\\{char}" for char in "&%$#_{}"},
+}
+
+
+def _tex(text: str) -> str:
+    """Escape text for TeX, and keep ``--`` from becoming a dash."""
+    escaped = "".join(_TEX_ESCAPES.get(char, char) for char in printable(text))
+    return re.sub(r"-(?=-)", "-{}", escaped)

@@ -1,0 +1,1 @@
+"""Observe the calls of a protocol's rules."""

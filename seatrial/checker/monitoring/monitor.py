@@ -1,0 +1,265 @@
+"""Monitor the calls to a mutated rule, and compare each result with the correct rule's.
+
+A mutant overrides one method of its protocol. The monitor subclasses the mutant, calls both versions with the
+same arguments, and records the calls in which they deviate.
+
+Engines memoize rules, so a rule must be a pure function. To detect nondeterminism, each new call is evaluated
+twice, again whenever it recurs, and once more after the search.
+"""
+
+import inspect
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any
+
+from attrs import frozen
+
+from seatrial.checker.monitoring.deviation import (
+    Deviation,
+    RuleCalls,
+    find_type_error,
+    format_difference,
+    format_fields,
+    format_result,
+    return_type,
+)
+from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.core.errors import WrongUsage
+from seatrial.core.guard import describe_exception, guarded
+from seatrial.core.rule import Mutant, rules_of
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+
+MIN_FINAL_CALLS = 1_000
+"""Roughly the minimum number of calls in the final check, since a few calls may not reveal randomness."""
+
+ITERATOR_REMEDY = "use a collection that can be iterated twice, such as a tuple"
+
+PURITY_REMEDY = "a rule must be a function of its arguments alone, because engines memoize it"
+
+
+@frozen
+class RuleCall:
+    """The arguments of a call to a rule. `rules` is the protocol instance."""
+
+    rules: Any
+    args: tuple[Any, ...]
+    kwargs: Mapping[str, Any]
+
+    @property
+    def key(self) -> object:
+        """A hashable value that is equal for equal calls."""
+        key = (self.rules, self.args, tuple(sorted(self.kwargs.items())))
+        try:
+            hash(key)
+        except TypeError:  # an argument is unhashable
+            return str(self)
+        return key
+
+    def __str__(self) -> str:
+        return ", ".join(map(repr, (*self.args, *self.kwargs.values())))
+
+
+@frozen
+class _Comparison:
+    """The results of both versions of a rule. `failure` describes an exception in the correct one."""
+
+    call: RuleCall
+    mutated: Any
+    correct: Any
+    failure: str | None
+    deviates: bool
+
+
+class RuleMonitor:
+    """Monitors a mutant's rule. Build the system with the instrumented subclass `protocol`.
+
+    The monitored rule raises WrongUsage if it returns the wrong type or is nondeterministic.
+    """
+
+    def __init__(self, mutant: Mutant) -> None:
+        self._comparisons: dict[object, _Comparison] = {}
+        self._pending: dict[object, _Comparison] = {}
+        self._raised: dict[object, Deviation] = {}
+        self._in_call = False
+        self.stopped_by: str | None = None
+        """The limit that interrupted `check_determinism`, if any."""
+        self._mutant = mutant
+        self._owner = next(base for base in mutant.protocol.__mro__[1:] if mutant.rule in vars(base))
+        self._correct_method = vars(self._owner)[mutant.rule]
+        self._return_type = return_type(self._correct_method, self._owner)
+        self.protocol = self._make_subclass()
+
+    def take_deviations(self) -> tuple[Deviation, ...]:
+        """Return the distinct deviations since the previous call."""
+        deviations = tuple(
+            dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()])
+        )
+        self._pending.clear()
+        return deviations
+
+    def rule_calls(self) -> RuleCalls:
+        """Count all distinct calls and deviations so far."""
+        deviating = [comparison for comparison in self._comparisons.values() if comparison.deviates]
+        examples = [*map(self._to_deviation, deviating[:1]), *self._raised.values()]
+        calls, deviations = (len(group) + len(self._raised) for group in (self._comparisons, deviating))
+        return RuleCalls(self._mutant.rule, calls, deviations, examples[0] if examples else None)
+
+    def check_determinism(self) -> None:
+        """Repeat every recorded call. Raises WrongUsage if a result changes."""
+
+        def repeat() -> None:
+            for _ in range(max(1, MIN_FINAL_CALLS // max(1, len(self._comparisons)))):
+                for comparison in self._comparisons.values():
+                    self._check_same_result(
+                        comparison.call, comparison.mutated, self._call_mutated(comparison.call)
+                    )
+
+        self._in_call = True
+        try:
+            Budget().call(repeat)
+        except LimitReached as error:
+            self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
+        finally:
+            self._in_call = False
+
+    @contextmanager
+    def checking_determinism(self) -> Iterator[None]:
+        """Check determinism after a block, even if it fails: nondeterminism may have caused the failure."""
+        try:
+            yield
+        except WrongUsage:
+            raise
+        except Exception:
+            self.check_determinism()
+            raise
+        self.check_determinism()
+
+    def _make_subclass(self) -> type:
+        def monitored_rule(rules: Any, *args: Any, **kwargs: Any) -> Any:
+            call = RuleCall(rules, args, kwargs)
+            if self._in_call:  # nested calls are not recorded
+                return self._call_mutated(call)
+            self._in_call = True
+            try:
+                return self._record_call(call)
+            finally:
+                self._in_call = False
+
+        mutated = self._mutant.protocol
+        metadata = {name: getattr(mutated, name) for name in ("__module__", "__doc__", "__qualname__")}
+        return type(mutated.__name__, (mutated,), {self._mutant.rule: monitored_rule, **metadata})
+
+    def _record_call(self, call: RuleCall) -> Any:
+        key = call.key
+        comparison = self._comparisons.get(key)
+        if comparison is None:
+            comparison = self._comparisons[key] = self._compare(call)
+        result = self._call_mutated(call)
+        self._check_same_result(call, comparison.mutated, result)
+        if comparison.deviates:
+            self._pending[key] = comparison
+        return result
+
+    def _compare(self, call: RuleCall) -> _Comparison:
+        """Call both versions of the rule. Raises WrongUsage if the mutated one is invalid."""
+        before = str(call)
+        if any(isinstance(argument, Iterator) for argument in (*call.args, *call.kwargs.values())):
+            raise WrongUsage(f"{self._name} was called with an iterator, {before}; {ITERATOR_REMEDY}")
+        try:
+            mutated = self._call_mutated(call)
+        except WrongUsage:
+            raise
+        except Exception as error:  # the caller reports it as a counterexample
+            actual = f"an exception ({type(error).__name__})"
+            arguments = tuple(self._arguments(call))
+            try:
+                expected = format_result(self._call_correct(call))
+            except Exception:  # noqa: BLE001  # the correct rule may fail too
+                expected = "none"
+            self._raised[call.key] = Deviation(self._mutant.rule, arguments, actual, expected)
+            raise
+        if isinstance(mutated, Iterator):
+            raise WrongUsage(f"{self._name} returned an iterator{self._called_with(call)}; {ITERATOR_REMEDY}")
+        if str(call) != before:
+            raise WrongUsage(f"{self._name} changed its arguments, {before}; {PURITY_REMEDY}")
+        correct, failure = None, None
+        try:
+            correct = self._call_correct(call)
+        except Exception as error:  # noqa: BLE001  # the correct protocol may never reach this state
+            failure = f"none: it fails ({type(error).__name__})"
+        if failure is not None or find_type_error(correct, self._return_type) is None:
+            self._check_type(call, find_type_error(mutated, self._return_type))
+        if isinstance(correct, bool):
+            self._check_type(call, find_type_error(mutated, bool))
+        return _Comparison(call, mutated, correct, failure, failure is not None or bool(mutated != correct))
+
+    def _call_correct(self, call: RuleCall) -> Any:
+        rule = getattr(super(self._mutant.protocol, call.rules), self._mutant.rule)
+        return rule(*call.args, **call.kwargs)
+
+    def _call_mutated(self, call: RuleCall) -> Any:
+        try:
+            rule = getattr(super(self.protocol, call.rules), self._mutant.rule)
+            return rule(*call.args, **call.kwargs)
+        except SystemExit as error:
+            raise WrongUsage(f"{self._name} raised SystemExit; remove the call to exit") from error
+
+    def _check_type(self, call: RuleCall, type_error: str | None) -> None:
+        if type_error is not None:
+            raise WrongUsage(f"{self._name} returned {type_error}{self._called_with(call)}")
+
+    def _check_same_result(self, call: RuleCall, before: Any, now: Any) -> None:
+        """Raise WrongUsage if equal calls returned different results."""
+        equality: object = type(before).__eq__
+        if before != now and (type(before) is not type(now) or equality is not object.__eq__):
+            first, second = format_difference(before, now)
+            twice = f"{first} and then {second} for the same arguments"
+            raise WrongUsage(f"{self._name} returned {twice}{self._called_with(call)}; {PURITY_REMEDY}")
+
+    @property
+    def _name(self) -> str:
+        return f"{self._mutant.rule} of the mutant {self._mutant.name}"
+
+    def _called_with(self, call: RuleCall) -> str:
+        arguments = format_fields(self._arguments(call))
+        return f" (called with {arguments})" if arguments else ""
+
+    def _to_deviation(self, comparison: _Comparison) -> Deviation:
+        if comparison.failure is None:
+            mutated, correct = format_difference(comparison.mutated, comparison.correct)
+        else:
+            mutated, correct = format_result(comparison.mutated), comparison.failure
+        return Deviation(self._mutant.rule, tuple(self._arguments(comparison.call)), mutated, correct)
+
+    def _arguments(self, call: RuleCall) -> Iterator[tuple[str, str]]:
+        """Yield the name and formatted value of each argument except ``self``."""
+        signature = inspect.signature(self._correct_method)
+        bound = signature.bind(call.rules, *call.args, **call.kwargs)
+        (_, *arguments) = bound.arguments.items()
+        for name, value in arguments:
+            yield name, format_result(value).removeprefix(f"{name} ")  # not "node node w1"
+
+
+def build_system(
+    scenario: Scenario,
+    parameters: Mapping[str, Any],
+    mutant: Mutant | None,
+    correct: type | None = None,
+) -> tuple[System, RuleMonitor | None]:
+    """Build a scenario's system with model-error checks, and a monitor if the mutant overrides a rule.
+
+    Without a mutant, the system uses the protocol `correct`, or the scenario's default.
+    """
+    is_rule = mutant is not None and mutant.rule in rules_of(mutant.protocol)
+    monitor = RuleMonitor(mutant) if mutant is not None and is_rule else None
+    protocol = monitor.protocol if monitor else mutant.protocol if mutant else correct
+    try:
+        system: object = scenario.build(parameters, protocol)
+    except WrongUsage:
+        raise
+    except Exception as error:
+        raise WrongUsage(f"{scenario.name} cannot be built: {describe_exception(error)}") from error
+    if not isinstance(system, System):
+        raise WrongUsage(f"build of {scenario.name} returned {system!r}; it must return a System")
+    return guarded(system, mutant), monitor

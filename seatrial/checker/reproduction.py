@@ -1,0 +1,152 @@
+"""Find a command that reproduces a trace, with the same id and the same property.
+
+A trace does not record how it was found, so the candidates are tried in turn: a search, the steps as a link
+for ``seatrial play --run``, and a replay of the file.
+"""
+
+from collections.abc import Container, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from shlex import quote
+from typing import Any
+
+from seatrial.checker.case import make_case
+from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.verdict import DEADLOCK, Limits
+from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
+from seatrial.checker.trace.library import find_trace, is_shipped, search_results
+from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.trust import trust_options
+from seatrial.core.errors import WrongUsage
+from seatrial.core.scenario import Scenario
+from seatrial.registry.catalogue import find_mutant
+from seatrial.registry.modules import typed_reference
+
+MAX_STATES, MAX_SECONDS = 20_000, 20.0
+"""The limits of the search that tests whether ``seatrial check`` finds a trace."""
+
+
+def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
+    """Return a command that reproduces a trace. `path` is its file, if it has one.
+
+    This may run a short search.
+    """
+    trace, scenario = replayed.trace, replayed.scenario
+    if special := scenario.reproduce_command():
+        return special.replace("FILE", _file_argument(trace, path))
+    is_users_own = trace.property == SCRIPTED or trace.captions or trace.title or trace.property_source
+    if not is_users_own:
+        with suppress(WrongUsage):  # today's commands no longer accept the trace's names or parameters
+            if command := _as_search(trace, scenario) or _as_link(trace, scenario):
+                return command
+    options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+    return f"seatrial replay {_file_argument(trace, path)}{options}"
+
+
+def _file_argument(trace: Trace, path: Path | None) -> str:
+    """Name a trace for ``seatrial replay``, without the directories that only its author has."""
+    if is_shipped(trace.id):  # the id covers neither the property nor the title
+        shipped = find_trace(trace.id)
+        if (shipped["property"], shipped.get("title")) == (trace.property, trace.title):
+            return trace.id
+    if path is None:
+        return f"{trace.id}.json"
+    if path.is_absolute():
+        path = path.relative_to(Path.cwd() if path.is_relative_to(Path.cwd()) else path.parent)
+    return quote(f"./{path.as_posix()}" if str(path).startswith("-") else path.as_posix())
+
+
+def _as_search(trace: Trace, scenario: Scenario) -> str | None:
+    """Return the ``check`` or ``zoo`` command that finds the trace, if there is one."""
+    if (trace.id, trace.property) in search_results():
+        if any(
+            test.mutant.name == trace.mutant and test.late is not None for test in scenario.mutation_tests
+        ):
+            return f"seatrial zoo {trace.mutant}"
+    elif not _is_found_by_search(trace):
+        return None
+    command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
+    return command if trace.fair else f"{command} --no-fairness"
+
+
+def _is_found_by_search(trace: Trace) -> bool:
+    from seatrial.checker.check import check  # noqa: PLC0415  # it loads the engines
+
+    is_deadlock = trace.property == DEADLOCK
+    report = check(
+        trace.scenario,
+        trace.parameters,
+        mutant=trace.mutant,
+        property=None if is_deadlock else trace.property,
+        limits=Limits(states=MAX_STATES, seconds=MAX_SECONDS, deadlock=is_deadlock),
+        fair=trace.fair,
+    )
+    if report.result.interrupted:
+        raise KeyboardInterrupt
+    found = report.trace
+    if found is None or report.result.stopped_by:  # without the limits, it might have found another
+        return False
+    return (found.id, found.property, found.loop) == (trace.id, trace.property, trace.loop)
+
+
+def _as_link(trace: Trace, scenario: Scenario) -> str | None:
+    """Return the ``play --run`` command that takes the trace's steps, if that reports the same finding."""
+    case = make_case(trace.scenario, trace.parameters, trace.mutant)
+    if not trace.actions or trace.id != trace_id(case.name, case.parameters, case.mutant, trace.actions):
+        return None
+    state = before = case.system.initial()
+    indices = []
+    for encoded in map(canonical, trace.actions):
+        steps = (
+            (index, after)
+            for index, (action, after, exceeded) in enumerate(case.system.actions(state))
+            if not exceeded and canonical(encode_action(action)) == encoded
+        )
+        if (step := next(steps, None)) is None:
+            return None
+        before, state = state, step[1]
+        indices.append(step[0])
+    inspector = Inspector(case.checked)
+    results = (*inspector.of_step(before, state), *inspector.of_state(state))
+    reported = max(results, key=lambda result: result.is_violation, default=None)
+    if reported is None or (reported.prop.name, reported.message) != (trace.property, trace.finding):
+        return None
+    from numpy import base_repr  # noqa: PLC0415  # slow to import
+
+    link = "#0/" + ".".join(base_repr(index, 36).lower() for index in indices)
+    options = [*options_of(scenario, trace.parameters, trace.mutant)]
+    if not options and trace.mutant is None:  # `play` would then use its own defaults
+        options = [*options_of(scenario, trace.parameters, always=scenario.play_parameters)]
+    return _command("play", trace.scenario, trace.mutant, *options, "--run", link, "-o", f"{trace.id}.json")
+
+
+def search_command(
+    scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, prop: str
+) -> str:
+    """Return the ``seatrial check`` command for one property of the scenario called `name`."""
+    selection = ["--deadlock"] if prop == DEADLOCK else ["--property", prop]
+    return _command("check", name, mutant, *selection, *options_of(scenario, parameters, mutant))
+
+
+def _command(verb: str, scenario: str, mutant: str | None, *options: str) -> str:
+    injected = () if mutant is None else ("--mutant", typed_reference(mutant))
+    return " ".join(map(quote, ("seatrial", verb, typed_reference(scenario), *injected, *options)))
+
+
+def options_of(
+    scenario: Scenario, parameters: Mapping[str, Any], mutant: str | None = None, always: Container[str] = ()
+) -> Iterator[str]:
+    """Yield command-line options for the parameters that are in `always` or differ from their defaults."""
+    mutant_defaults = find_mutant(scenario, mutant)[1] if mutant is not None else {}
+    values: dict[str, Any] = {}
+    for parameter in scenario.parameters:
+        name, default = parameter.name, parameter.default_value(values)
+        value = values[name] = parameters.get(name, default)
+        if value == mutant_defaults.get(name, default) and name not in always:
+            continue
+        display_value = parameter.display_value(value, values)
+        text = "none" if display_value is None else str(display_value)
+        if parameter.option.startswith("--set "):
+            yield from ("--set", f"{name}={text}")
+        else:
+            yield from (parameter.option, text)

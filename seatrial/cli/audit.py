@@ -1,0 +1,154 @@
+"""``seatrial audit``: predict what node losses and drains do to a cluster."""
+
+import json
+import sys
+from pathlib import Path
+from shlex import quote
+
+import click
+
+from seatrial.audit.dump.objects import DUMP_COMMAND
+from seatrial.audit.findings import Findings
+from seatrial.audit.text import render_text
+from seatrial.checker.search.verdict import Progress
+from seatrial.checker.trace.file import serialize
+from seatrial.cli.options import COUNT, report_options
+from seatrial.cli.output import save
+from seatrial.cli.screen import print_result, progress_line
+from seatrial.cli.streams import print_error
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import plural
+
+MAX_TRACES = 200
+
+SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
+
+
+@click.command()
+@click.argument("dumps", nargs=-1, metavar="[FILE]...")
+@click.option("--sample", is_flag=True, help="Audit the bundled sample cluster instead of a FILE.")
+@click.option("--etcd-members", metavar="FILE", help="The output of etcdctl member list.")
+@click.option("--lose", multiple=True, metavar="NODES", help="Lose NODE,NODE or zone=NAME, all at once.")
+@click.option(
+    "--drain", multiple=True, metavar="NODES", help="Drain NODE,NODE or zone=NAME in turn, after any loss."
+)
+@click.option(
+    "--out-of-service", is_flag=True, help="Assume that lost nodes are then tainted out-of-service."
+)
+@click.option(
+    "--ignore",
+    multiple=True,
+    metavar="WORKLOADS",
+    help="Leave kind=KIND or NAMESPACE/NAME (with *) out of the verdict.",
+)
+@click.option("--max-states", type=COUNT, help="Sample the orders of any search with more than N states.")
+@click.option("--all", "is_complete", is_flag=True, help="Print every case and workload.")
+@click.option(
+    "--traces",
+    type=click.Path(file_okay=False, path_type=Path),
+    metavar="DIR",
+    help=f"Save the bad orders, at most {MAX_TRACES}, as trace files.",
+)
+@report_options(click.Choice(("text", "json", "html"), case_sensitive=False))
+def audit(  # noqa: PLR0917  # click passes every option by name
+    dumps: tuple[str, ...],
+    etcd_members: str | None,
+    lose: tuple[str, ...],
+    drain: tuple[str, ...],
+    ignore: tuple[str, ...],
+    max_states: int | None,
+    traces: Path | None,
+    form: str | None,
+    output: Path | None,
+    *,
+    sample: bool,
+    out_of_service: bool,
+    is_complete: bool,
+) -> int:
+    """Predict what losing or draining nodes does to your Kubernetes cluster.
+
+    Each FILE, or standard input, is JSON or YAML from:
+
+    \b
+      kubectl get nodes,pv,pvc,deploy,rs,sts,ds,pods,pdb -A -o json
+
+    By default, it tries the loss of each node and each zone, and the drain of each node.
+
+    \b
+    Exit codes:
+      0    Writes continue, drains complete, and every workload always recovers.
+      12   One of these fails, at least in some order.
+      20   None is known to fail, but some answer is unknown.
+      130  Interrupted.
+      2    Invalid usage.
+    """  # noqa: D301  # \b stops Click from rewrapping
+    from seatrial.audit.api import audit_cluster  # noqa: PLC0415  # slow to import
+
+    if sample and dumps:
+        raise WrongUsage(f"--sample replaces FILE, but {dumps[0]} is given too; remove one of them")
+    if sample:
+        dumps = (str(SAMPLE),)
+    if not dumps and sys.stdin.isatty():
+        raise WrongUsage(
+            f"no dump is given; run {DUMP_COMMAND} > cluster.json, then seatrial audit cluster.json, "
+            "or try seatrial audit --sample"
+        )
+    inputs = [Path(name) for name in (*dumps, etcd_members) if name]
+    if output and output.exists() and any(path.exists() and output.samefile(path) for path in inputs):
+        raise WrongUsage(f"{output} is an input, and would be overwritten; choose another --output")
+    with progress_line(
+        lambda progress: f"{progress.states:,} of {progress.frontier:,} failures"
+    ) as on_progress:
+        findings = audit_cluster(
+            *(dumps or ("-",)),
+            etcd_members=etcd_members,
+            lose=lose,
+            drain=drain,
+            out_of_service=out_of_service,
+            ignore=ignore,
+            max_states=max_states,
+            on_progress=lambda done, total: on_progress(Progress(done, 0, 0, total, 0)),
+        ).findings
+    on_screen = "text" if output else form or "text"
+    print_result(_render(findings, on_screen, is_complete=is_complete), is_document=on_screen == "html")
+    if output:
+        in_file = form or ("html" if output.suffix.lower() == ".html" else "json")
+        if save(output, _render(findings, in_file, is_complete=is_complete) + "\n"):
+            has_trace = in_file == "json" and findings.main_order()
+            hint = f"; to replay a bad order: seatrial replay {quote(output.as_posix())}" if has_trace else ""
+            print_result(f"\nThe report is in {output}{hint}")
+    if traces:
+        _save_traces(findings, traces)
+    return findings.verdict.exit_code
+
+
+def _render(findings: Findings, form: str, *, is_complete: bool) -> str:
+    if form == "html":
+        from seatrial.audit.html import render_html  # noqa: PLC0415  # slow to import
+
+        return render_html(findings)
+    if form == "json":  # indenting is several times slower, and a large report is not for reading
+        is_large = len(findings.cases) * len(findings.cluster.workloads) > 10_000
+        return json.dumps(findings.as_json(), indent=None if is_large else 2)
+    return render_text(findings, is_complete=is_complete)
+
+
+def _save_traces(findings: Findings, directory: Path) -> None:
+    """Save traces under their ids, and list them on standard error. A failure does not hide the verdict."""
+    orders = list(findings.bad_orders())
+    try:
+        directory.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        print_error(f"{directory} cannot be created: {error.strerror}")
+        return
+    saved = []
+    for order in orders[:MAX_TRACES]:
+        if trace := order.trace():
+            path = directory / f"{trace.id}.json"
+            if not save(path, serialize(trace)):
+                return
+            saved.append(f"{path.as_posix()}: {order.case.name}: {order.workload or 'the drain'}")
+    for line in saved:
+        print_error(line)
+    if not orders or len(orders) > MAX_TRACES:
+        print_error(f"{min(len(orders), MAX_TRACES)} of {plural(len(orders), 'bad order')} saved")

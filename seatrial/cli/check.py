@@ -1,0 +1,174 @@
+"""``seatrial check``: search every reachable state of a scenario."""
+
+from collections.abc import Mapping
+from functools import partial
+from pathlib import Path
+
+import click
+
+from seatrial.checker.check import check as run_check
+from seatrial.checker.report import Report
+from seatrial.checker.search.checkpoint import CheckpointOpener
+from seatrial.checker.search.engines import NAMES as ENGINES
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits
+from seatrial.cli.checkpoint import checkpoint_options
+from seatrial.cli.errors import mentioning_mutant
+from seatrial.cli.limits import LimitedCommand
+from seatrial.cli.options import (
+    COUNT,
+    MEMORY,
+    SECONDS,
+    WORKERS,
+    addition_options,
+    case_options,
+    language_option,
+    never_option,
+    report_options,
+)
+from seatrial.cli.output import publish, require_text, verbose_option
+from seatrial.cli.screen import progress_line
+from seatrial.cli.streams import print_error
+from seatrial.core.errors import WrongUsage
+from seatrial.render import TRACE_FORMATS
+from seatrial.render.language import ENGLISH
+from seatrial.render.text.report import render_report
+
+
+@click.command(cls=LimitedCommand)
+@case_options
+@addition_options
+@click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
+@click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
+@click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
+@click.option("--max-depth", type=COUNT, help="Explore at most N steps from the initial state.")
+@click.option(
+    "--max-memory",
+    type=MEMORY,
+    help="Stop at this memory use, such as 4G. With --checkpoint, spill to disk instead. "
+    "[default: up to 75% of usable memory]",
+)
+@checkpoint_options
+@click.option(
+    "--engine",
+    type=click.Choice(ENGINES, case_sensitive=False),
+    default=ENGINES[0],
+    help=f"Select the search engine. [default: {ENGINES[0]}]",
+)
+@click.option("--symmetry", is_flag=True, help="Merge states that differ only in interchangeable names.")
+@click.option("--no-fairness", is_flag=True, help="Check liveness without fairness assumptions.")
+@never_option
+@click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
+@click.option(
+    "--deepen/--no-deepen",
+    "should_deepen",
+    default=None,
+    help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
+    "On by default for your own mutant if you set no parameters.",
+)
+@click.option(
+    "--workers", type=WORKERS, default="1", help="Use N threads, or one per CPU with auto. [default: 1]"
+)
+@click.option(
+    "--cluster",
+    metavar="ADDRESS",
+    help="Distribute the search over a Ray cluster. Use auto for this machine's cluster, or local:3 "
+    "for three local processes.",
+)
+@verbose_option
+@language_option
+@report_options()
+def check(  # noqa: PLR0917  # click passes every option by name
+    scenario: str,
+    given: Mapping[str, object],
+    mutant: str | None,
+    property_name: str | None,
+    properties: tuple[str, ...],
+    start_from: str | None,
+    max_states: int | None,
+    time_limit: float | None,
+    max_depth: int | None,
+    max_memory: int | None,
+    open_checkpoint: CheckpointOpener | None,
+    engine: str,
+    workers: int,
+    cluster: str | None,
+    never: tuple[str, ...],
+    language: str | None,
+    form: str | None,
+    output: Path | None,
+    *,
+    coverage: bool,
+    should_deepen: bool | None,
+    deadlock: bool,
+    symmetry: bool,
+    no_fairness: bool,
+    verbose: bool = False,
+) -> int:
+    """Search every reachable state of SCENARIO, within its bounds, for a property violation.
+
+    SCENARIO is a name from `seatrial list`, or my_module:scenario.
+
+    \b
+    Exit codes:
+      0    All properties hold (or the selected witness is reachable).
+      11   Deadlock.
+      12   A safety property is violated (or the selected witness is unreachable).
+      13   A liveness property is violated.
+      14   Vacuous: a required witness, property or action never occurred.
+      20   Incomplete: a limit was hit, or liveness is undetermined at a bound.
+      130  Interrupted.
+      2    Invalid usage.
+    """  # noqa: D301  # \b stops Click from rewrapping
+    require_text(form, output, verbose=verbose)
+    limits = Limits(
+        states=max_states,
+        seconds=time_limit,
+        memory=None if max_memory is None else max_memory * 2**20,
+        depth=max_depth,
+        deadlock=deadlock,
+    )
+    search_engine = Engine(engine, workers, symmetry, cluster=cluster)
+    if should_deepen and open_checkpoint:
+        raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
+    if should_deepen and start_from:
+        raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
+        should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
+    with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
+
+        def search(parameters: Mapping[str, object], limits: Limits) -> Report:
+            return run_check(
+                scenario,
+                parameters,
+                mutant=mutant,
+                property=property_name,
+                limits=limits,
+                engine=search_engine,
+                fair=not no_fairness,
+                on_progress=on_progress,
+                never=never,
+                coverage=coverage,
+                open_checkpoint=open_checkpoint,
+                properties=properties,
+                start_from=start_from,
+            )
+
+        if should_deepen:
+            from seatrial.checker.deepen import deepen  # noqa: PLC0415  # it loads the simulation, too
+
+            report = deepen(search, given, limits)
+        else:
+            report = search(given, limits)
+    text = partial(render_report, report, language=language or ENGLISH, verbose=verbose)
+    publish(report.as_json(), text, form, output, report.trace, language=language)
+    if form in TRACE_FORMATS and output is None and report.violated_without_mutant:
+        print_error(
+            f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace"
+        )
+    if open_checkpoint is not None and report.result.stopped_by:
+        print_error(
+            "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
+            "a --time-limit must also cover re-verifying the checkpoint"
+        )
+    return report.exit_code

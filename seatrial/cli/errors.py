@@ -1,0 +1,93 @@
+"""Turn usage errors and exceptions from a user's model into one-line messages.
+
+The engines call user code in many places, so its exceptions are caught once, in the command line. The
+traceback shows whether the last call out of the checker went to user code or to a library.
+"""
+
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from traceback import walk_tb
+from types import FrameType
+
+import click
+
+from seatrial.core.errors import WrongUsage
+from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
+
+TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
+"""The packages that call a model. An exception that they raise themselves is a bug in seatrial."""
+
+LIBRARIES = frozenset({"attr", "attrs", "cattr", "cattrs", "click", "hypothesis", "llvmlite", "numba"}) | {
+    *("numpy", "ray", "rich", "scipy", "typeguard", "z3"),
+    *sys.stdlib_module_names,
+}
+"""The checker's dependencies. An exception from a direct call to one of these is a bug in seatrial."""
+
+
+def format_click_error(error: click.ClickException) -> str:
+    """Format a Click error in the style of seatrial's other usage errors."""
+    context = error.ctx if isinstance(error, click.UsageError) else None
+    scenario = context.obj if context else None
+    path = " ".join([context.command_path if context else "seatrial", *([scenario.name] if scenario else [])])
+    if isinstance(error, click.NoSuchOption):
+        option, suggestions = error.option_name, error.possibilities
+        if option == "--lang" and context and not context.parent and isinstance(context.command, click.Group):
+            return "--lang belongs after the command, as in seatrial show TRACE --lang zh-TW"
+        if option == "--lang":
+            return f"the output of {path} is in English only; remove --lang"
+        accepting = [
+            candidate.name
+            for candidate in scenarios()
+            if any(f"--{parameter.name}" == option for parameter in candidate.parameters)
+        ]
+        if accepting and not scenario:
+            named = accepting[0] if len(accepting) == 1 else "SCENARIO"
+            return f"{path} has no option {option}; use seatrial check {named} {option}"
+        if suggestions:
+            return f"no such option '{option}'; did you mean {suggestions[0]}?"
+    message = error.format_message().rstrip(".")
+    return f"{message[0].lower()}{message[1:]}; see {path} --help"
+
+
+def describe_user_error(error: BaseException) -> str | None:
+    """Describe an exception from user code and its location. Return None for a bug in seatrial."""
+    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _is_rule_wrapper(frame)]
+    last = max(
+        (index for index, (frame, _) in enumerate(frames) if _package(frame) in TOOLS),
+        default=-1,
+    )
+    outside = frames[last + 1 :]
+    if not outside or _package(outside[0][0]) in LIBRARIES:
+        return None
+    frame, line = next(entry for entry in reversed(outside) if _package(entry[0]) not in LIBRARIES)
+    message = " ".join(f"{type(error).__name__}: {error}".split())
+    code = frame.f_code
+    raised = f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}) raised {message.rstrip(': ')}"
+    return "; ".join([raised, *getattr(error, "__notes__", ())])
+
+
+@contextmanager
+def mentioning_mutant(scenario: str, mutant: str | None) -> Iterator[None]:
+    """Add the active mutant to any exception, since a bad return value can cause a failure elsewhere."""
+    try:
+        yield
+    except WrongUsage:
+        raise
+    except Exception as error:
+        if mutant is not None:
+            rule = find_mutant(find_scenario(scenario), mutant)[0].rule
+            error.add_note(f"the active mutant is {mutant}, which overrides {rule}")
+        raise
+
+
+def _is_rule_wrapper(frame: FrameType) -> bool:
+    """Return whether a frame belongs to the wrapper that records calls of a mutated rule."""
+    return frame.f_globals.get("__name__") == "seatrial.checker.monitoring.monitor"
+
+
+def _package(frame: FrameType) -> str:
+    """Return a frame's top-level package or, within seatrial, its subpackage."""
+    package, *inner = str(frame.f_globals.get("__name__", "")).split(".")
+    return ".".join([package, *inner[:1]]) if package == "seatrial" else package

@@ -1,0 +1,80 @@
+"""The ``gallery`` command."""
+
+from pathlib import Path
+
+import click
+
+from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
+from seatrial.checker.trace.file import serialize
+from seatrial.checker.trace.library import SHIPPED
+from seatrial.cli.options import Output, trace_drivers, trace_modules
+from seatrial.cli.output import write_text
+from seatrial.cli.screen import print_result, progress_line
+from seatrial.cli.streams import print_error
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import plural
+from seatrial.teaching.course import load_courses
+from seatrial.teaching.gallery import (
+    INDEX,
+    build_gallery,
+    build_play_pages,
+    exercise_html,
+    trace_files,
+)
+
+ZOO = "zoo"
+"""Subdirectory for the counterexamples of mutation tests."""
+
+
+@click.command()
+@click.argument("directory", type=Output(is_directory=True))
+@click.option(
+    "--traces",
+    type=click.Path(path_type=Path),
+    metavar="DIR",
+    help="Read traces from DIR. [default: ./traces if it exists, else the built-in traces]",
+)
+@click.option(
+    "--hunt", "regenerate", is_flag=True, help="Run every mutation test first and save its counterexample."
+)
+@click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
+@trace_modules
+@trace_drivers
+def gallery(
+    directory: Path, traces: Path | None, drivers: tuple[str, ...], *, regenerate: bool, play: bool
+) -> int:
+    """Build a static site of traces in DIRECTORY.
+
+    The site has a page per trace, an index, and the course if there is one. Each trace is replayed; the exit
+    code is 2 if one no longer reproduces.
+    """
+    if traces is None:
+        traces = Path("traces") if regenerate or Path("traces").is_dir() else SHIPPED
+    if regenerate:
+        Output(is_directory=True).check(traces, "--traces")
+        _write_counterexamples(traces / ZOO)
+    count = len(trace_files(traces))
+    with progress_line() as on_progress:
+        pages, play_urls = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
+        site = pages | build_gallery(traces, play_urls, drivers)
+        site |= {
+            lesson.exercise_page: exercise_html(lesson, on_progress)
+            for course in load_courses(traces, drivers)
+            for lesson in course.lesson
+        }
+    directory.mkdir(exist_ok=True)
+    for name, page in site.items():
+        write_text(directory / name, f"{page}\n")
+    print_result(f"{plural(count, 'trace')}: {directory / INDEX}")
+    return 0
+
+
+def _write_counterexamples(directory: Path) -> None:
+    """Run every mutation test and save each counterexample under its mutant's name."""
+    directory.mkdir(parents=True, exist_ok=True)
+    for entry in zoo_entries():
+        print_error(f"checking mutant {entry.name}")
+        result = run_mutation_test(entry)
+        if result.trace is None:
+            raise WrongUsage(f"mutant {entry.name} has no counterexample to save: {result.verdict}")
+        write_text(directory / f"{entry.name}.json", serialize(result.trace))

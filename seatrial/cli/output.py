@@ -1,0 +1,155 @@
+"""Print a report in the requested format, and save it to a file."""
+
+import os
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from seatrial.checker.trace.file import Trace
+from seatrial.cli.errors import describe_user_error
+from seatrial.cli.main import WRONG_USAGE
+from seatrial.cli.screen import dump, print_result
+from seatrial.cli.streams import print_error
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.render import TRACE_FORMATS
+from seatrial.render.language import ENGLISH
+from seatrial.render.text.saved import describe_saved
+from seatrial.support.atomic import write_atomically
+from seatrial.support.printable import printable, printable_json
+
+if TYPE_CHECKING:
+    from seatrial.checker.trace.narrative import Narrative
+    from seatrial.render.html.bilingual import Caption
+
+
+verbose_option = click.option(
+    "--verbose", is_flag=True, help="List every step and change of a trace whose text is abridged."
+)
+
+
+def require_text(form: str | None, output: Path | None, *, verbose: bool) -> None:
+    """Raise WrongUsage if ``--verbose`` is given, but no text will be printed."""
+    if verbose and form not in {None, "text"} and output is None:
+        raise WrongUsage(f"--verbose applies to text, and {form} has every step anyway; remove --verbose")
+
+
+def publish(
+    report: Json,
+    text: "Callable[[Narrative | None], str]",
+    form: str | None,
+    output: Path | None,
+    trace: Trace | None = None,
+    *,
+    language: str | None = None,
+    claim: "Caption | None" = None,
+    is_document: bool = False,
+    document: str | None = None,
+) -> int:
+    """Print a report or, with `output`, save it and print its text version.
+
+    Args:
+        report: The report as JSON.
+        text: Renders the report as text, given the narrative of its trace.
+        form: The ``--format`` value. Defaults to text on the screen and JSON in a file, but see `format_of`.
+        output: The ``--output`` path.
+        trace: The report's trace. The formats in `TRACE_FORMATS` contain nothing else.
+        language: The language of Markdown and SVG, and the initial language of an HTML page.
+        claim: The claim that the trace supports or refutes, shown at the top of an HTML page.
+        is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
+        document: The trace in the requested format, if the caller has already rendered it.
+
+    Returns:
+        0, or 2 if writing failed. Commands that have a verdict exit with the verdict's code instead.
+    """
+    if trace is not None or (isinstance(report, dict) and "verdict" in report):
+        form = format_of(form, output)
+
+    def render(form: str, *, is_file: bool) -> str | None:
+        if form == "json":
+            return printable_json(report, indent=2) if is_file else dump(report)
+        if form not in TRACE_FORMATS:
+            return text(None if trace is None else _narrative(trace))
+        if trace is None or document is not None:
+            return document
+        # Imported late to keep start-up fast.
+        from seatrial.checker.trace.replay import replay  # noqa: PLC0415
+        from seatrial.render.formats import render_in_format  # noqa: PLC0415
+
+        return render_in_format(replay(trace), form, language, claim)
+
+    on_screen = render("text" if output else form or "text", is_file=False)
+    is_written = on_screen is None or print_result(
+        on_screen, is_document=output is None and (is_document or form in TRACE_FORMATS)
+    )
+    in_file = render(form or "json", is_file=True) if output else on_screen
+    if output:
+        _warn_about_suffix(output, form)
+    if in_file is None:
+        unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
+        print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
+    elif output:
+        is_written &= save(output, f"{in_file}\n")
+        if is_written:
+            hinted = trace if form in {None, "json"} else None
+            print_result(f"\n{describe_saved(output, hinted, language or ENGLISH)}")
+    return 0 if is_written else WRONG_USAGE
+
+
+def _warn_about_suffix(output: Path, form: str | None) -> None:
+    """Warn if the name of a file suggests another format than it will have."""
+    suffix = output.suffix.lower()
+    if suffix in {".png", ".pdf", ".jpg", ".jpeg", ".eps"}:
+        remedy = "for a picture, write an .svg file and convert it, for example with rsvg-convert"
+        print_error(f"warning: {output} will contain {(form or 'json').upper()}; {remedy}")
+    elif form is None and suffix in {".html", ".md", ".dot", ".svg", ".txt"}:
+        print_error(f"warning: {output} will contain JSON; add --format to choose another format")
+
+
+def format_of(form: str | None, output: Path | None) -> str | None:
+    """Return the requested format of a trace. The name of an SVG file implies it."""
+    return "svg" if form is None and output is not None and output.suffix.lower() == ".svg" else form
+
+
+def _narrative(trace: Trace) -> "Narrative | None":
+    """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
+    from seatrial.checker.trace.narrator import narrate  # noqa: PLC0415  # as above
+    from seatrial.checker.trace.replay import replay  # noqa: PLC0415
+
+    try:
+        return narrate(replay(trace))
+    except Exception as error:
+        message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
+        if message is None:  # a bug in seatrial
+            raise
+        print_error(f"the trace is shown without explanations: {message}")
+        return None
+
+
+def save(path: Path, text: str) -> bool:
+    """Write a file. On failure, print the error and return False, so that the verdict is not lost."""
+    try:
+        write_text(path, text)
+    except WrongUsage as error:
+        print_error(str(error))
+        return False
+    return True
+
+
+def write_text(path: Path, text: str) -> None:
+    """Write a file, atomically where possible, with control characters escaped.
+
+    Raises WrongUsage on failure.
+    """
+    text = printable(text)
+    # Renaming over a device, pipe or symlink (such as /dev/stdout) would replace it.
+    try:
+        in_place = path.is_symlink() or (path.exists() and not path.is_file())
+        if in_place or not os.access(path.parent, os.W_OK):
+            path.write_text(text, encoding="utf-8")
+        else:
+            write_atomically(path, text.encode())
+    except OSError as error:
+        raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error

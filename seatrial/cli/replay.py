@@ -1,0 +1,215 @@
+"""``seatrial replay``, ``seatrial show`` and ``seatrial cite``: the commands that read a trace."""
+
+from pathlib import Path
+
+import click
+from attrs import asdict
+
+from seatrial.checker.case import make_case
+from seatrial.checker.citation import make_citation
+from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
+from seatrial.checker.trace.file import SCRIPTED, load
+from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on
+from seatrial.cli.options import (
+    FORMATS,
+    STEP_RANGE,
+    language_option,
+    report_options,
+    trace_drivers,
+    trace_modules,
+)
+from seatrial.cli.output import format_of, publish, require_text, verbose_option
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.render import SUMMARY_FORMATS
+from seatrial.render.language import ENGLISH
+from seatrial.render.text.trace import render_trace
+from seatrial.support.text import plural
+
+
+@click.command("replay")
+@click.argument("trace", type=click.Path(path_type=Path))
+@click.option(
+    "--real",
+    metavar="NAME",
+    help="Replay the steps on a real implementation: a built-in driver or a quoted command.",
+)
+@click.option(
+    "--play", "interactive", is_flag=True, help="Open the trace in a browser, to continue from any step."
+)
+@trace_modules
+@trace_drivers
+@report_options(FORMATS)
+def replay_command(
+    trace: Path,
+    drivers: tuple[str, ...],
+    real: str | None,
+    form: str | None,
+    output: Path | None,
+    *,
+    interactive: bool,
+) -> int:
+    """Check whether TRACE, a file or a trace id, still reproduces its violation.
+
+    Exits with the code that `seatrial check` gave if it does, and with 0 if the violation is gone.
+    """
+    replayed = replay(trace, driver=(*drivers, real) if real else drivers)
+    if interactive:
+        return _play(replayed)
+    if real is not None:
+        return _replay_on_real_code(
+            replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output
+        )
+    publish(_report(replayed), lambda _: f"{replayed.trace.id}: {_describe(replayed)}.", form, output)
+    return _exit_code(replayed)
+
+
+def _exit_code(replayed: Replay) -> int:
+    reproduced = replayed.finding is not None
+    if replayed.is_witness:
+        return exit_code(has_violation=not reproduced, has_undecided=False)
+    if not reproduced:
+        return 0
+    if replayed.undetermined:
+        return Verdict.UNDETERMINED.exit_code
+    if replayed.trace.loop is not None:
+        return LIVENESS_VIOLATED
+    return (Verdict.DEADLOCK if replayed.trace.property == DEADLOCK else Verdict.VIOLATED).exit_code
+
+
+def _play(replayed: Replay) -> int:
+    """Serve the interactive page, positioned at the end of the trace, until Ctrl-C."""
+    from seatrial.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
+    from seatrial.teaching.play import LivePage, encode_run  # noqa: PLC0415
+
+    case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
+    serve(LivePage(case), f"#0/{encode_run(replayed)}")
+    return 0
+
+
+def _replay_on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
+    """Replay a model's trace on a real implementation, and report whether it behaves the same."""
+    rejected_step, message = replay_on(name, replayed.trace)
+    if rejected_step is not None:
+        outcome = f"differs: step {rejected_step} is not possible there ({replayed.run[rejected_step - 1]})"
+    else:
+        outcome = (
+            f"does the same, and {message or describe_no_violation(replayed.trace.property, replayed.kind)}"
+        )
+    report: Json = {"id": replayed.trace.id, "scenario": name, "refused": rejected_step, "finding": message}
+    publish(report, lambda _: f"{replayed.trace.id}: {name} {outcome}.", form, output)
+    return 0 if message is None else Verdict.VIOLATED.exit_code
+
+
+def _report(replayed: Replay) -> Json:
+    reproduced = replayed.finding is not None
+    status = {"reached" if replayed.is_witness else "violated": reproduced and not replayed.undetermined}
+    if replayed.trace.loop is not None or replayed.undetermined:
+        status["undetermined"] = replayed.undetermined
+    gone = {} if reproduced else {"why_gone": _stale_reason(replayed)}
+    return {"id": replayed.trace.id, **status, "finding": replayed.finding, **gone}
+
+
+def _describe(replayed: Replay) -> str:
+    if replayed.trace.property == SCRIPTED:
+        steps = plural(len(replayed.run), "step")
+        return f"{replayed.finding}: {steps} replayed, and no safety property is violated"
+    if replayed.finding is not None:
+        after = plural(replayed.seen_after or 0, "step")
+        still = "still undetermined" if replayed.undetermined else "still there"
+        return f"{still} after {after}: {replayed.finding}"
+    conjunction = "and" if replayed.why_gone is None else "but"
+    return f"gone: every step is possible, {conjunction} {_stale_reason(replayed)}"
+
+
+def _stale_reason(replayed: Replay) -> str:
+    if replayed.why_gone is not None:
+        return replayed.why_gone
+    return describe_no_violation(replayed.trace.property, replayed.kind)
+
+
+@click.command()
+@click.argument("trace", type=click.Path(path_type=Path))
+@trace_modules
+@trace_drivers
+@click.option("--steps", type=STEP_RANGE, help="Draw only these steps of an SVG figure, such as 3-8.")
+@click.option(
+    "--summary",
+    is_flag=True,
+    help="Keep only the steps that the outcome depends on, grouped into phases. For text, markdown and svg.",
+)
+@verbose_option
+@language_option
+@report_options()
+def show(
+    trace: Path,
+    drivers: tuple[str, ...],
+    form: str | None,
+    output: Path | None,
+    *,
+    steps: tuple[int, int | None] | None,
+    summary: bool,
+    verbose: bool,
+    language: str | None,
+) -> int:
+    """Print TRACE, a file or a trace id, step by step, using the current model.
+
+    Formats: text, json (the trace file), html (an interactive page), svg (a figure for slides and papers),
+    markdown, mermaid (a sequence diagram), dot (Graphviz), itf (Informal Trace Format), shiviz (a log with
+    vector clocks), pytest (a regression test). --lang applies to text, html, svg and markdown.
+    """
+    form = format_of(form, output)
+    require_text(form, output, verbose=verbose)
+    if summary and verbose:
+        raise WrongUsage("--verbose lists every step, and --summary only some; remove one of them")
+    if summary and steps is not None:
+        raise WrongUsage("--summary selects the steps itself; remove --steps or --summary")
+    if steps is not None and form != "svg":
+        raise WrongUsage("--steps selects the steps of a figure; add --format svg, or remove --steps")
+    if summary and form is None and output is not None:
+        form = {".md": "markdown", ".txt": "text"}.get(output.suffix.lower(), "json")
+    if summary and form not in {None, *SUMMARY_FORMATS}:
+        raise WrongUsage(f"a summary cannot be written as {form}; use --format text, markdown or svg")
+    replayed, document = replay(trace, driver=drivers), None
+    if summary:
+        return _show_summary(replayed, form or "text", output, language or ENGLISH)
+    if steps is not None:
+        from seatrial.render.formats import render_in_format  # noqa: PLC0415  # slow to import
+
+        document = render_in_format(replayed, "svg", language, steps=steps)
+
+    def text(narrative: Narrative | None) -> str:
+        if narrative is not None and replayed.trace.mutant is not None:
+            from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415  # loads Z3
+
+            narrative = with_nonconformance(narrative, replayed)
+        return render_trace(
+            replayed.trace, replayed.scenario, narrative, language or ENGLISH, verbose=verbose
+        )
+
+    return publish(
+        replayed.trace.as_json(), text, form, output, replayed.trace, language=language, document=document
+    )
+
+
+def _show_summary(replayed: Replay, form: str, output: Path | None, language: str) -> int:
+    from seatrial.render.formats import render_summary  # noqa: PLC0415  # slow to import
+
+    text, document = render_summary(replayed, ("text", form), language)
+    return publish({}, lambda _: text, form, output, language=language, document=document)
+
+
+@click.command()
+@click.argument("trace", type=click.Path(path_type=Path))
+@trace_modules
+@trace_drivers
+@report_options(FORMATS)
+def cite(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
+    """Print a citation for TRACE, a file or a trace id, with the command that reproduces it.
+
+    The trace is replayed first. An edited file is rejected, and the first difference is shown.
+    """
+    citation = make_citation(load(trace, drivers), trace)
+    text = f"{citation.id}\n\n  {citation.command}\n\n{citation.text}\n\n{citation.bibtex}"
+    return publish(asdict(citation), lambda _: text, form, output)

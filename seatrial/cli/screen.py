@@ -1,0 +1,112 @@
+"""Print results to standard output and progress to standard error."""
+
+import json
+import logging
+import os
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from io import TextIOWrapper
+from time import monotonic
+
+from seatrial.checker.search.verdict import Progress
+from seatrial.cli.streams import print_error
+from seatrial.core.encoding import Json
+from seatrial.support.platform import resident_bytes
+from seatrial.support.printable import printable
+
+PLAIN_UPDATE_INTERVAL = 10.0
+"""Seconds between progress lines when standard error is not a terminal."""
+
+
+def print_result(text: str, *, is_document: bool = False) -> bool:
+    """Print a result. If that fails, report the error and return False.
+
+    A redirected document (HTML, Markdown, Python source) is UTF-8 in every locale.
+    """
+    if is_document and not sys.stdout.isatty() and isinstance(sys.stdout, TextIOWrapper):
+        sys.stdout.reconfigure(encoding="utf-8", errors="replace")
+    try:
+        sys.stdout.write(f"{printable(text)}\n")
+        sys.stdout.flush()
+    except OSError as error:
+        # Python flushes again at exit. A second failure would print an error and change the exit code.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        if not isinstance(error, BrokenPipeError):  # a closed pipe, as with ``| head``, is not a failure
+            print_error(f"standard output cannot be written: {error.strerror}")
+            return False
+    return True
+
+
+def dump(value: Json) -> str:
+    """Serialize to ASCII-only JSON, which is safe in any terminal encoding."""
+    return json.dumps(value, indent=2)
+
+
+class _Notices(logging.Handler):
+    """Prints the engines' log messages to standard error."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        print_error(record.getMessage())
+
+
+logging.getLogger("seatrial").addHandler(_Notices())
+
+
+def format_search_progress(progress: Progress) -> str:
+    """Format the progress line of a search."""
+    rate = progress.states / progress.seconds if progress.seconds else 0
+    return (
+        f"depth {progress.depth}: {progress.states:,} states ({rate:,.0f}/s), "
+        f"{progress.transitions:,} transitions, {progress.frontier:,} left in this level, "
+        f"{resident_bytes() // 2**20:,} MiB"
+    )
+
+
+def format_simulation_progress(progress: Progress) -> str:
+    """Format the progress line of a simulation, where `states` counts runs and `transitions` steps."""
+    if not progress.frontier:  # it holds the planned number of runs, or 0 in a macro-step search
+        return f"macro-step search: {progress.states:,} states, depth {progress.depth}"
+    rate = progress.transitions / progress.seconds if progress.seconds else 0
+    return (
+        f"{progress.states:,} of {progress.frontier:,} runs, {progress.transitions:,} steps ({rate:,.0f}/s)"
+    )
+
+
+@contextmanager
+def progress_line(
+    formatter: Callable[[Progress], str] = format_search_progress,
+) -> Iterator[Callable[[Progress], None]]:
+    """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
+    if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
+        from rich.console import Console  # noqa: PLC0415  # slow to import
+
+        with Console(stderr=True).status("starting") as status:
+            yield lambda progress: status.update(printable(formatter(progress)))
+        return
+    last = monotonic()
+
+    def on_progress(progress: Progress) -> None:
+        nonlocal last
+        if monotonic() - last >= PLAIN_UPDATE_INTERVAL:
+            last = monotonic()
+            sys.stderr.write(f"{printable(formatter(progress))}\n")
+
+    yield on_progress
+
+
+TaskProgress = Callable[[int, str], Callable[[Progress], None]]
+
+
+@contextmanager
+def task_progress(total: int, formatter: Callable[[Progress], str]) -> Iterator[TaskProgress]:
+    """Show progress over several tasks. Yields a function from a task's number and name to its callback."""
+    label = ""
+    with progress_line(lambda progress: f"{label}: {formatter(progress)}") as on_progress:
+
+        def start_task(number: int, name: str) -> Callable[[Progress], None]:
+            nonlocal label
+            label = f"{name} ({number} of {total})"
+            return on_progress
+
+        yield start_task

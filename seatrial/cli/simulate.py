@@ -1,0 +1,144 @@
+"""``seatrial simulate``: look for violations with random runs."""
+
+from collections.abc import Mapping
+from functools import partial
+from pathlib import Path
+
+import click
+
+from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
+from seatrial.cli.checkpoint import checkpoint_options
+from seatrial.cli.errors import mentioning_mutant
+from seatrial.cli.limits import LimitedCommand
+from seatrial.cli.options import (
+    LATE,
+    MEMORY,
+    RUNS,
+    SECONDS,
+    SEED,
+    STEPS,
+    WEIGHT,
+    addition_options,
+    case_options,
+    never_option,
+    report_options,
+)
+from seatrial.cli.output import publish, require_text, verbose_option
+from seatrial.cli.screen import format_simulation_progress, progress_line
+
+STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
+
+
+@click.command(cls=LimitedCommand)
+@click.option("--runs", type=RUNS, default=10_000, help="Number of runs. [default: 10000]")
+@click.option("--steps", type=STEPS, default=200, help="Maximum number of steps per run. [default: 200]")
+@click.option("--seed", type=SEED, default=0, metavar="N", help="Random seed. [default: 0]")
+@click.option(
+    "--strategy",
+    type=click.Choice(STRATEGIES, case_sensitive=False),
+    help="How to choose actions. failures: macro steps under partitions, crashes and delays, as in pytest. "
+    "kinds, uniform, swarm: plain random walks. calm: only the macro-step search. [default: failures]",
+)
+@click.option(
+    "--late",
+    type=LATE,
+    metavar="N",
+    help="After the runs, search over macro steps with up to N delayed messages. [default: no search with "
+    "the strategy failures, otherwise 1]",
+)
+@click.option(
+    "--recovery-steps",
+    type=STEPS,
+    help="End each run by repairing all faults and taking up to N fair steps, then check liveness.",
+)
+@click.option(
+    "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."
+)
+@click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
+@click.option(
+    "--max-memory",
+    type=MEMORY,
+    help="Stop at this memory use, such as 4G. [default: up to 75% of usable memory]",
+)
+@checkpoint_options
+@never_option
+@case_options
+@addition_options
+@verbose_option
+@report_options()
+def simulate(  # noqa: PLR0917  # click passes every option by name
+    scenario: str,
+    given: Mapping[str, object],
+    runs: int,
+    steps: int,
+    seed: int,
+    strategy: str | None,
+    late: int | None,
+    recovery_steps: int | None,
+    weights: tuple[tuple[str, float], ...],
+    time_limit: float | None,
+    max_memory: int | None,
+    never: tuple[str, ...],
+    mutant: str | None,
+    property_name: str | None,
+    properties: tuple[str, ...],
+    start_from: str | None,
+    form: str | None,
+    output: Path | None,
+    open_checkpoint: CheckpointOpener | None,
+    *,
+    verbose: bool = False,
+) -> int:
+    """Look for violations in random runs of SCENARIO, and shrink any run that fails.
+
+    Random runs are not exhaustive, so the verdict is never HOLDS.
+
+    Exit codes: 12 a property is violated; 13 a liveness property is violated; 14 a required witness, property
+    or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.
+    """
+    # Imported late to keep --help fast.
+    from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
+    from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
+    from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
+
+    require_text(form, output, verbose=verbose)
+
+    strategy = strategy or _stored_strategy() or "failures"
+    late = 1 if late is None and strategy != "failures" else late
+    search_only = strategy == "calm"
+    sampling = Strategy.KINDS if search_only else Strategy(strategy)
+    plan = Plan(
+        0 if search_only else runs,
+        steps,
+        seed,
+        sampling,
+        dict(weights),
+        time_limit,
+        late,
+        recovery_steps or 0,
+    )
+    with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):
+        report = run_simulation(
+            scenario,
+            given,
+            plan,
+            mutant=mutant,
+            property=property_name,
+            on_progress=on_progress,
+            never=never,
+            open_checkpoint=open_checkpoint,
+            properties=properties,
+            start_from=start_from,
+            memory=max_memory and max_memory * 2**20,
+        )
+    publish(report.as_json(), partial(render_simulation, report, verbose=verbose), form, output, report.trace)
+    return report.exit_code
+
+
+def _stored_strategy() -> str | None:
+    """Return the strategy of the checkpoint to resume, since the default has changed between releases."""
+    directory = click.get_current_context().params["resume"]
+    if directory is None or not (directory / HEADER_FILE).is_file():
+        return None
+    strategy = read_header(directory)["of"].get("strategy")
+    return strategy if strategy in STRATEGIES else None

@@ -1,0 +1,1 @@
+"""Find scenarios and users' modules by name."""

@@ -1,0 +1,76 @@
+"""Select the renderer for a trace by format name."""
+
+import json
+from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING
+
+from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import Replay
+from seatrial.render import TRACE_FORMATS
+from seatrial.render.dot import trace_dot
+from seatrial.render.itf import trace_itf
+from seatrial.render.language import ENGLISH
+from seatrial.render.markdown import trace_markdown
+from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.regression_test import trace_pytest
+from seatrial.render.shiviz import trace_shiviz
+
+if TYPE_CHECKING:
+    from seatrial.render.html.bilingual import Caption
+    from seatrial.render.svg.excerpt import StepRange
+
+
+def render_in_format(
+    replayed: Replay,
+    format_name: str,
+    language: str | None = None,
+    claim: "Caption | None" = None,
+    steps: "StepRange | None" = None,
+) -> str:
+    """Render a replayed trace in one of the `TRACE_FORMATS`.
+
+    `language` applies to HTML, where it overrides the browser's, and to SVG and Markdown. `claim` is a
+    caption above an HTML page, and `steps` limits an SVG figure.
+    """
+    if format_name == "html":
+        # Jinja and Z3 are slow to import.
+        from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415
+        from seatrial.render.html.bilingual import HTML_LANGUAGES  # noqa: PLC0415
+        from seatrial.render.html.page import trace_html  # noqa: PLC0415
+
+        tag = language and HTML_LANGUAGES.get(language, language)
+        return trace_html(with_nonconformance(narrate(replayed), replayed), claim=claim, language=tag)
+    if format_name == "svg":
+        from seatrial.render.svg.trace import trace_svg  # noqa: PLC0415  # it imports Jinja
+
+        return trace_svg(narrate(replayed), steps, language or ENGLISH)
+    if format_name == "markdown":
+        return trace_markdown(narrate(replayed), replayed, language or ENGLISH)
+    return _RENDERERS[format_name](narrate(replayed), replayed)
+
+
+def render_summary(replayed: Replay, format_names: Iterable[str], language: str = ENGLISH) -> list[str]:
+    """Summarize a replayed trace once, and render it in each of the given `SUMMARY_FORMATS`."""
+    # Imported late, because most commands do not need them.
+    from seatrial.checker.trace.summary import summarize  # noqa: PLC0415
+    from seatrial.render.summary import summary_markdown, summary_text  # noqa: PLC0415
+    from seatrial.render.svg.panels import summary_svg  # noqa: PLC0415
+
+    summary = summarize(replayed)
+    renderers: dict[str, Callable[[], str]] = {
+        "text": lambda: summary_text(summary, language),
+        "markdown": lambda: summary_markdown(summary, language),
+        "svg": lambda: summary_svg(summary, narrate(replayed), language),
+    }
+    return [renderers[name]() for name in format_names]
+
+
+_RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
+    "mermaid": lambda narrative, _: trace_mermaid(narrative),
+    "itf": lambda _, replayed: json.dumps(trace_itf(replayed), indent=2),
+    "shiviz": lambda narrative, _: trace_shiviz(narrative),
+    "dot": lambda narrative, _: trace_dot(narrative),
+    "pytest": lambda _, replayed: trace_pytest(replayed),
+}
+assert {*_RENDERERS, "html", "svg", "markdown"} == {*TRACE_FORMATS}

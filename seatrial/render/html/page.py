@@ -1,0 +1,139 @@
+"""Render a trace as a self-contained, bilingual HTML page.
+
+Styles, scripts and data are inlined, and the content security policy forbids network access. All text is
+escaped. Without JavaScript the page degrades to a list of steps.
+"""
+
+import re
+from base64 import b64encode
+from collections.abc import Mapping, Sequence
+from functools import cache
+from hashlib import sha256
+from importlib.resources import files
+from typing import Any
+
+from jinja2 import Environment, FunctionLoader, StrictUndefined
+from markupsafe import Markup
+
+from seatrial.checker.monitoring.source import wrap_signature
+from seatrial.checker.trace.narrative import Narrative
+from seatrial.render.html.bilingual import Bilingual, Caption, to_bilingual
+from seatrial.render.html.view import Page, frame_data
+from seatrial.support.printable import display_json, printable
+
+CODE_WIDTH = 62
+"""Maximum line length of a rule's source, so that two fit side by side."""
+
+_SURROGATES = re.compile("[\ud800-\udfff]")
+
+
+def trace_html(
+    narrative: Narrative,
+    index: str | None = None,
+    claim: Caption | None = None,
+    language: str | None = None,
+    play: tuple[str, str] | None = None,
+) -> str:
+    """Render a trace.
+
+    Args:
+        narrative: The trace to show.
+        index: URL of an index page to link back to.
+        claim: The statement that the trace decides. Other properties are then hidden.
+        language: ``en`` or `CHINESE`. None uses the browser's language.
+        play: The URL of a play page and the encoded run, to link each step to.
+    """
+    page = Page(narrative, claim, play)
+    data = page.data(read("script.js"))
+    return render(
+        "trace.html.jinja",
+        page.title,
+        data,
+        language,
+        page=page,
+        narrative=narrative,
+        claim=claim,
+        index=index,
+    )
+
+
+def render(
+    template: str,
+    title: Bilingual,
+    data: Mapping[str, Any] | None = None,
+    language: str | None = None,
+    assets: Sequence[str] = (),
+    *,
+    allow_fetch: bool = False,
+    **context: Any,
+) -> str:
+    """Render a template, with a content security policy that allows only its own style and script.
+
+    `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests.
+    """
+    style, script = (
+        "\n".join(read(name) for name in (base, *assets) if name.endswith(suffix))
+        for base, suffix in (("style.css", ".css"), ("script.js", ".js"))
+    )
+    policy = content_policy(style, script)
+    if allow_fetch:
+        policy += "; connect-src 'self'"
+    return (
+        environment()
+        .get_template(template)
+        .render(
+            title=title,
+            language=language,
+            data=data or frame_data(title, script),
+            style=Markup(style),  # noqa: S704  # style and script are package files
+            script=Markup(script),  # noqa: S704
+            policy=policy,
+            **context,
+        )
+    )
+
+
+def content_policy(style: str, script: str) -> str:
+    """Return a content security policy that allows only this inline style and script."""
+    policy = "default-src 'none'; base-uri 'none'; form-action 'none'; "
+    return f"{policy}style-src '{_hash(style)}'; script-src '{_hash(script)}'"
+
+
+def read(name: str) -> str:
+    """Read a file from the ``templates`` directory."""
+    return (files(__package__) / "templates" / name).read_text(encoding="utf-8")
+
+
+@cache
+def environment() -> Environment:
+    """Return the Jinja environment, with autoescaping enabled."""
+    env = Environment(
+        loader=FunctionLoader(read),
+        autoescape=True,
+        undefined=StrictUndefined,
+        finalize=_sanitize,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
+    env.globals["to_bilingual"] = to_bilingual
+    env.filters["json"] = _json
+    env.filters["wrap_code"] = lambda lines: "\n".join(wrap_signature(lines, CODE_WIDTH))
+    return env
+
+
+def _json(value: Any) -> Markup:
+    """Serialize JSON so that it cannot close its script element or open a comment."""
+    text = display_json(value)
+    for character in "<>&":
+        text = text.replace(character, f"\\u{ord(character):04x}")
+    return Markup(text)  # noqa: S704  # nothing in it can end the script element
+
+
+def _sanitize(value: Any) -> Any:
+    """Escape the control characters in whatever a template prints."""
+    text = printable(_SURROGATES.sub("\ufffd", str(value)))
+    return Markup(text) if isinstance(value, Markup) else text  # noqa: S704  # it was markup already
+
+
+def _hash(text: str) -> str:
+    return f"sha256-{b64encode(sha256(text.encode()).digest()).decode()}"

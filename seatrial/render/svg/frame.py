@@ -1,0 +1,99 @@
+"""The parts that every figure has: the heading, the notes on a step, the legend and the caption."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.trace.replay import describe_outcome
+from seatrial.render import phrases
+from seatrial.render.html.diagram import SYMBOL_WIDTHS, violating_step
+from seatrial.render.html.page import environment
+from seatrial.render.language import localize
+from seatrial.render.svg.blocks import (
+    SMALL,
+    TITLE,
+    Block,
+    Legend,
+    document,
+    draw_legend,
+    markup,
+    stack,
+    text,
+)
+from seatrial.support.text import Identifier, clauses, say
+
+MIN_WIDTH = 560
+"""The width available to the heading and the caption of a narrow figure."""
+
+
+def macros() -> Any:
+    """Return the macros that draw diagrams, here and on HTML pages."""
+    return environment().get_template("diagram.svg.jinja").module
+
+
+def symbol(name: str) -> Block:
+    """Draw a symbol of the legend."""
+    return markup(macros().symbol(name), SYMBOL_WIDTHS[name], 12)
+
+
+def violation_note(narrative: Narrative) -> str | None:
+    """Return the remark on the violating step, if the trace has one."""
+    if violating_step(narrative) is None:
+        return None
+    return describe_outcome(narrative.property, narrative.property_kind, narrative.loop)
+
+
+def step_notes(narrative: Narrative, moment: Moment) -> Iterator[tuple[str, str]]:
+    """Yield the text and the style of each remark on a step: deviations, the violation and the loop."""
+    last = narrative.moments[-1].number
+    for caption in phrases.captions_before(narrative.captions, moment.number):
+        yield say("phase: {}", caption), "bold"
+    for deviation in moment.deviations:
+        yield phrases.describe_deviation(deviation), "bad"
+    if moment.number == violating_step(narrative):
+        yield violation_note(narrative) or "", "bad bold"
+    if moment.number == narrative.loop != last:
+        yield say("the following steps repeat forever"), "repeats bold"
+    if moment.number == last and narrative.loop is not None:
+        yield phrases.describe_ending(narrative) or "", "repeats bold"
+        yield from ((note, "bad") for note in phrases.describe_prevented(narrative))
+
+
+def _reasons(narrative: Narrative) -> Iterator[str]:
+    """Yield the mutant's bug, the initial faults, and the explanation that goes with a `Picture`."""
+    if narrative.bug and narrative.reproduces:
+        yield say("The bug: {}", narrative.bug)
+    if narrative.initial_faults:
+        yield narrative.initial_faults
+    if narrative.explanation and narrative.moments[0].picture is not None:
+        yield say("Why: {}", narrative.explanation)
+
+
+def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
+    """Return the SVG file of a figure. `extent` says which steps it shows."""
+    width = max(body.width, MIN_WIDTH)
+    message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
+    if narrative.reproduces and narrative.property != SCRIPTED:
+        message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
+    heading = text(phrases.sentence(message, language), width, TITLE, "bold")
+    if narrative.title:
+        outcome = (
+            Block() if narrative.property == SCRIPTED else text(phrases.sentence(message, language), width)
+        )
+        heading = stack((text(narrative.title, width, TITLE, "bold"), outcome))
+    notice = text(localize(phrases.stale_notice(narrative) or "", language), width)
+    subject: str = Identifier(narrative.scenario)
+    if narrative.mutant is not None:
+        subject = say("{} with the mutant {}", subject, Identifier(narrative.mutant))
+    caption = localize(say("{}: {}", narrative.id, clauses(subject, extent)), language)
+    parts = (
+        stack((heading, notice)).grouped("heading"),
+        stack(text(phrases.sentence(reason, language), width) for reason in _reasons(narrative)).grouped(
+            "why"
+        ),
+        body,
+        draw_legend(legend, width),
+        text(caption, width, SMALL, "quiet").grouped("caption"),
+    )
+    return document(stack(parts, 10), narrative.id, language)

@@ -1,0 +1,15 @@
+"""The figure that a notebook displays for a trace."""
+
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import Replay, replay
+from seatrial.checker.trace.summary import summarize
+from seatrial.render.svg.panels import summary_svg
+from seatrial.render.svg.trace import trace_svg
+
+
+def notebook_svg(run: Trace | Replay) -> str:
+    """Return the figure of a trace or a replay: a panel for each captioned phase, or else every step."""
+    replayed = run if isinstance(run, Replay) else replay(run)
+    narrative = narrate(replayed)
+    return summary_svg(summarize(replayed), narrative) if replayed.trace.captions else trace_svg(narrative)

@@ -1,0 +1,177 @@
+"""Render the catalogue of scenarios, properties, mutants and proofs for ``seatrial list``."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from textwrap import shorten
+from typing import Any, TypeVar
+
+from seatrial.core.encoding import Json
+from seatrial.core.scenario import Scenario
+from seatrial.registry import catalogue
+from seatrial.render.text.lines import format_parameters, paragraph, terminal_width
+
+T = TypeVar("T")
+
+NAME_WIDTH = 30
+EXAMPLES_TITLE = "Examples (seatrial new --help)"
+
+
+def listing_json(name: str | None = None) -> Json:
+    """Return the catalogue as JSON, optionally restricted to one scenario or module."""
+    scenarios = _scenarios(name)
+    listing: dict[str, Json] = {
+        "scenarios": [
+            {
+                "name": reference,
+                "sentence": scenario.summary,
+                "expected": scenario.expected,
+                "parameters": scenario.complete({}),
+                "properties": [prop.name for prop in scenario.properties],
+                "liveness": [prop.name for prop in scenario.liveness],
+                "mutants": [test.mutant.name for test in scenario.mutation_tests],
+            }
+            for reference, scenario in scenarios.items()
+        ],
+        "properties": [
+            {**_named(prop), "kind": prop.kind.value, "scenarios": names}
+            for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.properties)
+        ],
+        "liveness": [
+            {
+                **_named(prop),
+                "when": prop.when.value,
+                "fairness": prop.fairness.description,
+                "scenarios": names,
+            }
+            for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.liveness)
+        ],
+        "mutants": [
+            {
+                **_named(test.mutant),
+                "rule": test.mutant.rule,
+                "killed_by": test.killed_by,
+                "scenarios": names,
+            }
+            for test, names in _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
+        ],
+        "lemmas": [
+            {**_named(lemma), "expected": lemma.expected}
+            for lemma in (catalogue.lemmas() if name is None else ())
+        ],
+        "examples": list(catalogue.examples() if name is None else ()),
+        "tables": [
+            {"name": table.name, "sentence": table.description}
+            for table in (catalogue.tables() if name is None else ())
+        ],
+        "claims": [
+            {"id": claim.id, "statement": claim.statement}
+            for claim in (catalogue.claims() if name is None else ())
+        ],
+    }
+    for entry in (listing, *listing["scenarios"]):
+        entry["promises"] = entry["liveness"]  # its key in the first release
+    return listing
+
+
+def _scenarios(name: str | None) -> Mapping[str, Scenario]:
+    if name is not None:
+        return catalogue.find_scenarios(name)
+    return {scenario.name: scenario for scenario in catalogue.scenarios()}
+
+
+def _named(item: Any) -> dict[str, str]:
+    return {"name": item.name, "sentence": item.description, "cites": item.cites}
+
+
+def _with_scenarios(
+    scenarios: Mapping[str, Scenario], get_items: Callable[[Scenario], Iterable[T]]
+) -> list[tuple[T, list[str]]]:
+    """Pair each item with the scenarios that use it. Items are compared by identity, as names can repeat."""
+    found: dict[int, tuple[T, list[str]]] = {}
+    for name, scenario in scenarios.items():
+        for item in get_items(scenario):
+            found.setdefault(id(item), (item, []))[1].append(name)
+    return list(found.values())
+
+
+def render_listing(name: str | None = None, *, verbose: bool = False) -> str:
+    """Return the catalogue as text: one line per item, or every detail if `verbose`."""
+    listing = listing_json(name)
+    return "\n".join(_verbose_lines(_scenarios(name), listing) if verbose else _brief_lines(listing))
+
+
+def _brief_lines(listing: Json) -> Iterator[str]:
+    """Yield each item's name and description, truncated to fit if the output is a terminal."""
+    properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
+    sections = {
+        "Scenarios (seatrial check NAME)": listing["scenarios"],
+        f"Properties ({usage})": [prop for prop in properties if prop["kind"] != "sometimes"],
+        f"Liveness properties ({usage})": listing["liveness"],
+        f"Witnesses ({usage})": [prop for prop in properties if prop["kind"] == "sometimes"],
+        "Mutants (seatrial check SCENARIO --mutant NAME)": listing["mutants"],
+        "Lemmas (seatrial prove NAME)": [
+            lemma | {"sentence": f"(false) {lemma['sentence']}"} if lemma["expected"] == "refuted" else lemma
+            for lemma in listing["lemmas"]
+        ],
+        "Tables (seatrial table NAME)": listing["tables"],
+        EXAMPLES_TITLE: [{"name": name, "sentence": ""} for name in listing["examples"]],
+    }
+    width = terminal_width()
+    for title, items in sections.items():
+        if not items:
+            continue
+        yield title
+        descriptions: dict[str, str] = {}
+        for item in items:  # scenarios may word the same property differently
+            descriptions.setdefault(item["name"], item["sentence"])
+        for name, description in descriptions.items():
+            label = f"  {name:{NAME_WIDTH}}  "
+            available = width - len(label) if width else len(description)
+            yield (label + shorten(description, max(available, 1), placeholder="…")).rstrip()
+        yield ""
+    yield "Use `seatrial list SCENARIO` for one scenario, and --verbose for details."
+
+
+def _verbose_lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator[str]:
+    yield "Scenarios (seatrial check NAME)"
+    for (name, scenario), entry in zip(scenarios.items(), listing["scenarios"], strict=True):
+        yield from _item(name, f"{scenario.summary} Expected: {scenario.expected}.")
+        if scenario.parameters:
+            yield from paragraph(f"by default: {format_parameters(scenario, entry['parameters'])}", "      ")
+    properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
+    checked = [item for item in properties if item["kind"] != "sometimes"]
+    yield from _grouped("Properties", usage, checked, "{sentence}{cites}")
+    yield from _grouped(
+        "Liveness properties", usage, listing["liveness"], "{sentence}{cites} Fairness: {fairness}."
+    )
+    witnesses = [item for item in properties if item["kind"] == "sometimes"]
+    yield from _grouped("Witnesses", f"{usage} shows how one is reached", witnesses, "{sentence}")
+    overrides = "{sentence} Overrides {rule}; violates {killed_by}{cites}"
+    yield from _grouped("Mutants", "seatrial check SCENARIO --mutant NAME", listing["mutants"], overrides)
+    for title, command in (("Lemmas", "prove"), ("Tables", "table")):
+        if listing[title.lower()]:
+            yield f"\n{title} (seatrial {command} NAME)"
+        for item in listing[title.lower()]:
+            yield from _item(item["name"], item["sentence"])
+    if listing["examples"]:
+        yield f"\n{EXAMPLES_TITLE}"
+        yield from paragraph(", ".join(listing["examples"]), "  ", "  ")
+
+
+def _grouped(title: str, usage: str, items: Iterable[Json], template: str) -> Iterator[str]:
+    """Yield the items, grouped by the set of scenarios that use them."""
+    groups: dict[tuple[str, ...], list[Json]] = {}
+    for item in items:
+        groups.setdefault(tuple(item["scenarios"]), []).append(item)
+    for scenarios, common in groups.items():
+        *first, last = scenarios
+        yield ""
+        yield from paragraph(
+            f"{title} of {', '.join(first)}{' and ' * bool(first)}{last} ({usage})", "", "  "
+        )
+        for item in common:
+            cites = f" ({item['cites']})" if item["cites"] else ""
+            yield from _item(item["name"], template.format(**{**item, "cites": cites}))
+
+
+def _item(name: str, description: str) -> list[str]:
+    return [f"  {name}", *paragraph(description, "      ", "      ")]

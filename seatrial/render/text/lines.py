@@ -1,0 +1,78 @@
+"""Text layout helpers: line wrapping for English and Chinese, and parameter lists."""
+
+import re
+import sys
+from collections.abc import Mapping
+from io import StringIO
+from shutil import get_terminal_size
+from textwrap import wrap
+from typing import TYPE_CHECKING
+
+from seatrial.core.scenario import Scenario
+from seatrial.render.language import ENGLISH, localize
+from seatrial.support.printable import printable
+
+if TYPE_CHECKING:
+    from rich.console import RenderableType
+
+WIDTH = 100
+"""The maximum line width. A narrower terminal lowers it, and long words are never split."""
+
+HAN = "[\u3400-\u9fff]"
+_OPENING, _CLOSING = "「『（", "，。、；：！？）」』"  # noqa: RUF001  # Chinese marks
+UNITS = f"[{_OPENING}]*(?:[^\\s\u3000-\u9fff\uff00-\uffef]+|[^\\s{_CLOSING}])?[{_CLOSING}]*\\s*"
+"""An unbreakable unit: a Chinese character or a Latin word, with its adjacent punctuation."""
+
+
+def terminal_width() -> int | None:
+    """Return the terminal's width, or None if standard output is not a terminal."""
+    return get_terminal_size().columns if sys.stdout.isatty() else None
+
+
+def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
+    """Format parameters as ``name value, name value``."""
+    return ", ".join(f"{name} {'none' if value is None else value}" for name, value in parameters.items())
+
+
+def format_parameters(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
+    """Format a scenario's parameters, with values spelled as on the command line."""
+    return format_pairs(scenario.display_values(parameters))
+
+
+def paragraph(text: str, first: str, rest: str | None = None, *, language: str = ENGLISH) -> list[str]:
+    """Translate and wrap text, indenting the first line with `first` and the others with `rest`."""
+    text = printable(localize(text, language))
+    width, rest = min(WIDTH, terminal_width() or WIDTH), f"{first}  " if rest is None else rest
+    if re.search(HAN, text):
+        return wrap_chinese(text, width, first, rest)
+    return wrap(
+        text,
+        width,
+        initial_indent=first,
+        subsequent_indent=rest,
+        break_long_words=False,
+        break_on_hyphens=False,
+    )
+
+
+def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
+    """Wrap Chinese text. A line can break after any character, but not before closing punctuation."""
+    from rich.cells import cell_len  # noqa: PLC0415  # slow to import
+
+    lines = [first]
+    for part in re.findall(UNITS, text):
+        if cell_len(lines[-1] + part.rstrip()) > width:
+            lines[-1] = lines[-1].rstrip()
+            lines.append(rest)
+        lines[-1] += part if lines[-1] != rest else part.lstrip()
+    return lines
+
+
+def render_rich(renderable: "RenderableType", width: int = WIDTH) -> list[str]:
+    """Render a Rich object, such as a table, to lines of text."""
+    from rich.console import Console  # noqa: PLC0415  # slow to import
+
+    console = Console(file=StringIO(), width=width)
+    with console.capture() as capture:
+        console.print(renderable)
+    return [line.rstrip() for line in capture.get().strip("\n").splitlines()]

@@ -1,0 +1,383 @@
+"""Render the report of a check as text: the verdict, then the counterexample, then statistics."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from seatrial.checker.case import Case
+from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.report import Report
+from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
+from seatrial.core.parameter import Parameter
+from seatrial.core.scenario import MutationTest
+from seatrial.render.language import ENGLISH, Glossed, localize
+from seatrial.render.text.lines import format_pairs, format_parameters, paragraph
+from seatrial.support.text import Identifier, clauses, joined, listed, say
+
+if TYPE_CHECKING:
+    from seatrial.checker.trace.narrative import Narrative
+
+NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
+"""The bounds that every network has."""
+
+NO_PROPERTY = say("The scenario has no properties, so this only shows that no exception is raised.")
+
+MAX_RULE_LIST_WIDTH = 75
+"""Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count."""
+
+
+def render_report(
+    report: Report, narrative: "Narrative | None" = None, language: str = ENGLISH, *, verbose: bool = False
+) -> str:
+    """Return a report as text. A `narrative` explains the trace, and `verbose` lists all of its steps."""
+    return "\n".join(_report_lines(report, narrative, language, verbose=verbose))
+
+
+def scope_lines(case: Case, language: str = ENGLISH, *, has_trace: bool) -> Iterator[str]:
+    """Say what was modelled and, unless there is a trace, what was not checked."""
+    for line in case.scenario.describe_scope(case.parameters)[: 1 if has_trace else None]:
+        # A command is not wrapped, so that it can be copied.
+        yield from (
+            [f"    {line}"] if isinstance(line, Identifier) else paragraph(line, "  ", language=language)
+        )
+
+
+def _report_lines(
+    report: Report, narrative: "Narrative | None", language: str, *, verbose: bool
+) -> Iterator[str]:
+    case, result, wrap = report.case, report.result, partial(paragraph, language=language)
+    name = Identifier(case.name)
+    subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
+    yield from wrap(say("{}: {}", subject, _verdict(report)), "", "  ")
+    answers = [say("{} {}", question, answer) for question, answer in report.answers().items()]
+    remarks = case.remarks()
+    for line in (*filter(None, [joined("  ", answers)]), *remarks):
+        yield from wrap(line, "  ")
+    yield from scope_lines(case, language, has_trace=report.trace is not None)
+    if report.trace is None:
+        yield from _statistics(report, language)
+        yield from rule_lines(report, language)
+    else:
+        from seatrial.render.text.trace import trace_lines  # noqa: PLC0415  # slow to import
+
+        yield from rule_lines(report, language)
+        if result.verdict is Verdict.VIOLATED and len(result.violated) > 1:
+            shown = Identifier(report.trace.property)
+            yield from wrap(say("shown below: {} (--property selects another)", shown), "  ")
+        yield ""
+        show_mutant = not report.violated_without_mutant
+        yield from trace_lines(
+            report.trace,
+            case.scenario,
+            narrative,
+            show_mutant=show_mutant,
+            language=language,
+            verbose=verbose,
+        )
+        yield f"\n{localize(say('Statistics:'), language)}"
+        yield from _statistics(report, language)
+    for line in _deepening_lines(report):
+        yield from wrap(line, "  ")
+
+
+def _statistics(report: Report, language: str) -> Iterator[str]:
+    statuses = (say("{}: {}", status, _names(names)) for status, names in _status_groups(report) if names)
+    for line in (*_coverage_lines(report), *statuses, *_fairness_lines(report)):
+        yield from paragraph(line, "  ", language=language)
+
+
+def _names(names: Iterable[str]) -> str:
+    """List names that the command line accepts, and that therefore stay in English."""
+    return joined(", ", map(Identifier, names))
+
+
+def _fairness_lines(report: Report) -> Iterator[str]:
+    for fairness, assuming in groupby(report.fairness().items(), key=lambda item: item[1]):
+        line = say("fairness assumed for {}: {}", _names(name for name, _ in assuming), fairness)
+        missing = report.kinds_missing(fairness)
+        yield say("{}; no such action here: {}", line, _names(missing)) if missing else line
+
+
+def _size(result: Result) -> str:
+    """Describe the size and the speed of a search."""
+    size = clauses(
+        say("{} distinct state" if result.states == 1 else "{} distinct states", f"{result.states:,}"),
+        say("{} transition" if result.transitions == 1 else "{} transitions", f"{result.transitions:,}"),
+        say("depth {}", result.depth),
+        say("{} s", f"{result.seconds:.2f}"),
+        say("{} states/s", f"{result.states / result.seconds:,.0f}") if result.seconds > 0.01 else "",
+    )
+    workers = say("{} workers", result.workers) if result.workers > 1 else ""
+    return say("{} ({})", size, clauses(say("{} engine", Identifier(result.engine)), workers))
+
+
+def _coverage_lines(report: Report) -> Iterator[str]:
+    """Describe the parameters, size and coverage of the search."""
+    result = report.result
+    yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters) or "none")
+    yield _size(result)
+    if result.unreduced_states is not None:
+        states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
+        yield say("symmetry: represents {} states, {} times as many", states, times)
+    if result.collision_probability:
+        probability = f"{result.collision_probability:.1g}"
+        yield say("probability of a missed state (fingerprint collision): {}", probability)
+    if result.bounds_reached:
+        yield say("bounds reached: {}", _names(result.bounds_reached))
+    varied = report.most_varied()
+    if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
+        field, values = varied[0], f"{varied[1]:,}"
+        yield say("most values so far: {}, with {}; a limit on it makes the search smaller", field, values)
+    if result.verdict is Verdict.VACUOUS:
+        remedy = say("if it is not meant to occur, pass --never {}", Identifier(report.unexercised[0]))
+        # For a mutant, rule_lines suggests bounds.
+        yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
+    if result.taken:
+        yield say("actions taken: {}", _names(f"{kind} {count:,}" for kind, count in result.taken.items()))
+    exempt = [kind for kind, count in result.taken.items() if not count and kind not in report.unexercised]
+    if exempt and result.verdict is Verdict.HOLDS:
+        yield say("not required to occur here: {}", _names(exempt))
+    yield from _rule_coverage(report)
+
+
+def _rule_coverage(report: Report) -> Iterator[str]:
+    """Describe message and rule coverage. After a violation, this requires ``--coverage``."""
+    missed = report.case.scenario.never_received(report.case.system) if report.trace is None else ()
+    if missed:
+        yield say("messages never received: {}", _names(missed))
+    coverage = report.case.coverage
+    if coverage is None or not (coverage.counts or report.trace is None):
+        return
+    called = [f"{name} {count:,}" for name, count in coverage.called().items() if count]
+    if coverage.counts:
+        yield say("rules called (distinct argument sets): {}", _names(called) or "none")
+    uncalled = coverage.never_called()
+    names = _names(uncalled)
+    if uncalled and not coverage.counts and len(names) > MAX_RULE_LIST_WIDTH:
+        names = say("{} of {} (--coverage names them)", len(uncalled), len(coverage.called()))
+    if uncalled:
+        yield say("rules never called: {}", names)
+
+
+def _deepening_lines(report: Report) -> Iterator[str]:
+    """Describe the bounds covered by iterative deepening, if it was used."""
+    deepened, current = report.deepened, report.case.scenario.display_values(report.case.parameters)
+    if deepened is None:
+        return
+
+    def differences(values: Mapping[str, int | str | None]) -> str:
+        changed = {name: value for name, value in values.items() if value != current[name]}
+        return format_pairs(changed) or say("as above")
+
+    clean = joined("; or ", map(differences, deepened.clean)) or say("nothing")
+    if deepened.next is not None:
+        clean = say("{}; next: {}", clean, differences(deepened.next))
+    yield say("smaller bounds without a violation: {} (other parameters as above)", clean)
+    widened = say("the bounds were widened step by step")
+    if deepened.random_runs:
+        widened = say("{}, and {} random runs looked further ahead", widened, f"{deepened.random_runs:,}")
+    yield say("{} (--no-deepen ends after the first search)", widened)
+    if report.trace is not None and report.result.stopped_by is not None:
+        yield say(
+            "found by a random run; {} ended the search for a shorter one", _limit(report.result.stopped_by)
+        )
+
+
+def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
+    result, witness = report.result, report.case.witness
+    exhausted = say("Every reachable state within the bounds was visited.")
+    stop = _limit(result.stopped_by or "")
+    violated = listed(map(Glossed, result.violated))
+    if witness is not None and report.is_reached is not None:
+        name = Glossed(witness.name)
+        return say("REACHED: {}.", name) if report.is_reached else say("NOT REACHED: {}. {}", name, exhausted)
+    match result.verdict:
+        case Verdict.HOLDS:
+            survived = say("The mutant survived: it violates no checked property within these bounds.")
+            holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
+            return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
+        case Verdict.VACUOUS:
+            outcome = (
+                say("The mutant survived") if report.case.mutant else say("{} Nothing is violated", exhausted)
+            )
+            missing = listed(map(Glossed, report.unexercised))
+            return say("VACUOUS. {}, but this never occurred: {}.", outcome, missing)
+        case Verdict.INCOMPLETE if result.violated:
+            return say(
+                "INCOMPLETE ({}). The search found a run for {} but stopped before it had the trace; "
+                "raise the limit to see it.",
+                stop,
+                violated,
+            )
+        case Verdict.INCOMPLETE if result.liveness:
+            return say("INCOMPLETE ({}).", stop)
+        case Verdict.INCOMPLETE:
+            outcome = (
+                say("No violation") if witness is None else say("{} was not reached", Glossed(witness.name))
+            )
+            return say("INCOMPLETE ({}). {} in the states visited so far.", stop, outcome)
+        case Verdict.UNDETERMINED:
+            return say("UNDETERMINED at the bound: {}.", listed(map(Glossed, _undetermined(report))))
+        case Verdict.DEADLOCK:
+            return say("DEADLOCK. A state was reached in which no action is enabled.")
+        case Verdict.VIOLATED:
+            return say("VIOLATED: {}.", violated)
+
+
+def _limit(reason: str) -> str:
+    """Restore the template of a reason for stopping, which the engines report as plain text."""
+    reason, during, _ = reason.partition(", during liveness analysis")
+    match = re.fullmatch(r"the limit of ([\d.,]+) (.+)", reason)
+    if match is not None:
+        limits = (
+            say("the limit of {} states", match[1]),
+            say("the limit of {} actions", match[1]),
+            say("the limit of {} seconds", match[1]),
+            say("the limit of {} MiB of memory", match[1]),
+        )
+        reason = next((limit for limit in limits if limit == reason), reason)
+    return say("{}, during liveness analysis", reason) if during else reason
+
+
+def _undetermined(report: Report) -> list[str]:
+    return [name for name, status in report.result.liveness.items() if status == "undetermined"]
+
+
+def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
+    """Yield each status label with the properties or witnesses that have it."""
+    verdict, by_name = report.result.verdict, report.property_statuses()
+    checked = {prop.name for prop in report.case.checked}
+    unchecked = [name for name, status in by_name.items() if status == "unchecked"]
+    yield say("holds"), [name for name, status in by_name.items() if status == "holds"]
+    yield say("holds vacuously (its condition never occurred)"), report.result.untriggered
+    yield say("undetermined at the bound"), _undetermined(report)
+    if verdict is Verdict.DEADLOCK:
+        yield say("violated"), [name for name, status in by_name.items() if status == "violated"]
+    yield say("not violated in the visited states"), [name for name in unchecked if name in checked]
+    yield say("not checked"), [name for name in unchecked if name not in checked]
+    yield say("witnesses reached"), sorted(report.result.witnesses)
+    if report.trace is None:
+        is_partial = verdict is Verdict.INCOMPLETE
+        missed = witnesses_missed(report.case.checked, report.result.witnesses)
+        yield (
+            say(
+                "witnesses not reached so far" if is_partial else "witnesses not reached within these bounds"
+            ),
+            missed,
+        )
+
+
+# Diagnostics for mutants
+
+
+def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
+    """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
+    calls = report.rule_calls
+    if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
+        return
+    wrap = partial(paragraph, language=language)
+    yield from wrap(clauses(_describe_calls(calls), _conclusion(report, calls)), "  ")
+    if calls.first is not None:
+        from seatrial.render import phrases  # noqa: PLC0415  # slow to import
+
+        yield from wrap(say("first difference: {}", phrases.describe_deviation(calls.first)), "    ")
+    if not _survived(report):
+        return
+    incomplete = report.result.verdict is Verdict.INCOMPLETE
+    yield from wrap(
+        say("the unvisited states may expose the bug") if incomplete else suggest_bounds(report), "  "
+    )
+    for test in report.case.scenario.mutation_tests:
+        hint = _zoo_hint(report, calls, test)
+        if hint is not None:
+            yield from wrap(hint, "  ")
+
+
+def _survived(report: Report) -> bool:
+    """Return whether a search for violations found none."""
+    found = report.result.verdict in {Verdict.VIOLATED, Verdict.DEADLOCK}
+    return report.case.witness is None and not found
+
+
+def _describe_calls(calls: RuleCalls) -> str:
+    rule = Identifier(calls.rule)
+    if not calls.calls:
+        return say("the mutated rule {} was never called in the visited states", rule)
+    sets = say("{} different set" if calls.calls == 1 else "{} different sets", f"{calls.calls:,}")
+    called = say("the mutated rule {} was called with {} of arguments", rule, sets)
+    if not calls.deviations:
+        return say("{}, and always agreed with the correct rule", called)
+    times = say("{} time" if calls.deviations == 1 else "{} times", f"{calls.deviations:,}")
+    return say("{}, and differed from the correct rule {}", called, times)
+
+
+def _conclusion(report: Report, calls: RuleCalls) -> str:
+    """Return the clause that draws a conclusion from the rule's call statistics."""
+    if report.violated_without_mutant:
+        return say("so it did not cause the trace below")
+    if not calls.calls:
+        return say("so the mutation had no effect")
+    return say("but no checked property is violated") if calls.deviations and _survived(report) else ""
+
+
+def suggest_bounds(report: Report) -> str:
+    """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
+    parameters = report.case.scenario.parameters
+    bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK_BOUNDS
+    reached = _dashed(report.result.bounds_reached)
+    at_limit = [parameter for parameter in parameters if parameter.name in reached]
+    without_option = reached - {parameter.name for parameter in at_limit}
+    values = report.case.scenario.with_defaults(report.case.parameters)
+    at_zero = [
+        parameter
+        for parameter in parameters
+        if parameter.name in bounds - reached and values[parameter.name] == 0
+    ]
+    sizes = [
+        parameter
+        for parameter in parameters
+        if parameter.name not in bounds | reached and parameter.can_grow(values[parameter.name], values)
+    ]
+    reached_options = [*_options(at_limit), *sorted(without_option)]
+    hints = (
+        say("reached: {}", _names(reached_options)) if reached_options else None,
+        say("at 0: {}", _names(_options(at_zero))) if at_zero else None,
+        say("larger sizes: {}", _names(_options(sizes))) if sizes else None,
+    )
+    advice = joined("; ", filter(None, hints))
+    if at_limit or at_zero or without_option:
+        return say("larger bounds may reach it ({})", advice)
+    unbounded = say("no bound was reached, and none is 0")
+    return say("{}; try {}", unbounded, advice) if advice else unbounded
+
+
+def _options(parameters: Iterable[Parameter]) -> list[str]:
+    return [parameter.option for parameter in parameters]
+
+
+def _dashed(names: Iterable[str]) -> frozenset[str]:
+    """Convert bound names to parameter names."""
+    return frozenset(name.replace("_", "-") for name in names)
+
+
+def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | None:
+    """Point to a mutation test that detects this mutant, or another mutant of the same rule."""
+    scenario, name = report.case.scenario, test.mutant.name
+    same_mutant = name == report.case.mutant
+    if not same_mutant and test.mutant.rule != calls.rule:
+        return None
+    current = scenario.display_values(report.case.parameters)
+    tested = scenario.display_values(scenario.complete(test.parameters))
+    others = {parameter: value for parameter, value in tested.items() if value != current.get(parameter)}
+    if same_mutant and not others:
+        return None
+    settings = say("with {}", format_pairs(others)) if others else say("with the same parameters")
+    return say(
+        "seatrial zoo {} finds it {}"
+        if same_mutant
+        else "seatrial zoo {} finds a mutant of the same rule {}",
+        Identifier(name),
+        settings,
+    )

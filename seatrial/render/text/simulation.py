@@ -1,0 +1,183 @@
+"""Render the results of ``seatrial simulate`` and ``seatrial zoo --by simulation``."""
+
+from collections.abc import Iterator, Sequence
+
+from rich.box import SIMPLE_HEAD
+from rich.table import Table as Grid
+
+from seatrial.checker.fuzzing.plan import Strategy
+from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.mutation.zoo import ZooEntry
+from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.trace.narrative import Narrative
+from seatrial.core.encoding import Json
+from seatrial.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
+from seatrial.render.text.recovery import render_unmet
+from seatrial.render.text.report import scope_lines
+from seatrial.render.text.trace import render_trace
+from seatrial.support.text import listed
+
+
+def render_simulation(
+    report: SimulationReport, narrative: Narrative | None = None, *, verbose: bool = False
+) -> str:
+    """Return a simulation report as text: the verdict, then the counterexample, then statistics."""
+    return "\n".join(_lines(report, narrative, verbose=verbose))
+
+
+def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
+    simulation = report.simulation
+    with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
+    yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
+    for remark in report.case.remarks():
+        yield from paragraph(remark, "  ")
+    yield from scope_lines(report.case, has_trace=report.trace is not None)
+    if simulation.unmet is not None:
+        yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"
+    if report.trace is not None:
+        trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
+        yield f"\n{trace}\n\nStatistics:"
+    yield from paragraph(
+        f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}", "  "
+    )
+    if simulation.runs:
+        yield from _runs(report)
+    for search in report.macro_searches:
+        end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
+        yield from paragraph(
+            f"macro-step search, delayed messages: {search.late}; {search.states:,} states, "
+            f"depth {search.depth}, "
+            f"{search.seconds:.2f} s{end}",
+            "  ",
+        )
+    if report.verdict is Verdict.VACUOUS:
+        yield from paragraph(
+            "run seatrial check to see which bounds may be too small; if it is not meant to occur, "
+            f"pass --never {report.unexercised[0]}",
+            "  ",
+        )
+    if report.case.liveness and report.trace is None and simulation.unmet is None:
+        names = ", ".join(dict.fromkeys(prop.name for prop in report.case.liveness))
+        status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
+        if report.plan.recovery_steps:
+            met = simulation.runs - simulation.inconclusive
+            status = f"met after {met:,} of {simulation.runs:,} recoveries (bounded evidence, not a proof)"
+            status += ", and the others were inconclusive" if simulation.inconclusive else ""
+        yield from paragraph(f"{status}: {names}", "  ")
+    if report.shortened is not None:
+        yield from paragraph(_describe_shrinking(report), "  ")
+
+
+def _runs(report: SimulationReport) -> Iterator[str]:
+    """Describe the number and coverage of the random runs."""
+    simulation = report.simulation
+    rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if simulation.seconds else ""
+    runs = "1 run" if simulation.runs == 1 else f"{simulation.runs:,} runs"
+    yield from paragraph(
+        f"{runs} of up to {report.plan.steps:,} steps, "
+        f"{simulation.steps:,} steps in all, "
+        f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})",
+        "  ",
+    )
+    taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
+    yield from paragraph(f"actions taken: {taken}", "  ")
+    reached = [
+        f"{name} in {count / simulation.runs:.1%}" for name, count in simulation.witnesses.items() if count
+    ]
+    if reached:
+        yield from paragraph(f"witnesses reached: {', '.join(reached)} of the runs", "  ")
+    missed = [name for name, count in simulation.witnesses.items() if not count]
+    if missed and report.trace is None:
+        yield from paragraph(f"witnesses not reached: {', '.join(missed)}", "  ")
+
+
+def _describe_sampling(report: SimulationReport) -> str:
+    """Describe the strategy, seed and weights used to choose actions."""
+    text = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
+    alternate = {} if report.plan.strategy is Strategy.FAILURES else report.default_weights
+    for when, weights in (("weights", report.plan.weights), ("in every other run", alternate)):
+        if weights:
+            text += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
+    return text
+
+
+def _verdict(report: SimulationReport) -> str:
+    if report.trace is not None:
+        run = report.simulation.failed_run
+        where = "a short search after the runs" if run is None else f"run {run}"
+        if report.found_by_macro_steps:
+            where = "the macro-step search"
+        return f"VIOLATED: {report.trace.property}, in {where}."
+    if report.simulation.unmet is not None:
+        return f"INCOMPLETE. In run {report.simulation.failed_run}, {report.simulation.unmet}."
+    if report.verdict is Verdict.VACUOUS:
+        return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.unexercised)}."
+    reason = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""
+    missing = f" Never occurred: {listed(report.unexercised)}." if report.unexercised else ""
+    return f"INCOMPLETE{reason}. No run violated a property, but random runs are not exhaustive.{missing}"
+
+
+def _describe_shrinking(report: SimulationReport) -> str:
+    """Describe how far the failing run was shrunk, and whether the result is minimal."""
+    shortened = report.shortened
+    assert shortened is not None
+    assert report.trace is not None
+    text = f"the run failed after {shortened.found} steps; shrunk to {shortened.shrunk}"
+    if not shortened.shortest:
+        reason = f"the search for a shorter run stopped at {shortened.stopped_by}"
+        return f"{text}, which may not be the shortest: {reason}"
+    if len(report.trace.actions) < shortened.shrunk:
+        return f"{text}; a search found {len(report.trace.actions)}, the shortest within the bounds"
+    return f"{text}, which a search proved the shortest within the bounds"
+
+
+TABLE_WIDTH = 250
+"""The width of the mutant table when the output is not a terminal."""
+
+SimulatedMutant = tuple[ZooEntry, SimulationReport]
+"""A mutant and the report of its simulation."""
+
+
+def render_simulations(results: Sequence[SimulatedMutant], skipped: Sequence[ZooEntry]) -> str:
+    """Return a table of the runs and steps needed to detect each mutant, and list the skipped ones."""
+    grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
+    grid.add_column("mutant")
+    grid.add_column("violates")
+    for name in ("runs", "steps in all", "failed after", "shrunk to", "trace steps", "seconds"):
+        grid.add_column(name, justify="right")
+    for entry, report in results:
+        simulation, shortened = report.simulation, report.shortened
+        lengths = ["-", "-", "not found"]
+        if shortened is not None and report.trace is not None:
+            star = "" if shortened.shortest else "*"
+            lengths = [str(shortened.found), str(shortened.shrunk), f"{len(report.trace.actions)}{star}"]
+        figures = [f"{simulation.runs:,}", f"{simulation.steps:,}", *lengths, f"{simulation.seconds:.2f}"]
+        grid.add_row(entry.name, entry.test.killed_by, *figures)
+    text = f"{_count_killed(results)} of {len(results)} mutants found by random runs."
+    names = ", ".join(f"{entry.name} ({entry.test.killed_by})" for entry in skipped)
+    note = paragraph(f"Skipped, because finite runs cannot violate a liveness property: {names}", "")
+    return "\n".join(
+        [*render_rich(grid, terminal_width() or TABLE_WIDTH), "", text, *(note if skipped else ())]
+    )
+
+
+def simulation_json(entry: ZooEntry, report: SimulationReport) -> Json:
+    """Return the simulation of one mutant as a JSON object."""
+    return {
+        **report.as_json(),
+        **entry.as_json(),
+        "found_by": "simulation",
+        "steps": None if report.trace is None else len(report.trace.actions),
+        "walked_steps": report.simulation.steps,
+    }
+
+
+def simulations_json(results: Sequence[SimulatedMutant], skipped: Sequence[ZooEntry]) -> Json:
+    """Return all simulations as a JSON object. Skipped mutants have only their metadata."""
+    mutants = [simulation_json(*result) for result in results]
+    mutants += ({**entry.as_json(), "found_by": "liveness"} for entry in skipped)
+    return {"mutants": mutants, "score": {"killed": _count_killed(results), "of": len(results)}}
+
+
+def _count_killed(results: Sequence[SimulatedMutant]) -> int:
+    return sum(report.trace is not None for _, report in results)

@@ -1,0 +1,140 @@
+"""Render lemma proofs, verified tables and the topology comparison as text and JSON."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+from math import floor
+
+from rich.box import SIMPLE_HEAD
+from rich.table import Table as Grid
+
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome
+from seatrial.checker.table import Confirmation
+from seatrial.core.encoding import Json, with_fractions
+from seatrial.core.lemma import Survey, Table
+from seatrial.render.language import ENGLISH, localize
+from seatrial.render.text.lines import paragraph, render_rich
+from seatrial.support.text import plural, say
+
+DIGITS = 9
+"""Decimal places shown for a probability."""
+
+
+def render_proof(proof: Proof) -> str:
+    """Return a lemma's outcome, its statement and any counterexample."""
+    return "\n".join(_proof_lines(proof))
+
+
+def _proof_lines(proof: Proof) -> Iterator[str]:
+    note = "" if proof.as_expected else f", but expected: {proof.lemma.expected}"
+    yield f"{proof.lemma.name}: {proof.outcome.value.upper()}{note}"
+    yield from paragraph(f"{proof.lemma.description} ({proof.lemma.cites})", "  ", "  ")
+    if proof.explanation is not None:
+        yield from paragraph(f"Counterexample: {proof.explanation}", "  ", "    ")
+    if proof.reason is not None:
+        yield from paragraph(f"Why: {proof.reason}", "  ", "    ")
+
+
+def render_summary(proofs: Sequence[Proof]) -> str:
+    """Return a one-line summary of the proof outcomes."""
+    proved, refuted = (
+        sum(proof.outcome is outcome for proof in proofs)
+        for outcome in (ProofOutcome.PROVED, ProofOutcome.REFUTED)
+    )
+    unexpected = ", ".join(proof.lemma.name for proof in proofs if not proof.as_expected)
+    summary = f"{plural(len(proofs), 'lemma')}: {proved} proved, {refuted} refuted by a counterexample"
+    return f"{summary}; NOT as expected: {unexpected}" if unexpected else f"{summary}, all as expected"
+
+
+def proofs_json(proofs: Iterable[Proof]) -> Json:
+    """Return proofs as one JSON object."""
+    return {
+        "lemmas": [
+            {
+                "name": proof.lemma.name,
+                "sentence": proof.lemma.description,
+                "cites": proof.lemma.cites,
+                "outcome": proof.outcome.value,
+                "expected": proof.lemma.expected,
+                "counterexample": {
+                    name: str(value) if isinstance(value, Fraction) else value
+                    for name, value in proof.counterexample.items()
+                },
+                "told": proof.explanation,
+                "reason": proof.reason,
+                "seconds": round(proof.seconds, 3),
+            }
+            for proof in proofs
+        ]
+    }
+
+
+def render_table(table: Table, rows: Sequence[Confirmation], language: str = ENGLISH) -> str:
+    """Return a table with each row's verification method, followed by any mismatches."""
+    grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
+    for column in table.columns:
+        grid.add_column(localize(column, language), justify="right")
+    grid.add_column(localize(say("confirmed by"), language))
+    for row in rows:
+        grid.add_row(*(_localize_cell(cell, language) for cell in (*row.row.cells, row.confirmed_by)))
+    mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
+    return "\n".join(
+        [*paragraph(table.description, "", language=language), "", *render_rich(grid), *mismatches]
+    )
+
+
+def _localize_cell(cell: str, language: str) -> str:
+    """Translate a cell, which is a plain string because it is also part of the JSON report."""
+    if fraction := re.fullmatch(r"(\d+) of (\d+)", cell):
+        return localize(say("{part} of {whole}", part=fraction[1], whole=fraction[2]), language)
+    if sized := re.fullmatch(r"(\w+), (\d.*)", cell):
+        return f"{localize(sized[1], language)}, {sized[2]}"
+    return localize(cell, language)
+
+
+def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
+    """Return a table as one JSON object."""
+    return {
+        "table": table.name,
+        "columns": list(table.columns),
+        "rows": [
+            {
+                "cells": list(row.row.cells),
+                "confirmed_by": row.confirmed_by,
+                "mismatches": list(row.mismatches),
+            }
+            for row in rows
+        ],
+    }
+
+
+def survey_json(survey: Survey, up: Fraction) -> Json:
+    """Return a comparison table as JSON. Each fraction appears as a float and as an exact string."""
+    return {"host_availability": str(up), survey.plural: [with_fractions(row) for row in survey.rows(up)]}
+
+
+def render_survey(survey: Survey, up: Fraction, language: str = ENGLISH) -> str:
+    """Return a comparison table as text, for hosts that are up with probability `up`."""
+    rows = survey.rows(up)
+    grid = Grid(box=SIMPLE_HEAD, pad_edge=False, collapse_padding=True)
+    for column in rows[0]:
+        heading = localize(column, language).replace("_", "\n")
+        grid.add_column(heading, justify="right", vertical="bottom", no_wrap=True)
+    for row in rows:
+        grid.add_row(*(_localize_cell(_cell(value), language) for value in row.values()))
+    note = say(
+        "Availability assumes that each host is up independently with probability {}; rounded down to "
+        "{} digits, and exact in the JSON.",
+        up,
+        DIGITS,
+    )
+    lines = (line for text in (survey.description, note) for line in paragraph(text, "", language=language))
+    return "\n".join([*lines, "", *render_rich(grid)])
+
+
+def _cell(value: str | int | Fraction) -> str:
+    if not isinstance(value, Fraction):
+        return str(value)
+    # Round down, so that a probability just below 1 is not shown as 1.
+    whole, digits = divmod(floor(value * 10**DIGITS), 10**DIGITS)
+    return f"{whole}.{digits:0{DIGITS}}"

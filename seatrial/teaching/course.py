@@ -1,0 +1,247 @@
+"""Load a gallery's courses from ``course.toml`` and ``NAME.course.toml``.
+
+A lesson has a walkthrough, an exercise and a quiz. Authors do not write step numbers: pictures are matched by
+process state or by a script's phase, and quiz answers are computed from the trace, so an outdated lesson is
+rejected.
+"""
+
+import re
+import tomllib
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import starmap, zip_longest
+from pathlib import Path
+from typing import Any
+
+from attrs import Factory, frozen
+from cattrs import BaseValidationError, Converter, transform_error
+
+from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.trace.trust import check_names
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.support.files import read_text
+
+COURSE = "course.toml"
+
+
+@frozen
+class Picture:
+    """An illustration of the first state after the previous picture that matches `when`.
+
+    `when` maps processes to substrings of their summaries, such as ``{"lock": "held by a"}``. A final full
+    stop anchors the match at the end. With `phase`, the state is the last one of the scripted run's phase
+    with that caption. `label` is a short name such as ``(a)``.
+    """
+
+    text: Bilingual
+    when: Mapping[str, str] = Factory(dict)
+    label: str = ""
+    phase: str | None = None
+
+
+@frozen
+class Walkthrough:
+    """A trace, given by its relative path without ``.json``, and its pictures.
+
+    With `by_epoch`, log entries show their epoch instead of their value.
+    """
+
+    trace: str
+    pictures: tuple[Picture, ...]
+    by_epoch: bool = False
+
+
+@frozen
+class Task:
+    """An exercise: violate the property or reach the witness named by `goal`."""
+
+    text: Bilingual
+    goal: str
+    scenario: str
+    mutant: str | None = None
+    parameters: Mapping[str, Any] = Factory(dict)
+
+
+@frozen
+class Quiz:
+    """Asks for the step that violates or reaches `property`; by default, where the mutant diverges.
+
+    With `phase`, the choices are the walkthrough's pictures of the trace, and that phase is the answer.
+    `explanation` replaces the message of the property or the description of the mutant.
+    """
+
+    text: Bilingual
+    trace: str
+    property: str | None = None
+    phase: str | None = None
+    explanation: Bilingual | None = None
+
+
+@frozen
+class Theorem:
+    """A statement, and the name of the lemma that Z3 must prove for it."""
+
+    text: Bilingual
+    lemma: str
+
+
+@frozen
+class Lesson:
+    """A lesson, with walkthroughs to `watch`. Blank lines in `text` separate paragraphs.
+
+    `simplified` says how the model differs from the real system. `claims` are traces that have a caption.
+    """
+
+    name: str
+    title: Bilingual
+    text: Bilingual
+    watch: tuple[Walkthrough, ...]
+    task: Task
+    question: Quiz
+    simplified: Bilingual | None = None
+    proofs: tuple[Theorem, ...] = ()
+    claims: tuple[str, ...] = ()
+
+    @property
+    def page(self) -> str:
+        """File name of the lesson page."""
+        return f"lesson-{self.name}.html"
+
+    @property
+    def exercise_page(self) -> str:
+        """File name of the exercise page."""
+        return f"lesson-{self.name}-play.html"
+
+    def figure_file(self, number: int, language: str) -> str:
+        """Return the name of the SVG file with the pictures of a walkthrough, counted from 1."""
+        return f"lesson-{self.name}-{number}.{language}.svg"
+
+    @property
+    def traces(self) -> tuple[str, ...]:
+        """Relative paths of the traces that the lesson uses."""
+        return (*(walkthrough.trace for walkthrough in self.watch), self.question.trace, *self.claims)
+
+    @property
+    def paragraphs(self) -> Iterator[Bilingual]:
+        english = self.text.english.strip().split("\n\n")
+        if self.text.chinese is None:
+            yield from map(Bilingual, english)
+        else:
+            chinese = self.text.chinese.strip().split("\n\n")
+            yield from starmap(Bilingual, zip_longest(english, chinese, fillvalue=""))
+
+
+@frozen
+class Course:
+    """The contents of a course file."""
+
+    lesson: tuple[Lesson, ...]
+    title: Bilingual | None = None
+    text: Bilingual | None = None
+
+
+def load_course(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ...]:
+    """Load the lessons of ``course.toml`` in a trace directory. Raises WrongUsage if the file is invalid."""
+    file = traces / COURSE
+    return _load(file, drivers).lesson if file.exists() else ()
+
+
+def load_courses(traces: Path, drivers: Collection[str] = ()) -> tuple[Course, ...]:
+    """Load ``course.toml`` and each ``NAME.course.toml``. Raises WrongUsage if one is invalid."""
+    files = [*traces.glob(COURSE), *sorted(traces.glob(f"[!.]*.{COURSE}"))]
+    courses = tuple(_load(file, drivers) for file in files)
+    names = Counter(lesson.name for course in courses for lesson in course.lesson)
+    if repeated := [name for name, count in names.items() if count > 1]:
+        raise WrongUsage(f"{traces}: two lessons are named {repeated[0]!r}; rename one of them")
+    return courses
+
+
+def _load(file: Path, drivers: Collection[str]) -> Course:
+    try:
+        content = tomllib.loads(read_text(file))
+        course = _CONVERTER.structure(content, Course)
+    except (OSError, ValueError, RecursionError) as error:
+        raise WrongUsage(f"{file} cannot be read: {error}") from error
+    except BaseValidationError as error:
+        raise WrongUsage(f"{file} is damaged: {transform_error(error)[0]}") from error
+    for lesson in course.lesson:
+        if re.search(r"[/\\\x00-\x1f]", lesson.name):
+            raise WrongUsage(
+                f"{file}: the lesson name {lesson.name!r} cannot be part of a file name; rename it"
+            )
+        check_names(str(file), lesson.task.scenario, lesson.task.mutant, drivers)
+        if lesson.question.phase is not None and lesson.question.property is not None:
+            raise WrongUsage(f"{file}: the question of {lesson.name} has a phase and a property; remove one")
+    return course
+
+
+_CONVERTER = Converter(forbid_extra_keys=True)
+
+
+def match_pictures(walkthrough: Walkthrough, narrative: Narrative) -> Iterator[tuple[Picture, Moment]]:
+    """Pair each picture with its matching step. Raises WrongUsage if there is no match."""
+    number = 0
+    for picture in walkthrough.pictures:
+        moments = narrative.moments[number:]
+        if picture.phase is not None:
+            end = _end_of_phase(picture.phase, walkthrough.trace, narrative)
+            if end < number:
+                raise WrongUsage(
+                    f"{walkthrough.trace}: the phase {picture.phase!r} does not end after the previous "
+                    "picture; reorder the pictures"
+                )
+            moments = narrative.moments[end : end + 1]
+        found = next((moment for moment in moments if _matches(picture.when, moment)), None)
+        if found is None:
+            wanted = ", ".join(f"{process}: {line}" for process, line in picture.when.items())
+            actual = "; ".join(_list_summaries(process, moments) for process in picture.when)
+            raise WrongUsage(
+                f"{walkthrough.trace} has no state from step {number} on that matches {wanted} ({actual})"
+            )
+        number = found.number + 1
+        yield picture, found
+
+
+def _end_of_phase(caption: str, trace: str, narrative: Narrative) -> int:
+    """Return the number of the last step of a scripted run's phase."""
+    captions = [item.text for item in narrative.captions]
+    if caption not in captions:
+        raise unknown_name(f"phase of {trace}", caption, captions)
+    ends = [*(item.start for item in narrative.captions[1:]), narrative.moments[-1].number]
+    return ends[captions.index(caption)]
+
+
+def _matches(when: Mapping[str, str], moment: Moment) -> bool:
+    lines = {state.process: f"{state.summary}." for state in moment.states}
+    return all(line in lines.get(process, "") for process, line in when.items())
+
+
+def _list_summaries(process: str, moments: Iterable[Moment]) -> str:
+    """List a process's distinct summaries, for an error message."""
+    states = (state for moment in moments for state in moment.states if state.process == process)
+    lines = dict.fromkeys(f"“{state.summary}.”" for state in states)
+    return f"{process} has {', '.join(lines) or 'no state in these steps'}"
+
+
+def quiz_answer(quiz: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
+    """Return the correct step and its explanation. Raises WrongUsage if there is none."""
+    step, explanation = _answer(quiz, narrative)
+    return step, quiz.explanation or explanation
+
+
+def _answer(quiz: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
+    if quiz.phase is not None:
+        return _end_of_phase(quiz.phase, quiz.trace, narrative), Bilingual(quiz.phase)
+    if quiz.property is None:
+        if narrative.divergence is None:
+            raise WrongUsage(f"{quiz.trace} has no step at which the correct protocol diverges")
+        return narrative.divergence.at, to_bilingual(narrative.bug)
+    status = narrative.moments[-1].status_of(quiz.property)
+    if status is None:
+        raise unknown_name(
+            "property", quiz.property, (other.property for other in narrative.moments[-1].statuses)
+        )
+    if not status.since:
+        raise WrongUsage(f"{quiz.trace} has no step that violates or reaches {quiz.property}")
+    return status.since, to_bilingual(status.message)

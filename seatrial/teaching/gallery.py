@@ -1,0 +1,337 @@
+"""Build a static site from a directory of traces: one page per trace, an index and optional courses.
+
+A trace named after its mutant is listed under the docstring of the mutant's module; other traces are grouped
+by directory. Every trace is replayed, and rejected if it no longer reproduces.
+"""
+
+import json
+import re
+import sys
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from urllib.parse import quote
+
+from attrs import frozen
+from cattrs import structure
+from cattrs.errors import BaseValidationError
+
+from seatrial.checker.case import make_case
+from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
+from seatrial.checker.trace.file import SCRIPTED, Trace, load
+from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.registry.catalogue import find_mutant, recorded_scenario
+from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
+from seatrial.render.html.diagram import THUMBNAIL, Diagram
+from seatrial.render.html.layout import lay_out
+from seatrial.render.html.page import render, trace_html
+from seatrial.render.html.view import Page
+from seatrial.support.files import read_text
+from seatrial.teaching.course import Course, Lesson, load_courses, quiz_answer
+from seatrial.teaching.lesson import draw_walkthrough, prove_theorem, quiz_choices, walkthrough_svg
+from seatrial.teaching.play import Goal, encode_run, play_html
+
+INDEX = "index.html"
+
+CAPTIONS = "captions.json"
+"""Optional file that maps relative trace paths to the captions shown above them."""
+
+REAL_BUG, DOCUMENTED_BUG, CLAIM, CORRECT_RUN = SOURCES = (
+    "a bug found in real software",
+    "a bug that a paper or manual warns about",
+    "a claim",
+    "a run of the correct protocol",
+)
+
+MAX_STATES = 100_000
+"""State limit for each trace's play page. It is low because a gallery has many traces."""
+
+MAX_NARROW_ENTRIES = 5
+"""Maximum number of log entries that fit in a narrow picture."""
+
+
+@frozen
+class GalleryEntry:
+    """A trace in the gallery. `topic` is the heading it is listed under."""
+
+    topic: str
+    name: str
+    narrative: Narrative
+    claim: Caption | None = None
+    play: tuple[str, str] | None = None
+    """The URL of the trace's play page, and its encoded run."""
+
+    @property
+    def page(self) -> str:
+        """File name of the trace's page."""
+        return f"{self.name}.html"
+
+    @property
+    def href(self) -> str:
+        """URL of the trace's page."""
+        return quote(self.page)
+
+    @property
+    def description(self) -> str | Bilingual:
+        """The claim, or else the title of the run, or the description of the mutant or scenario."""
+        if self.claim is not None:
+            return self.claim.statement
+        return self.narrative.title or self.narrative.bug or self.narrative.scenario_summary
+
+    @property
+    def source(self) -> str:
+        """The trace's origin, one of `SOURCES`."""
+        if self.narrative.mutant is None:
+            return CORRECT_RUN if self.claim is None else CLAIM
+        cites_issue = re.search(r"#\d", self.narrative.bug_cites)
+        return REAL_BUG if cites_issue else DOCUMENTED_BUG
+
+    @property
+    def is_wide(self) -> bool:
+        """Whether any log is too long for a narrow picture."""
+        figures = (state.figure for state in self.narrative.moments[-1].states)
+        return any(figure is not None and len(figure.boxes) > MAX_NARROW_ENTRIES for figure in figures)
+
+    @property
+    def is_script(self) -> bool:
+        """Whether it is a scripted run that violates nothing."""
+        return self.narrative.property == SCRIPTED
+
+    @property
+    def background(self) -> frozenset[str]:
+        """The processes that a picture leaves out."""
+        return frozenset(process.id for process in self.narrative.processes if process.background)
+
+    @property
+    def message(self) -> Bilingual:
+        return Page(self.narrative).sentence(self.narrative.message)
+
+    @property
+    def picture(self) -> Diagram:
+        """The thumbnail diagram."""
+        return lay_out(Page(self.narrative).run(), THUMBNAIL)
+
+
+def build_gallery(
+    traces: Path, play_urls: Mapping[str, str] = {}, drivers: Collection[str] = ()
+) -> dict[str, str]:
+    """Return the gallery's pages and figures by file name. `play_urls` maps trace ids to play page URLs.
+
+    Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
+    """
+    captions = load_captions(traces)
+    by_path = {
+        path.relative_to(traces).with_suffix("").as_posix(): _load_entry(
+            path, traces, captions, play_urls, drivers
+        )
+        for path in trace_files(traces)
+    }
+    entries = by_path.values()
+    names = [entry.page for entry in entries]
+    if INDEX in names:
+        raise WrongUsage(f"{traces}: the page of index.json would replace the index; rename that file")
+    duplicate = next((name for name in names if names.count(name) > 1), None)
+    if duplicate is not None:
+        raise WrongUsage(f"{traces}: two traces would both be written to {duplicate}; rename one of them")
+    pages = {
+        entry.page: trace_html(entry.narrative, INDEX, entry.claim, play=entry.play) for entry in entries
+    }
+    courses = load_courses(traces, drivers)
+    lesson_files = dict[str, str]()
+    for course in courses:
+        for lesson in course.lesson:
+            lesson_files[lesson.page] = lesson_html(lesson, course.lesson, by_path, course.title)
+            lesson_files |= _lesson_figures(lesson, by_path)
+    return {INDEX: index_html(entries, courses=courses), **lesson_files, **pages}
+
+
+def _lesson_figures(lesson: Lesson, entries: Mapping[str, GalleryEntry]) -> dict[str, str]:
+    """Return the SVG file of each walkthrough in each language, by file name."""
+    return {
+        lesson.figure_file(number, language): walkthrough_svg(
+            lesson.title, walkthrough, entries[walkthrough.trace].narrative, language
+        )
+        for number, walkthrough in enumerate(lesson.watch, start=1)
+        if walkthrough.pictures
+        for language in HTML_LANGUAGES
+    }
+
+
+def lesson_html(
+    lesson: Lesson,
+    lessons: Sequence[Lesson],
+    entries: Mapping[str, GalleryEntry],
+    course_title: Bilingual | None = None,
+) -> str:
+    """Render a lesson. `entries` is keyed by relative path.
+
+    Raises WrongUsage if one of its traces is missing or does not match the lesson.
+    """
+    for path in lesson.traces:
+        if path not in entries:
+            raise unknown_name(f"trace for the lesson {lesson.name}", path, entries)
+    for path in lesson.claims:
+        if entries[path].claim is None:
+            raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
+    walkthroughs = [
+        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in lesson.watch
+    ]
+    quiz = entries[lesson.question.trace]
+    answer, explanation = quiz_answer(lesson.question, quiz.narrative)
+    return render(
+        "lesson.html.jinja",
+        lesson.title,
+        assets=("gallery.css",),
+        index=INDEX,
+        lesson=lesson,
+        lessons=lessons,
+        number=lessons.index(lesson) + 1,
+        walkthroughs=walkthroughs,
+        course_title=course_title,
+        claims=[entries[path] for path in lesson.claims],
+        proofs=[(theorem, prove_theorem(theorem)) for theorem in lesson.proofs],
+        quiz=quiz,
+        choices=quiz_choices(lesson, quiz.narrative),
+        answer=answer,
+        explanation=explanation,
+    )
+
+
+def build_play_pages(
+    traces: Path, on_progress: ProgressCallback = ignore_progress, drivers: Collection[str] = ()
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the play pages by file name, and their URLs by trace id.
+
+    Traces with the same scenario, mutant and parameters share a page. Models that are too large get none.
+    """
+    pages, play_urls, file_names = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
+    for path in trace_files(traces):
+        trace = load(path, drivers)
+        key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
+        if key not in file_names:
+            file_names[key] = f"play-{path.stem}.html"
+            case = make_case(trace.scenario, trace.parameters, trace.mutant)
+            with suppress(WrongUsage):
+                pages[file_names[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
+        if file_names[key] in pages:
+            play_urls[trace.id] = quote(file_names[key])
+    return pages, play_urls
+
+
+def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progress) -> str:
+    """Render a lesson's exercise page."""
+    task = lesson.task
+    goal = Goal(task.goal, task.text, lesson.title, lesson.page)
+    return play_html(
+        make_case(task.scenario, task.parameters, task.mutant), on_progress=on_progress, goal=goal
+    )
+
+
+def index_html(
+    entries: Iterable[GalleryEntry], lessons: Sequence[Lesson] = (), *, courses: Sequence[Course] = ()
+) -> str:
+    """Render the index: courses, mutants in catalogue order, other traces. `lessons` form one more course."""
+    rank = {mutant.name: number for number, mutant in enumerate(zoo_entries())}
+    in_order = sorted(entries, key=lambda entry: (rank.get(entry.name, len(rank)), entry.name))
+    sections: dict[str, list[GalleryEntry]] = {}
+    for entry in in_order:
+        sections.setdefault(entry.topic, []).append(entry)
+    title, *introduction = _heading(in_order)
+    count = len(in_order)
+    return render(
+        "gallery.html.jinja",
+        to_bilingual(title),
+        assets=("gallery.css", "gallery.js"),
+        courses=[course for course in (Course(tuple(lessons)), *courses) if course.lesson],
+        sections=sections,
+        introduction=introduction,
+        count=count,
+        topics=[*sections],
+        properties=sorted({entry.narrative.property for entry in in_order if not entry.is_script}),
+        sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],
+    )
+
+
+def _heading(entries: Iterable[GalleryEntry]) -> Iterator[str]:
+    """Yield the gallery's title, then the sentences of its introduction."""
+    kinds = {
+        "claims" if entry.claim else "mutants" if entry.narrative.mutant else "runs" for entry in entries
+    }
+    if "runs" in kinds:
+        yield "A gallery of traces"
+    elif len(kinds) > 1:
+        yield "A gallery of mutants and claims"
+    else:
+        yield "A gallery of mutants" if "mutants" in kinds else "A gallery of claims"
+    if "mutants" in kinds:
+        yield "A mutant is a protocol with a bug in one rule. Many of these bugs occurred in real systems."
+    if "claims" in kinds:
+        yield "A claim is a statement about a system, and its trace decides it."
+    if kinds >= {"mutants", "runs"}:
+        yield "Where no mutant is named, the protocol is the correct one."
+    yield "Each picture is a run, with time running downwards. Open one to step through it."
+
+
+def trace_files(traces: Path) -> tuple[Path, ...]:
+    """Return the trace files under a directory, sorted by path."""
+    if not traces.is_dir():
+        raise WrongUsage(f"{traces} is not a directory; pass a directory of trace files to --traces")
+    # Archives made on macOS have a "._" file of metadata beside each file.
+    found = tuple(
+        sorted(
+            path
+            for path in traces.rglob("*.[jJ][sS][oO][nN]")
+            if path != traces / CAPTIONS and not path.name.startswith("._")
+        )
+    )
+    if not found:
+        raise WrongUsage(f"there are no traces in {traces}; trace files must end in .json")
+    return found
+
+
+def load_captions(traces: Path) -> Mapping[str, Caption]:
+    """Load a directory's captions, keyed by relative trace path."""
+    file = traces / CAPTIONS
+    if not file.exists():
+        return {}
+    try:
+        return structure(json.loads(read_text(file)), dict[str, Caption])
+    except (OSError, ValueError, AttributeError, BaseValidationError) as error:
+        raise WrongUsage(f"{file} is damaged; regenerate it with seatrial claims --traces") from error
+
+
+def _load_entry(
+    path: Path,
+    traces: Path,
+    captions: Mapping[str, Caption],
+    play_urls: Mapping[str, str],
+    drivers: Collection[str],
+) -> GalleryEntry:
+    """Replay a trace file and return its gallery entry."""
+    replayed = replay(path, driver=drivers)
+    trace = replayed.trace
+    if replayed.finding is None and trace.property != SCRIPTED:
+        raise WrongUsage(
+            f"{path}: {trace.id} no longer reproduces: "
+            f"{describe_no_violation(trace.property, replayed.kind)}. Remove it, or "
+            f"replace it with a trace that {describe_outcome(trace.property, replayed.kind, trace.loop)}."
+        )
+    caption = captions.get(path.relative_to(traces).as_posix())
+    play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
+    return GalleryEntry(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
+
+
+def _topic(trace: Trace, path: Path, traces: Path) -> str:
+    """Return a trace's heading: the docstring of its mutant's module, or its directory name."""
+    if trace.mutant == path.stem:
+        mutant = find_mutant(recorded_scenario(trace.scenario), trace.mutant)[0]
+        module = sys.modules[mutant.protocol.__module__]
+        title = " ".join((module.__doc__ or "").split("\n\n")[0].split()).rstrip(".:")
+        if title:
+            return title
+    directory = path.parent.relative_to(traces).as_posix()
+    return "Traces" if directory == "." else directory.replace("-", " ").capitalize()

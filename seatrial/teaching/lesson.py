@@ -1,0 +1,132 @@
+"""The computed parts of a lesson: its panels and their SVG export, its proofs and its quiz's choices."""
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+from attrs import frozen
+from markupsafe import Markup
+
+from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.registry.catalogue import lemmas
+from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
+from seatrial.render.language import ENGLISH, localize
+from seatrial.render.svg.blocks import document, draw_legend
+from seatrial.render.svg.hosts import picture_legend
+from seatrial.render.svg.links import draw_network, networks_of
+from seatrial.render.svg.panels import moments_svg
+from seatrial.render.svg.strip import picture_svg
+from seatrial.support.text import Identifier, say
+from seatrial.teaching.course import Lesson, Picture, Theorem, Walkthrough, match_pictures
+
+LEGEND_WIDTH = 900
+
+
+@frozen
+class Panel:
+    """A picture of a lesson and its step.
+
+    `drawings` has an SVG per language, if the scenario draws its states. Otherwise `network` shows the links,
+    if the walkthrough cuts one.
+    """
+
+    picture: Picture
+    moment: Moment
+    drawings: tuple[Markup, ...] = ()
+    network: Markup | None = None
+
+
+@frozen
+class DrawnWalkthrough:
+    """The panels of a walkthrough, the legend of their drawings in each language, and a note on them."""
+
+    panels: tuple[Panel, ...]
+    by_epoch: bool
+    legends: tuple[Markup, ...] = ()
+    note: str = ""
+
+
+def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWalkthrough:
+    """Match and draw the pictures of a walkthrough. Raises WrongUsage if one has no match."""
+    matched = [*match_pictures(walkthrough, narrative)]
+    drawn = [moment.picture for _, moment in matched if moment.picture is not None]
+    if not drawn:
+        moments = [moment for _, moment in matched]
+        networks = networks_of(narrative.processes, [(moment.states, moment.cuts) for moment in moments])
+        rings = (
+            _inline(document(draw_network(network), ", ".join(network.names), ENGLISH, has_classes=False))
+            for network in networks
+        )
+        rows = tuple(Panel(*pair, network=next(rings, None)) for pair in matched)
+        return DrawnWalkthrough(rows, walkthrough.by_epoch, note=_forgotten_commits(moments))
+    panels = (
+        Panel(*pair, tuple(_inline(picture_svg(state, previous, language)) for language in HTML_LANGUAGES))
+        for pair, state, previous in zip(matched, drawn, [None, *drawn], strict=False)
+    )
+    legends = (
+        document(
+            draw_legend(picture_legend(drawn, language), LEGEND_WIDTH),
+            localize(say("Legend"), language),
+            language,
+            has_classes=False,
+        )
+        for language in HTML_LANGUAGES
+    )
+    return DrawnWalkthrough(tuple(panels), walkthrough.by_epoch, tuple(map(_inline, legends)))
+
+
+def _inline(svg: str) -> Markup:
+    return Markup(svg)  # noqa: S704  # the XML writer has escaped all text
+
+
+def _forgotten_commits(moments: Sequence[Moment]) -> str:
+    """Explain why an entry is no longer marked as committed, if that happens between two pictures."""
+    for before, after in pairwise(moments):
+        for old, new in zip(before.states, after.states, strict=True):
+            boxes = zip(old.figure.boxes, new.figure.boxes, strict=False) if old.figure and new.figure else ()
+            if any(a.is_final and not b.is_final and a.text == b.text for a, b in boxes):
+                return say(
+                    "An entry is marked as committed where the server knows that it is. That knowledge is "
+                    "only in memory, so a restarted server loses the mark until it learns of a commit again. "
+                    "The entry stays committed."
+                )
+    return ""
+
+
+def walkthrough_svg(title: Bilingual, walkthrough: Walkthrough, narrative: Narrative, language: str) -> str:
+    """Return the pictures of a walkthrough as an SVG file for a slide."""
+    heading = Identifier(f"{_in_language(title, language)} ({narrative.id})")
+    matched = [*match_pictures(walkthrough, narrative)]
+    panels = [(moment, Identifier(_in_language(picture.text, language))) for picture, moment in matched]
+    labels = [picture.label for picture, _ in matched]
+    note = localize(_forgotten_commits([moment for moment, _ in panels]), language)
+    return moments_svg(narrative, panels, heading, language, labels=labels if any(labels) else (), note=note)
+
+
+def _in_language(pair: Bilingual, language: str) -> str:
+    return pair.english if language == ENGLISH else pair.chinese or pair.english
+
+
+def prove_theorem(theorem: Theorem) -> str:
+    """Prove a theorem's lemma, and return its formula. Raises WrongUsage if Z3 does not prove it."""
+    from seatrial.checker.proof.lemmas import ProofOutcome, prove  # noqa: PLC0415  # Z3 is slow to import
+
+    known = {lemma.name: lemma for lemma in lemmas()}  # not `find_lemma`, which can import a module
+    if theorem.lemma not in known:
+        raise unknown_name("lemma", theorem.lemma, known)
+    proof = prove(known[theorem.lemma])
+    if proof.outcome is not ProofOutcome.PROVED:
+        raise WrongUsage(f"the lemma {proof}; a lesson can list only lemmas that are proved")
+    return str(proof.lemma.claim())
+
+
+def quiz_choices(lesson: Lesson, narrative: Narrative) -> list[tuple[Moment, Bilingual]]:
+    """Return the steps to choose from, with their texts. Raises WrongUsage if the answer is not one."""
+    quiz = lesson.question
+    if quiz.phase is None:
+        return [(moment, to_bilingual(moment.summary)) for moment in narrative.steps()]
+    walkthroughs = (walkthrough for walkthrough in lesson.watch if walkthrough.trace == quiz.trace)
+    pictures = [pair for walkthrough in walkthroughs for pair in match_pictures(walkthrough, narrative)]
+    if quiz.phase not in {picture.phase for picture, _ in pictures}:
+        raise WrongUsage(f"the lesson {lesson.name} asks for the phase {quiz.phase!r}; add a picture of it")
+    return [(moment, to_bilingual("Step {}", moment.number)) for _, moment in pictures]

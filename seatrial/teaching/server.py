@@ -1,0 +1,82 @@
+"""A loopback HTTP server for the live play page."""
+
+import json
+from collections.abc import Callable
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from secrets import token_urlsafe
+from threading import Lock
+from typing import Any
+
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.support.printable import display_json
+
+MAX_REQUEST_BYTES = 10_000_000
+
+
+class PageServer(ThreadingHTTPServer):
+    """Serves `page()` on GET and passes JSON POST bodies to `respond`.
+
+    It listens on loopback only. The URL contains a secret token, and the Host header is checked to prevent
+    DNS rebinding.
+    """
+
+    daemon_threads = True
+
+    def __init__(self, page: Callable[[], str], respond: Callable[[Any], Json]) -> None:
+        super().__init__(("127.0.0.1", 0), _Handler)
+        self.page, self.respond = page, respond
+        self.host = f"127.0.0.1:{self.server_port}"
+        self.path = f"/{token_urlsafe(16)}/"
+        self.address = f"http://{self.host}{self.path}"
+        self.lock = Lock()
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: PageServer
+    timeout = 60
+
+    def do_GET(self) -> None:
+        """Send the page."""
+        if self._authorize():
+            with self.server.lock:
+                self._send(HTTPStatus.OK, "text/html", self.server.page())
+
+    def do_POST(self) -> None:
+        """Send the JSON response, or a model error as plain text."""
+        if not self._authorize():
+            return
+        size = self.headers.get("Content-Length", "")
+        if not size.isdecimal() or int(size) > MAX_REQUEST_BYTES:
+            self.send_error(HTTPStatus.BAD_REQUEST)
+            return
+        try:
+            with self.server.lock:
+                response = display_json(
+                    self.server.respond(json.loads(self.rfile.read(int(size)))), (", ", ": ")
+                )
+        except WrongUsage as error:
+            self._send(HTTPStatus.CONFLICT, "text/plain", str(error))
+        except (LookupError, TypeError, ValueError):
+            self.send_error(HTTPStatus.BAD_REQUEST)
+        else:
+            self._send(HTTPStatus.OK, "application/json", response)
+
+    def _authorize(self) -> bool:
+        if self.headers.get("Host") == self.server.host and self.path == self.server.path:
+            return True
+        self.send_error(HTTPStatus.NOT_FOUND)
+        return False
+
+    def _send(self, status: HTTPStatus, content_type: str, text: str) -> None:
+        body = text.encode()
+        self.send_response(status)
+        self.send_header("Content-Type", f"{content_type}; charset=utf-8")
+        self.send_header("Content-Length", str(len(body)))
+        self.send_header("Cache-Control", "no-store")
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_: object) -> None:
+        """Disable request logging."""

@@ -1,0 +1,140 @@
+"""`seatrial.check`: run an exhaustive search as an assertion in a test."""
+
+import warnings
+from collections.abc import Collection
+from contextlib import suppress
+from typing import Any
+
+from seatrial.checker.added import cause_of
+from seatrial.checker.case import parameter_values, resolve_scenario
+from seatrial.checker.check import check as search
+from seatrial.checker.construction import while_building
+from seatrial.checker.report import Report
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    time_limit,
+)
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import replay
+from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
+from seatrial.core.scenario import Scenario
+from seatrial.registry.catalogue import find_properties, property_name
+from seatrial.registry.modules import prefer_current_directory
+from seatrial.render.text.report import NO_PROPERTY, render_report
+from seatrial.support.cleanup import with_cleanup
+
+RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
+"""The keyword arguments of `check` that are not scenario parameters."""
+
+
+@with_cleanup
+def check(  # noqa: C901  # validation, the search, and each expectation
+    scenario: Any,
+    *,
+    mutant: type | str | None = None,
+    violates: Any = None,
+    never: Collection[str] = (),
+    seconds: float = 60,
+    symmetry: bool = False,
+    properties: Any = (),
+    start_from: Any = None,
+    **parameters: Any,
+) -> Report:
+    """Search every reachable state of a scenario, and assert that its properties hold.
+
+    Args:
+        scenario: A scenario, or its name as on the command line.
+        mutant: A subclass to use in place of its base class, or the name of a mutant.
+        violates: A property, or its exact name. Assert that it is violated instead.
+        never: Names of properties and action kinds that need not occur.
+        seconds: The time limit.
+        symmetry: Whether to use symmetry reduction.
+        properties: A list of functions to check besides the scenario's properties. Each takes the view of a
+            state, or the views before and after a step, and asserts or returns a bool.
+        start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
+            its parameters and mutant unless you give others.
+        **parameters: The scenario's parameters.
+
+    Returns:
+        The `Report` of the search.
+
+    Raises:
+        CheckFailed: If the verdict is not the expected one, or the time limit is reached. The message
+            includes the shortest counterexample, if any.
+        WrongUsage: If a name or parameter is invalid, or the model is unsupported.
+
+    Example:
+        >>> from seatrial.examples.lease_lock import Trusting, lease_lock, no_stale_write
+        >>> print(check(lease_lock, leases=2).verdict)
+        holds
+        >>> print(check(lease_lock, mutant=Trusting, violates=no_stale_write).verdict)
+        violated
+    """
+    __tracebackhide__ = True
+    target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
+    if isinstance(scenario, str):
+        prefer_current_directory(scenario)
+    deadline, resolved = time_limit(seconds), _resolve(scenario, seconds)
+    for parameter in resolved.parameters:
+        if parameter.name in RESERVED_ARGUMENTS:
+            raise WrongUsage(
+                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
+            )
+    if "parameters" in parameters and "parameters" not in [
+        parameter.name for parameter in resolved.parameters
+    ]:
+        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
+    if isinstance(properties, int):  # a scenario's parameter may have either name
+        parameters["properties"], properties = properties, ()
+    if isinstance(start_from, int):
+        parameters["start_from"], start_from = start_from, None
+    try:
+        with deadline, parameter_values(resolved, parameters) as values:
+            report = search(
+                scenario,
+                values,
+                mutant=mutant,
+                property=target,
+                limits=Limits(seconds=seconds),
+                engine=Engine(symmetric=symmetry),
+                never=never,
+                properties=properties,
+                start_from=start_from,
+            )
+    except WrongUsage as error:
+        raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
+    if target is None and report.verdict != "holds":
+        case, violation = report.case, report.result.violation
+        cause = cause_of(case.scenario, case.system, violation) if violation else None
+        raise CheckFailed(_format_report(report), report) from cause
+    if target is None and not report.case.scenario.has_property:
+        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
+    if target is not None:
+        statuses = report.property_statuses()
+        if all(
+            statuses.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, target)
+        ):
+            raise CheckFailed(f"{target} is not violated. {_format_report(report)}", report)
+    return report
+
+
+def _resolve(scenario: Any, seconds: float) -> Scenario:
+    """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
+    __tracebackhide__ = True
+    try:
+        resolved: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
+    except LimitReached as error:
+        raise CheckFailed(f"INCOMPLETE ({while_building(error)}).") from None
+    return resolved
+
+
+def _format_report(report: Report) -> str:
+    """Format a report as the command line does, with a narrative if its trace can be replayed."""
+    narrative = None
+    if report.trace is not None:
+        with suppress(WrongUsage):
+            narrative = narrate(replay(report.trace))
+    return render_report(report, narrative)

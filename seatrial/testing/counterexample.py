@@ -1,0 +1,113 @@
+"""Report the failure of a `Fuzz` test: shrink it, save its trace, and explain it in the exception's notes."""
+
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+from os.path import relpath
+from pathlib import Path
+from shlex import quote
+
+from attrs import evolve
+
+from seatrial.checker.added import cause_of
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.trace.file import Trace, serialize
+from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.trace.replay import Replay, replay
+from seatrial.checker.trace.trust import modules_of, trust_options
+from seatrial.core.errors import WrongUsage
+from seatrial.registry.local import PREFIX, LocalName
+from seatrial.render.text.recovery import render_unmet
+from seatrial.render.text.trace import render_trace
+from seatrial.support.atomic import write_atomically
+from seatrial.support.printable import printable
+from seatrial.testing.models import Model, Models
+from seatrial.testing.shrink_size import Failure, shrink_run, shrink_size
+from seatrial.testing.sizes import Size, describe
+
+
+def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size]) -> None:
+    """Replace a failure's run by a shrunk one, and Hypothesis's notes by a description of that."""
+    shrink_run(model, failure)
+    found = model.size
+    model, smallest = shrink_size(models, model, failure, tried)
+    case, failure.args = model.case, smallest.args
+    vars(failure).update(vars(smallest))
+    notes = []
+    if found:
+        origin = "" if found == model.size else f" (first found with {describe(found)})"
+        notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
+    if isinstance(failure, NotRecovered):
+        start = () if case.start is None else case.start.actions
+        notes.append(render_unmet(evolve(failure.unmet, actions=(*start, *failure.unmet.actions))))
+    else:
+        notes.append(_attach_trace(case, failure, Path(models.fuzz.traces)))
+    failure.__notes__ = [*map(printable, notes)]
+
+
+def _attach_trace(case: Case, violated: Violated, directory: Path) -> str:
+    """Give a violation its trace and the user's exception. Return the trace as text, and how to replay it."""
+    violation = violated.violation
+    trace = violated.trace = case.trace_of(violation)
+    violated.__cause__ = cause_of(case.scenario, case.system, violation)
+    hint = _save(case, trace, directory)
+    actions = (*(() if case.start is None else case.start.actions), *violation.actions)
+    replayed = Replay(trace, case.scenario, case.whole_system, actions, trace.finding, len(actions))
+    return f"\n{render_trace(trace, case.scenario, narrate(replayed))}\n\n{hint}"
+
+
+def _save(case: Case, trace: Trace, directory: Path) -> str:
+    """Save a trace. Return a line that says how to replay it, or why that is not possible."""
+    path, source = directory / f"{trace.id}.json", trace.property_source
+    try:
+        directory.mkdir(parents=True, exist_ok=True)
+        write_atomically(path, serialize(trace).encode())
+    except OSError as error:
+        remedy = "set traces to a writable directory"
+        return f"The trace could not be saved in {directory}: {error.strerror}; {remedy}."
+    is_local = isinstance(case.name, LocalName) or isinstance(case.mutant, LocalName)
+    if is_local or (source or "").startswith(PREFIX):
+        what = "model" if is_local else "property or its class"
+        remedy = f"define the {what} at the top level of a module"
+        return f"The trace is in {path}. For a file that replays, {remedy}."
+    if source is not None and not _replays_without_the_test(trace):
+        return (
+            f"The trace is in {path}. The invariant depends on attributes that the test sets, so only pytest "
+            "can repeat it; for a file that replays, make them class attributes."
+        )
+    files = {module: _file_of(module) for module in modules_of(source)}
+    options = trust_options(case.name, case.mutant, source)
+    for module, file in files.items():  # a test's directory is rarely on Python's path
+        words = (quote(file) if word == module and file else word for word in options.split(" "))
+        options = " ".join(words)
+    modules = [module for module in modules_of(case.name, case.mutant, source) if not files.get(module)]
+    where = f" (where Python can import {' and '.join(modules)})" if modules else ""
+    return f"To replay it{where}: seatrial replay {_argument(str(path))}{options}"
+
+
+def _replays_without_the_test(trace: Trace) -> bool:
+    """Return whether a trace reproduces with a property that is looked up by its name, as from a file."""
+    with suppress(WrongUsage):
+        return replay(evolve(trace, property_source=str(trace.property_source))).finding == trace.finding
+    return False
+
+
+def _file_of(module: str) -> str | None:
+    """Return the path of a module's file, if ``--import`` would give the file that module name."""
+    file = Path(getattr(sys.modules.get(module), "__file__", None) or "")
+    packages = [
+        parent for parent in file.parents[: module.count(".") + 1] if (parent / "__init__.py").is_file()
+    ]
+    if file.suffix != ".py" or module.split(".") != [
+        *(parent.name for parent in reversed(packages)),
+        file.stem,
+    ]:
+        return None
+    return Path(relpath(file) if file.is_relative_to(Path.cwd()) else file).as_posix()
+
+
+def _argument(path: str) -> str:
+    """Quote a path only if it has spaces, because the quotes differ between shells."""
+    return f'"{path}"' if " " in path else path

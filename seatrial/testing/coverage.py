@@ -1,0 +1,119 @@
+"""What the runs of a `Fuzz` test have covered, and whether that is enough for it to pass."""
+
+from collections import Counter
+from collections.abc import Mapping
+
+from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.plan import disabled_kinds
+from seatrial.checker.fuzzing.state_machine import Run
+from seatrial.core.encoding import Json
+from seatrial.core.errors import CheckFailed
+from seatrial.registry.catalogue import property_name
+from seatrial.support.text import listed
+from seatrial.testing.models import Model, Models
+from seatrial.testing.sizes import Size, rank, weight
+
+MAX_SEARCHED_SIZES = 3
+"""At how many of the largest sizes a search looks for what no run has exercised."""
+
+
+class Coverage:
+    """Adds up the runs at all sizes.
+
+    Attributes:
+        sizes: The number of runs at each size.
+    """
+
+    def __init__(self, models: Models) -> None:
+        self._models, fuzz = models, models.fuzz
+        self._expected = {*map(property_name, fuzz.reaches)}
+        self._optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *self._expected}
+        self.sizes = Counter[Size]()
+        self._taken, self._recoveries = Counter[str](), Counter[bool]()
+        self._reached: set[str] = set()
+        self._witnesses: set[str] = set()
+        self._kinds: set[str] = set()
+
+    def add(self, model: Model, run: Run) -> None:
+        """Count an example."""
+        case = model.case
+        if model.size not in self.sizes:
+            self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
+            self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
+        self.sizes[model.size] += 1
+        self._reached |= run.witnesses
+        self._taken.update(run.taken)
+        self._recoveries.update(run.recoveries)
+
+    def assert_not_vacuous(self) -> None:
+        """Fail if a required event cannot occur, or if searching for it finds a violation."""
+        __tracebackhide__ = True
+        models, missing, excused = self._models, list[str](), set[str]()
+        sizes = sorted(self.sizes, key=weight, reverse=True) or ([] if models.sizes.strategy else [()])
+        for size in sizes[:MAX_SEARCHED_SIZES]:
+            case = models.select(size).case
+            unexercised = find_unexercised(
+                case, self._optional, reached=self._reached, evaluated=models.evaluated, taken=self._taken
+            )
+            own = {prop.name for prop in case.checked if not prop.is_witness} & {*case.added}
+            if skipped := [name for name in unexercised if name in own]:
+                raise CheckFailed(
+                    f"vacuous: no run evaluated {listed(skipped)}; weaken the precondition, raise the "
+                    f"scenario's bounds or fuzz for longer, or if that is intended, set never = {skipped[:1]}"
+                )
+            confirmed, violation = confirm_vacuity(case, {*unexercised} - excused, self._optional)
+            if violation is not None:
+                raise Violated(violation)
+            excused |= {*unexercised} - {*confirmed}
+            missing = [name for name in dict.fromkeys([*missing, *confirmed]) if name not in excused]
+        if missing:
+            raise CheckFailed(
+                f"vacuous: no run violated a property, but this never occurred: {listed(missing)}; "
+                f"if that is intended, set never = {missing[:1]}"
+            )
+
+    def assert_reached(self) -> None:
+        """Fail unless each witness in ``reaches`` was reached."""
+        __tracebackhide__ = True
+        if missed := sorted(self._expected - self._reached):
+            when = "" if self._models.sizes.start is None else " after the starting run"
+            raise CheckFailed(
+                f"no run reached {listed(missed)}{when}; fuzz for longer, or raise the scenario's bounds"
+            )
+
+    def statistics(self) -> Mapping[str, Json] | None:
+        """Return the counts as JSON values, for the pytest plugin."""
+        models = self._models
+        if models.current is None:
+            return None
+        case = models.current.case
+        name = case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}"
+        if case.start is not None:
+            name += f" after {case.start.trace.id}"
+        values: dict[str, list[Json]] = {}
+        for key, value in sorted(
+            {item for size in self.sizes for item in size}, key=lambda item: rank(item[1])
+        ):
+            values.setdefault(key, []).append(value)
+        optional: dict[str, Json] = {
+            "own properties": [name for name in case.added if name in models.evaluated],
+            "sizes": {key: values[key] for size in self.sizes for key, _ in size},
+            "rejected": models.rejected.total(),
+            "first rejected": next(iter(models.rejected), None),
+        }
+        return {
+            "scenario": name,
+            "runs": self.sizes.total(),
+            "steps": self._taken.total(),
+            "reached": sorted(self._reached),
+            "not reached": sorted(self._witnesses - self._reached),
+            "taken": sorted(self._taken),
+            "never taken": sorted(self._kinds - self._optional - self._taken.keys()),
+            "not checked": []
+            if models.fuzz.recovery_steps
+            else [*dict.fromkeys(prop.name for prop in case.liveness)],
+            "recoveries": self._recoveries.total(),
+            "inconclusive": self._recoveries[False],
+            **{key: value for key, value in optional.items() if value},
+        }

@@ -1,0 +1,85 @@
+"""Read a `Fuzz` class's own properties and its starting run.
+
+Subclasses from before these settings existed may use the names ``properties`` and ``start_from`` for other
+things. So a value counts as the setting only if it looks like one.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from inspect import getattr_static, isdatadescriptor, isfunction, signature
+from os import PathLike, fspath
+from pathlib import Path
+from typing import Any
+from warnings import warn
+
+from seatrial.checker.added import AddedProperty
+from seatrial.checker.trace.file import Trace, load
+from seatrial.checker.trace.library import is_trace_id
+from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.liveness import LivenessProperty
+from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
+
+
+def listed_properties(test: object) -> list[AddedProperty]:
+    """Return the items of ``properties``, or nothing if it holds no property."""
+    value: object = ()
+    with suppress(Exception):  # a Python property that serves another purpose
+        value = getattr(test, "properties", ())
+    if not isinstance(value, Collection) or isinstance(value, str):
+        return []
+    items = [*(value.values() if isinstance(value, Mapping) else value)]
+    return items if any(map(_is_property, items)) else []
+
+
+def _is_property(item: object) -> bool:
+    if isinstance(item, str):
+        module, _, path = item.rpartition(":")
+        return bool(module) and " " not in item and all(map(str.isidentifier, path.split(".")))
+    return isinstance(item, LivenessProperty) or (callable(item) and not isinstance(item, type))
+
+
+def own_properties(test: object) -> list[AddedProperty]:
+    """Return the ``@invariant`` methods of a test, base classes first, and the items of ``properties``."""
+    cls = type(test)
+    names = dict.fromkeys(name for base in reversed(cls.__mro__) for name in vars(base))
+    methods = [getattr(test, name) for name in names if is_invariant(test, name)]
+    if methods and isdatadescriptor(getattr_static(cls, "cluster", None)):
+        raise WrongUsage(
+            f"{cls.__name__}.cluster would hide the state that its invariants read as self.cluster; rename it"
+        )
+    functions = [method.__func__ for method in methods]
+    listed = listed_properties(test)
+    return [*methods, *(item for item in listed if getattr(item, "__func__", item) not in functions)]
+
+
+def starting_run(test: object) -> Any:
+    """Return the trace or `Cluster` of ``start_from``, calling it if it is a function, or else None."""
+    __tracebackhide__ = True
+    given = getattr_static(test, "start_from", None)
+    if given is None or is_fixture(given):
+        return None
+    value = given if isfunction(given) and _takes_nothing(given) else test.start_from  # type: ignore[attr-defined]  # a setting
+    if is_function := callable(value) and _takes_nothing(value):
+        value = value()
+    if isinstance(value, str | PathLike):
+        path = fspath(value)
+        if not isinstance(value, str) or path.endswith(".json") or is_trace_id(path) or Path(path).exists():
+            return load(Path(path))
+    elif isinstance(getattr(value, "trace", value), Trace):
+        return value
+    problem = (
+        f"{type(test).__name__}.start_from {'returned' if is_function else 'is'} {value!r}; "
+        "use a Cluster, a trace, its file or id, or a function without arguments that returns one"
+    )
+    if (is_function or isinstance(value, str)) and "start_from" not in used_names(test):
+        raise WrongUsage(problem)
+    warn(f"{problem}. The runs begin in the initial state", ModelWarning, stacklevel=1)
+    return None
+
+
+def _takes_nothing(function: Callable[..., Any]) -> bool:
+    try:
+        signature(function).bind()
+    except (TypeError, ValueError):
+        return False
+    return True

@@ -1,0 +1,129 @@
+"""The models of a `Fuzz` test: one for each size, of which only the latest stay in memory."""
+
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from attrs import frozen
+
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.plan import check_weights
+from seatrial.checker.fuzzing.state_machine import Target, combined_weights
+from seatrial.checker.fuzzing.table import MAX_SIZE, Table
+from seatrial.core.errors import WrongUsage
+from seatrial.testing.sizes import InvalidCombination, Size, Sizes, describe
+from seatrial.testing.validation import check_fits
+
+if TYPE_CHECKING:
+    from seatrial.testing.fuzz import Fuzz
+
+MAX_MODELS = 8
+"""The number of sizes whose models are kept. Together, their tables are limited like a single one."""
+
+MAX_REJECTIONS = 200
+"""The number of draws after which a test gives up, if none was valid."""
+
+
+class NoValidSize(BaseException):
+    """Ends a test whose draws were all rejected. Hypothesis would take an `Exception` for a failure."""
+
+
+@frozen
+class Model:
+    """A case, and what the state machine needs to run it."""
+
+    size: Size
+    case: Case
+    target: Target
+
+
+class Models:
+    """Selects the model for each example.
+
+    Attributes:
+        current: The model of the latest example.
+        rejected: The number of invalid combinations that were drawn, by the reason.
+        evaluated: The names of the properties that were evaluated at any size.
+    """
+
+    def __init__(self, fuzz: "type[Fuzz]", sizes: Sizes) -> None:
+        self.fuzz, self.sizes = fuzz, sizes
+        self.current: Model | None = None
+        self.rejected = Counter[str]()
+        self.evaluated: set[str] = set()
+        self._kept: dict[Size, Model] = {}
+        self._misfit: WrongUsage | None = None
+        self._has_fitted = False
+
+    def draw(self, drawn: Any) -> Target | None:
+        """Select the model for a value of the strategy, if any. Return None for an invalid combination."""
+        size = () if self.sizes.strategy is None else self.sizes.size_of(drawn)
+        try:
+            return self.select(size).target
+        except InvalidCombination as error:
+            self.rejected[f"{describe(size)} ({error})"] += 1
+            if self.current is None and self.rejected.total() >= MAX_REJECTIONS:
+                raise NoValidSize from None
+            return None
+
+    def select(self, size: Size) -> Model:
+        """Make the model for a size the current one."""
+        model = self._kept.pop(size, None)
+        if model is None or model.target.table.size >= MAX_SIZE:
+            model = self.build(size) if model is None else self._model_of(size, model.case)
+            model.target.table.inspector.evaluated = self.evaluated
+            self._check_fits(model.case)
+        self.current = self._kept[size] = model
+        while (
+            len(self._kept) > MAX_MODELS or sum(m.target.table.size for m in self._kept.values()) > MAX_SIZE
+        ):
+            _check_determinism(self._kept.pop(next(iter(self._kept))))
+        return model
+
+    def build(self, size: Size) -> Model:
+        """Return a new model. Its runs do not count towards the coverage of the test."""
+        return self._model_of(size, self.sizes.case(size))
+
+    def _model_of(self, size: Size, case: Case) -> Model:
+        fuzz = self.fuzz
+        check_weights(case.whole_system, fuzz.weights, case.name)
+        weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
+        table = Table(case.system, case.checked)
+        return Model(
+            size,
+            case,
+            Target(
+                table,
+                weights,
+                case.liveness,
+                fuzz.recovery_steps,
+                case.start.violation if case.start else None,
+            ),
+        )
+
+    def _check_fits(self, case: Case) -> None:
+        """Check the names in the settings. It is enough that one size has them."""
+        try:
+            if not self._has_fitted:
+                check_fits(self.fuzz, case)
+                self._has_fitted = True
+        except WrongUsage as error:
+            if self.sizes.strategy is None:
+                raise
+            self._misfit = error
+
+    def check_fitted(self) -> None:
+        """Raise WrongUsage if no size was valid, or none fitted the settings."""
+        if self.current is None and self.rejected:
+            raise WrongUsage(f"no valid parameters were drawn; the first were {next(iter(self.rejected))}")
+        if self._misfit is not None and not self._has_fitted:
+            raise self._misfit
+
+    def check_determinism(self) -> None:
+        """Raise WrongUsage if the mutated rule is not pure."""
+        for model in self._kept.values():
+            _check_determinism(model)
+
+
+def _check_determinism(model: Model) -> None:
+    if model.case.rule_monitor is not None:
+        model.case.rule_monitor.check_determinism()

@@ -1,0 +1,191 @@
+"""The pytest plugin for `seatrial.Fuzz`: the option ``--fuzz-time``, and coverage in the terminal summary.
+
+pytest loads this module wherever seatrial is installed. So it must not import an engine or Hypothesis, must
+work with pytest 7.0 and pluggy 0.12, and must not register an option that another plugin may have.
+Statistics are attached to test reports, so they also arrive from pytest-xdist workers.
+"""
+
+from __future__ import annotations
+
+import sys
+from argparse import SUPPRESS, ArgumentTypeError
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import pairwise
+from math import inf
+from os.path import exists
+from typing import Any
+
+import pytest
+
+from seatrial._compat import aliases
+from seatrial.support.printable import printable
+from seatrial.testing.time_budget import TIME_BUDGET, share
+
+PROPERTY = "seatrial-fuzzed"
+"""The key of the statistics in test reports and JUnit files."""
+
+OPTION, SHORT_OPTION = "--seatrial-fuzz-time", "--fuzz-time"
+
+MAX_LISTED = 10
+"""The summary gives only the range of a parameter that took more values than this."""
+
+_STARTED = pytest.StashKey[int]()
+"""The number of `Fuzz` tests that this process has started."""
+
+
+def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
+    # A conftest file that names this plugin in pytest_plugins loads it too late for `_ShortOption`.
+    is_late = pluginmanager.has_plugin("capturemanager")
+    parser.getgroup("seatrial").addoption(
+        OPTION,
+        *([SHORT_OPTION] if is_late else []),
+        type=_duration,
+        metavar="TIME",
+        help="fuzz for this long in total, such as 90 or 10m, shared by the Fuzz tests; "
+        f"{SHORT_OPTION} is the same, unless another plugin has that option",
+    )
+    pluginmanager.register(_ShortOption(parser))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
+    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
+    aliases.install()
+    # pytest takes the value of an unknown option for a path, and would not load the conftests of testpaths.
+    paths = early_config.known_args_namespace.file_or_dir
+    for option, value in pairwise(args):
+        if option == SHORT_OPTION and value in paths and not exists(value):  # noqa: PTH110  # never raises
+            paths.remove(value)
+
+
+class _ShortOption:
+    """Translates ``--fuzz-time`` in the arguments, unless a plugin or an initial conftest has that option.
+
+    Registering it at the start would crash a run that loads a conftest with the same option during
+    collection. It is registered afterwards, for tests and hooks that read it with ``config.getoption``.
+    """
+
+    def __init__(self, parser: pytest.Parser) -> None:
+        self._parser = parser
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_collection_modifyitems(self, config: pytest.Config) -> None:
+        missing = object()
+        if all(config.getoption(name, missing) is missing for name in (SHORT_OPTION, "fuzz_time")):
+            self._parser.addoption(SHORT_OPTION, default=config.getoption(OPTION), help=SUPPRESS)
+        vars(config.option).setdefault("fuzz_time", config.getoption(OPTION))
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_load_initial_conftests(self, parser: pytest.Parser, args: list[str]) -> None:
+        given = [argument for argument in args if argument.partition("=")[0] == SHORT_OPTION]
+        if given and given[0] in parser.parse_known_and_unknown_args(args)[1]:
+            args[:] = [OPTION + arg.removeprefix(SHORT_OPTION) if arg in given else arg for arg in args]
+
+
+def _duration(text: str) -> float:
+    from seatrial.support.quantities import parse_seconds  # noqa: PLC0415  # only with the option
+
+    with suppress(ValueError):
+        if 0 < (seconds := parse_seconds(text)) < inf:
+            return seconds
+    raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
+
+
+def _is_fuzz_test(item: pytest.Item) -> bool:
+    fuzz, cls = sys.modules.get("seatrial.testing.fuzz"), getattr(item, "cls", None)
+    is_fuzz_class = fuzz is not None and cls is not None and issubclass(cls, fuzz.Fuzz)
+    return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """Give a `Fuzz` test its share of ``--fuzz-time``, and any other test none."""
+    seconds, stash = item.config.getoption(OPTION), item.config.stash
+    if seconds is None:
+        return
+    if not _is_fuzz_test(item):
+        TIME_BUDGET.set(None)
+        return
+    tests, started = sum(map(_is_fuzz_test, item.session.items)), stash.get(_STARTED, 0)
+    TIME_BUDGET.set(share(seconds, tests, started, is_last=nextitem is None))
+    stash[_STARTED] = started + 1
+
+
+def pytest_unconfigure(config: pytest.Config) -> None:
+    """Leave no budget behind for a later call of ``pytest.main``."""
+    if _STARTED in config.stash:
+        TIME_BUDGET.set(None)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> None:
+    """Attach the statistics of a `Fuzz` test to its report."""
+    fuzz = sys.modules.get("seatrial.testing.fuzz")
+    if fuzz is None or call.when != "call" or not isinstance(item, pytest.Function):
+        return
+    if isinstance(item.instance, fuzz.Fuzz) and item.instance.fuzzed is not None:
+        item.user_properties.append((PROPERTY, item.instance.fuzzed))
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Write a line for each scenario that was fuzzed."""
+    reports = (report for group in terminalreporter.stats.values() for report in group)
+    fuzzed = [
+        value
+        for report in reports
+        if isinstance(report, pytest.TestReport) and report.when == "call"
+        for name, value in report.user_properties
+        if name == PROPERTY
+    ]
+    if fuzzed:
+        terminalreporter.section("fuzzed by seatrial")
+        for line in summary(fuzzed):  # type: ignore[arg-type]  # set by the hook above
+            terminalreporter.write_line(printable(line))
+
+
+def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
+    """Merge the statistics of each scenario into one line, in order of first appearance."""
+    by_scenario: dict[str, list[Mapping[str, Any]]] = {}
+    for stats in fuzzed:
+        by_scenario.setdefault(stats["scenario"], []).append(stats)
+    for scenario, group in by_scenario.items():
+        runs, steps = (sum(stats[key] for stats in group) for key in ("runs", "steps"))
+        reached, taken = ({name for stats in group for name in stats[key]} for key in ("reached", "taken"))
+        missed = {name for stats in group for name in stats["not reached"]} - reached
+        never_taken = {name for stats in group for name in stats["never taken"]} - taken
+        parts = [f"{scenario}: {runs:,} runs, {steps:,} steps"]
+        parts += _describe_sizes(group)
+        own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
+        parts += [f"own properties: {', '.join(own)}"] if own else []
+        parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
+        parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
+        parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
+        checks, unclear = (
+            sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
+        )
+        parts += [f"recovery checks: {checks:,} ({unclear:,} inconclusive)"] if checks else []
+        if unchecked := [] if checks else group[0].get("not checked"):
+            parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
+        yield "; ".join(parts)
+
+
+def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the values of the drawn parameters, and the number of invalid combinations."""
+    sizes: dict[str, list[Any]] = {}
+    for stats in group:
+        for name, values in stats.get("sizes", {}).items():
+            sizes[name] = [*dict.fromkeys([*sizes.get(name, ()), *values])]
+    texts = []
+    for name, values in sizes.items():
+        numbers = sorted(value for value in values if isinstance(value, int))
+        shown = (
+            [f"{len(numbers)} values from {numbers[0]} to {numbers[-1]}"] if numbers[MAX_LISTED:] else numbers
+        )
+        others = [value for value in values if not isinstance(value, int)]
+        texts.append(f"{name} = {', '.join(map(str, [*shown, *others]))}")
+    if texts:
+        yield f"sizes tried: {' and '.join(texts)}"
+    if rejected := [stats for stats in group if stats.get("rejected")]:
+        count = sum(stats["rejected"] for stats in rejected)
+        yield f"draws rejected: {count:,}, such as {rejected[0]['first rejected']}"

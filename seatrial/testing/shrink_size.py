@@ -1,0 +1,100 @@
+"""Move a failure to smaller values of the drawn parameters.
+
+A run is first replayed on a smaller model. That is enough for a bound that it does not use up. But a smaller
+group has other majorities, and needs another run, so the model is then fuzzed briefly.
+"""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from random import Random
+
+from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
+from seatrial.checker.fuzzing.shrink import replayed, shrink
+from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered
+from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.start import follow
+from seatrial.core.errors import WrongUsage
+from seatrial.testing.models import Model, Models
+from seatrial.testing.sizes import Size
+
+MAX_SIZES = 60
+"""The number of smaller models to build."""
+
+STEPS_PER_SIZE, TOTAL_STEPS = 15_000, 60_000
+"""The effort of fuzzing them. It is not a time, so that the result is the same on every machine."""
+
+RULES_PER_EXAMPLE = 50
+
+RUNS = (*FAILURES, *["duel"] * DUELS)
+
+Failure = Violated | NotRecovered
+
+
+def shrink_run(model: Model, failure: Failure) -> None:
+    """Shrink the run of a safety violation. A lasso is already shrunk."""
+    if isinstance(failure, Violated) and failure.violation.loop is None:
+        case = model.case
+        prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
+        failure.violation = shrink(case.system, prop, failure.violation, case.checked)
+
+
+def shrink_size(
+    models: Models, model: Model, failure: Failure, tried: Sequence[Size]
+) -> tuple[Model, Failure]:
+    """Return the smallest model that is found to fail in the same way, and its shrunk failure."""
+    shrinker = _SizeShrinker(models, model, failure, tried)
+    while any([shrinker.lower(name) for name, _ in shrinker.model.size]):  # noqa: C419  # try each in turn
+        pass
+    return shrinker.model, shrinker.failure
+
+
+class _SizeShrinker:
+    def __init__(self, models: Models, model: Model, failure: Failure, tried: Sequence[Size]) -> None:
+        self._models, self.model, self.failure, self._tried = models, model, failure, tried
+        self._visited: set[Size] = set()
+        self._steps_left = TOTAL_STEPS
+
+    def lower(self, name: str) -> bool:
+        """Try to lower one parameter. Return whether that worked."""
+        if name not in dict(self.model.size):
+            return False
+        for size in self._models.sizes.smaller(self.model.size, self._tried, name):
+            if size in self._visited or len(self._visited) >= MAX_SIZES:
+                continue
+            self._visited.add(size)
+            with suppress(WrongUsage):  # a size that cannot run must not hide the failure
+                model = self._models.build(size)
+                if failure := self._replay(model) or self._fuzz(model):
+                    shrink_run(model, failure)
+                    self.model, self.failure = model, failure
+                    return True
+        return False
+
+    def _replay(self, model: Model) -> Violated | None:
+        if not isinstance(self.failure, Violated):
+            return None
+        system = model.case.system
+        violation = replayed(
+            system, Inspector(model.case.checked), follow(system, self.failure.violation.actions)
+        )
+        return None if violation is None else Violated(violation)
+
+    def _fuzz(self, model: Model) -> Failure | None:
+        random, target = Random(0), model.target  # noqa: S311  # not for secrets
+        last = max(0, self._steps_left - STEPS_PER_SIZE)
+        try:
+            while self._steps_left > last:
+                execution = Execution(target.table)
+                explorer = Explorer(execution, random, target.weights)
+                for _ in range(RULES_PER_EXAMPLE):
+                    before = execution.steps
+                    getattr(explorer, random.choice(RUNS))()
+                    if (outcome := target.check_recovery(execution, random)) and outcome.unmet:
+                        return NotRecovered(outcome.unmet) if isinstance(self.failure, NotRecovered) else None
+                    self._steps_left -= max(10, execution.steps - before)  # a tiny model may take no step
+                    if self._steps_left <= last:
+                        break
+        except Violated as failure:
+            return failure if isinstance(self.failure, Violated) else None
+        return None

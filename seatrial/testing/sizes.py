@@ -1,0 +1,159 @@
+"""The parameters of a `Fuzz` class, of which some may be drawn from Hypothesis strategies."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from math import inf
+from typing import Any
+
+from hypothesis import HealthCheck, Phase, Verbosity, given, seed, settings
+from hypothesis import strategies as st
+
+from seatrial.checker.added import AddedProperty, allow_properties
+from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
+from seatrial.checker.start import recorded_run
+from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import Parameter
+from seatrial.core.scenario import Scenario
+from seatrial.registry.catalogue import reference_name
+
+Size = tuple[tuple[str, Any], ...]
+"""The drawn values, under the user's names, in the order of the scenario's parameters. Empty without any."""
+
+SAMPLES = 200
+"""The number of draws that stand for the domain of the strategies, when a size is shrunk."""
+
+
+class InvalidCombination(WrongUsage):
+    """Each value is in range, but they contradict each other or the starting run."""
+
+
+class Sizes:
+    """Builds the case for each size.
+
+    Attributes:
+        strategy: Draws the values that are not fixed, or None if all are.
+    """
+
+    def __init__(
+        self,
+        scenario: Scenario | str,
+        parameters: Any,
+        mutant: type | str | None,
+        properties: Sequence[AddedProperty] = (),
+        start: Any = None,
+    ) -> None:
+        self._given, self._mutant, self._origin = scenario, mutant, start
+        self._properties = allow_properties(properties)
+        self.start = None if start is None else recorded_run(start).trace
+        self.scenario = resolve_scenario(scenario)
+        self.strategy: st.SearchStrategy[Any] | None = None
+        self._fixed: dict[str, Any] = {}
+        self._are_linked = True
+        if isinstance(parameters, st.SearchStrategy):
+            self.strategy = parameters
+            return
+        self._check_names(parameters)
+        drawn = {name: value for name, value in parameters.items() if isinstance(value, st.SearchStrategy)}
+        self._fixed = {name: value for name, value in parameters.items() if name not in drawn}
+        self._are_linked = "shared(" in repr(drawn)
+        self.strategy = st.fixed_dictionaries(drawn) if drawn else None
+
+    def _check_names(self, values: Any) -> None:
+        if not isinstance(values, Mapping):
+            raise WrongUsage(f"invalid parameters: {values!r}; use a dictionary from names to values")
+        with parameter_values(self.scenario, values):
+            pass
+
+    def size_of(self, drawn: Any) -> Size:
+        """Return the size for a value of `strategy`."""
+        self._check_names(drawn)
+        order = [parameter.name.replace("_", "-") for parameter in self.scenario.parameters]
+        names = sorted(drawn, key=lambda name: order.index(name.replace("_", "-")))
+        for name in names:
+            if not isinstance(drawn[name], int | str | None):
+                raise WrongUsage(f"invalid {name}: {drawn[name]!r}; use a strategy for integers or text")
+        return tuple((name, drawn[name]) for name in names)
+
+    def case(self, size: Size = ()) -> Case:
+        """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""
+        with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
+            if self.strategy is not None:
+                self._check_values(values)
+            try:
+                return self._build(values, self._origin)
+            except WrongUsage as error:
+                if self.strategy is None or self.start is None:
+                    raise
+                self._build({**self.start.parameters, **values}, None)  # or else the start is not the cause
+                raise InvalidCombination(str(error)) from None
+
+    def _build(self, values: Mapping[str, Any], start: Any) -> Case:
+        return make_case(self._given, values, self._mutant, properties=self._properties, start_from=start)
+
+    def _check_values(self, values: Mapping[str, Any]) -> None:
+        for parameter in self.scenario.parameters:
+            # The ranges of other kinds of parameter depend on the preceding values.
+            if parameter.name in values and type(parameter).validate is Parameter.validate:
+                parameter.validate(values[parameter.name], {})
+        mutant = reference_name(self._mutant) if isinstance(self._mutant, str) else self._mutant
+        tests = (t for t in self.scenario.mutation_tests if mutant in {t.mutant.name, t.mutant.protocol})
+        defaults = self.start.parameters if self.start else next((test.parameters for test in tests), {})
+        try:
+            self.scenario.complete({**defaults, **values})
+        except WrongUsage as error:
+            raise InvalidCombination(str(error)) from None
+
+    def smaller(self, size: Size, tried: Sequence[Size], name: str) -> Iterator[Size]:
+        """Yield some sizes that can be drawn, in which the value of `name` is lower; lowest first."""
+        known, current = [dict(other) for other in (*self._samples, *tried)], dict(size)
+        lower = [other for other in known if name in other and rank(other[name]) < rank(current[name])]
+        if self._are_linked:  # a value may be possible only together with the others that were drawn
+            candidates = {
+                tuple(other.items()) for other in lower if weight(tuple(other.items())) < weight(size)
+            }
+        else:
+            candidates = {tuple({**current, name: other[name]}.items()) for other in lower}
+        ordered = sorted(candidates, key=lambda other: (weight(other), repr(other)))
+        index = 0
+        while index < len(ordered):
+            yield ordered[index]
+            index += max(1, min(index // 2, (len(ordered) - index) // 2))  # skip through a wide range
+
+    @cached_property
+    def _samples(self) -> list[Size]:
+        """Hypothesis cannot list the values of a strategy, so draw some: the same ones each time."""
+        assert self.strategy is not None
+        samples: list[Size] = []
+
+        @seed(0)
+        @settings(
+            max_examples=SAMPLES,
+            database=None,
+            deadline=None,
+            phases=[Phase.generate],
+            suppress_health_check=[*HealthCheck],
+            verbosity=Verbosity.quiet,
+        )
+        @given(self.strategy)
+        def sample(drawn: Any) -> None:
+            samples.append(self.size_of(drawn))
+
+        sample()
+        return samples
+
+
+def rank(value: Any) -> tuple[float, str]:
+    """Order the values of a parameter. None is no limit, and text is a list of names or sizes."""
+    if isinstance(value, str):
+        return 0 if value == "none" else len(value), value
+    return inf if value is None else value, ""
+
+
+def weight(size: Size) -> list[tuple[float, str]]:
+    """Order sizes. Earlier parameters count more."""
+    return [rank(value) for _, value in size]
+
+
+def describe(size: Size) -> str:
+    """Return drawn values as keyword arguments."""
+    return ", ".join(f"{name}={value!r}" for name, value in size)
