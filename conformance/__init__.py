@@ -1,1 +1,1 @@
-"""Compare seatrial's predictions with a real Kubernetes control plane. See docs/conformance.md."""
+"""Compare seatrial's predictions with a real Kubernetes control plane. See docs/development/conformance.md."""

@@ -1,6 +1,6 @@
 """The stories of the Kubernetes course, as scripted runs. Each asserts what its lesson says.
 
-Run this file to write their traces to ``seatrial/traces/course``. See docs/course.md.
+Run this file to write their traces to ``seatrial/traces/course``. See docs/guides/teaching.md.
 """
 
 import sys

@@ -1,4 +1,4 @@
-"""A plain Hypothesis state machine over a whole highly available cluster. See docs/scripting.md."""
+"""A plain Hypothesis state machine over a whole highly available cluster. See docs/guides/scripting.md."""
 
 from contextlib import suppress
 

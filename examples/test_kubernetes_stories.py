@@ -1,4 +1,4 @@
-"""Failure stories for Kubernetes, written as scripted runs. See docs/scripting.md."""
+"""Failure stories for Kubernetes, written as scripted runs. See docs/guides/scripting.md."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Failure stories for Raft, written as scripted runs. See docs/scripting.md."""
+"""Failure stories for Raft, written as scripted runs. See docs/guides/scripting.md."""
 
 import pytest
 

@@ -1,6 +1,6 @@
 """A model checker and fuzzer for distributed and concurrent systems written in Python.
 
-The public API is `__all__` here and in `seatrial.core`; see ``docs/api.md``.
+The public API is `__all__` here and in `seatrial.core`; see ``docs/reference/api.md``.
 """
 
 from importlib import import_module

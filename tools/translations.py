@@ -1,4 +1,4 @@
-"""Extract translatable messages and merge them into the catalogue. See docs/translations.md."""
+"""Extract translatable messages and merge them into the catalogue. See docs/development/translations.md."""
 
 import ast
 import re
@@ -35,7 +35,7 @@ KEYWORDS = frozenset({"say", "Text", "both", "to_bilingual", "formatter", "full_
 KEEP_COMMENTS = frozenset({"computed", "released"})
 """Translator comments that keep an entry although its message is not in the source."""
 
-HEADER = r"""# Traditional Chinese (Taiwan). See docs/translations.md.
+HEADER = r"""# Traditional Chinese (Taiwan). See docs/development/translations.md.
 msgid ""
 msgstr ""
 "Project-Id-Version: seatrial\n"

@@ -1,4 +1,4 @@
-"""Generate the command reference and the lists of JSON fields in docs/cli.md."""
+"""Generate the command reference and the lists of JSON fields in docs/reference/cli.md."""
 
 import json
 import re

@@ -99,7 +99,7 @@ def scenarios() -> Lines:
 
 def cluster_scenarios() -> Lines:
     """Tabulate the Kubernetes scenarios. The last column is written in the page, and preserved."""
-    page = (ROOT / "docs" / "kubernetes.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "models" / "kubernetes.md").read_text(encoding="utf-8")
     shows = dict(re.findall(r"^\| `(kubernetes[\w-]*)` \|.*\| (.*) \|$", page, re.MULTILINE))
     rows = (
         (

@@ -18,7 +18,7 @@ def driver() -> None:
 
     A driver is a program that lets a search run real code instead of the model.
 
-    See docs/real-code.md.
+    See docs/guides/real-code.md.
     """
 
 

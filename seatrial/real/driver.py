@@ -1,6 +1,6 @@
 """The client for a driver: a subprocess that applies events to real Raft nodes.
 
-Each request and response is one line of JSON on stdin or stdout. docs/real-code.md specifies the protocol.
+Each request and response is one line of JSON on stdin or stdout. docs/guides/real-code.md specifies the protocol.
 """
 
 import json

@@ -110,7 +110,7 @@ class RealScenario(Scenario):
 
 
 def on_command(scenario: Scenario, command: str) -> Scenario:
-    """Return `scenario` running on the driver that `command` starts (docs/real-code.md).
+    """Return `scenario` running on the driver that `command` starts (docs/guides/real-code.md).
 
     The nodes are compared with the scenario's own protocol.
     """

@@ -42,7 +42,7 @@ _FIXTURE_MARKS = ("_fixture_function_marker", "_pytestfixturefunction")
 _REMEDY = (
     "make each check a plain method with @invariant() and a name that does not start with test, or list its "
     "function in properties = [...]. For rules of your own, drive a Cluster from a RuleBasedStateMachine; "
-    "see docs/scripting.md"
+    "see docs/guides/scripting.md"
 )
 
 

@@ -335,8 +335,8 @@ def test_a_control_is_searched_once(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def documented_simulations() -> dict[str, list[int]]:
-    """Return each mutant's runs, steps, and original and (if found) shrunk trace lengths from docs/zoo.md."""
-    page = (TRACES.parent / "docs" / "zoo.md").read_text(encoding="utf-8")
+    """Return each mutant's runs, steps, and original and (if found) shrunk trace lengths from docs/models/mutants.md."""
+    page = (TRACES.parent / "docs" / "models" / "mutants.md").read_text(encoding="utf-8")
     section = page.partition("<!-- walks -->")[2].partition("<!-- end of walks -->")[0]
     rows = [[cell.strip(" `") for cell in line.split("|")[1:]] for line in section.strip().splitlines()[2:]]
     return {

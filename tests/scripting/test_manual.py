@@ -1,4 +1,4 @@
-"""The examples in docs/scripting.md run as shown."""
+"""The examples in docs/guides/scripting.md run as shown."""
 
 import re
 import runpy
@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from console import run_in_process
 
-PAGE = (Path(__file__).parents[2] / "docs" / "scripting.md").read_text(encoding="utf-8")
+PAGE = (Path(__file__).parents[2] / "docs" / "guides" / "scripting.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

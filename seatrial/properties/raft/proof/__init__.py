@@ -18,7 +18,7 @@ RAFT_IS_SAFE = Induction(
     fault_model="Messages may be lost, delayed, reordered or duplicated; servers may crash and restart.",
     limitations="membership changes (see raft-single-change), snapshots, reads, "
     "client sessions, leadership transfer and liveness.",
-    conformance="tests check that it refines these steps in small clusters (docs/proof.md)",
+    conformance="tests check that it refines these steps in small clusters (docs/models/proofs.md)",
     sorts=SORTS,
     ordered=("term", "index"),
     constants=CONSTANTS,
