@@ -6,9 +6,9 @@ The figure of a counterexample is animated, and has a dark theme. Without animat
 from pathlib import Path
 
 from seatrial import replay
-from seatrial.checker.trace.narrator import narrate
-from seatrial.checker.trace.summary import summarize
-from seatrial.render.svg import style
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.narration.summary import summarize
+from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg
 

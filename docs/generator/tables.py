@@ -17,14 +17,14 @@ from seatrial.checker.mutation import zoo
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.snapshots.rules import Snapshots, UnbatchedSnapshots
+from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.new_leader import NoOp, Prompt
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
-from seatrial.model.raft.variants.snapshots.rules import Snapshots, UnbatchedSnapshots
-from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.properties.catalogue import SCENARIOS_OF
 from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
 from seatrial.properties.raft.extensions import EXTENSIONS

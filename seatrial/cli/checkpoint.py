@@ -15,7 +15,7 @@ from seatrial.cli.options import FORMATS, Command, Output
 from seatrial.cli.screen import dump, print_result
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.render.text.lines import paragraph
+from seatrial.render.lines import paragraph
 
 MAX_LEVELS = 40
 """The number of most recent search levels to print."""

@@ -21,7 +21,7 @@ from seatrial.support.atomic import write_atomically
 from seatrial.support.printable import printable, printable_json
 
 if TYPE_CHECKING:
-    from seatrial.checker.trace.narrative import Narrative
+    from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.html.bilingual import Caption
 
 
@@ -115,7 +115,7 @@ def format_of(form: str | None, output: Path | None) -> str | None:
 
 def _narrative(trace: Trace) -> "Narrative | None":
     """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
-    from seatrial.checker.trace.narrator import narrate  # noqa: PLC0415  # as above
+    from seatrial.checker.narration.narrator import narrate  # noqa: PLC0415  # as above
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
 
     try:

@@ -7,9 +7,9 @@ from attrs import asdict
 
 from seatrial.checker.case import make_case
 from seatrial.checker.citation import make_citation
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
 from seatrial.checker.trace.file import SCRIPTED, load
-from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on
 from seatrial.cli.options import (
     FORMATS,

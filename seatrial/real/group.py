@@ -13,14 +13,14 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import ENVIRONMENT, Spend
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, MessageAction, System
+from seatrial.model.raft.etcd_extensions import EtcdLeaseReads, EtcdReads, EtcdTransfer
 from seatrial.model.raft.events import ChangeRequest, ElectionTimeout
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.snapshots.rules import EtcdSnapshots
 from seatrial.model.raft.state import Server, ServerId
-from seatrial.model.raft.variants.etcd_extensions import EtcdLeaseReads, EtcdReads, EtcdTransfer
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.model.raft.variants.snapshots.rules import EtcdSnapshots
 from seatrial.real.comparison import difference_from_model
 from seatrial.real.driver import DriverClient
 from seatrial.real.extensions.base import Extension, Transition, combine, difference_from_variants

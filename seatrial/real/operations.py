@@ -11,8 +11,8 @@ from seatrial.core.faults import ENVIRONMENT, Environment, Spend
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Outcome, Passed
 from seatrial.core.system import Action, ActionKind
-from seatrial.model.raft.service.store import GET, Command
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
+from seatrial.model.raft.store import GET, Command
 from seatrial.support.text import say
 
 OPERATIONS = (

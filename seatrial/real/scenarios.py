@@ -12,15 +12,15 @@ from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.model.raft.etcd_extensions import EtcdPreVoteTransfer, EtcdReads, EtcdReadsByContext
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.messages import ReadIndexResponse
+from seatrial.model.raft.snapshots.rules import EtcdSnapshots, Snapshots
+from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
-from seatrial.model.raft.variants.etcd_extensions import EtcdPreVoteTransfer, EtcdReads, EtcdReadsByContext
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.model.raft.variants.snapshots.rules import EtcdSnapshots, Snapshots
-from seatrial.model.raft.variants.transfer.rules import Transfer
 from seatrial.properties.raft.parameters import make_bounds, make_membership_bounds, with_defaults
 from seatrial.properties.raft.reachability import configuration_changed
 from seatrial.real.build import JANUARY_2015, etcd

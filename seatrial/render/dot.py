@@ -5,7 +5,7 @@ Equal states share a node, so a run that revisits a state is drawn as a cycle.
 
 from collections.abc import Iterator
 
-from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases

@@ -4,8 +4,8 @@ import json
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.dot import trace_dot
@@ -53,7 +53,7 @@ def render_in_format(
 def render_summary(replayed: Replay, format_names: Iterable[str], language: str = ENGLISH) -> list[str]:
     """Summarize a replayed trace once, and render it in each of the given `SUMMARY_FORMATS`."""
     # Imported late, because most commands do not need them.
-    from seatrial.checker.trace.summary import summarize  # noqa: PLC0415
+    from seatrial.checker.narration.summary import summarize  # noqa: PLC0415
     from seatrial.render.summary import summary_markdown, summary_text  # noqa: PLC0415
     from seatrial.render.svg.panels import summary_svg  # noqa: PLC0415
 

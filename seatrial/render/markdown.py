@@ -4,15 +4,15 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from seatrial.checker.trace.description import Describer
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.lines import format_pairs
 from seatrial.render.mermaid import trace_mermaid
-from seatrial.render.text.lines import format_pairs
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 

@@ -7,7 +7,7 @@ State changes, faults, rule deviations and violations are notes. A lasso's cycle
 import re
 from collections.abc import Iterator
 
-from seatrial.checker.trace.narrative import Flight, Moment, Narrative
+from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import printable

@@ -4,13 +4,20 @@ import re
 from collections.abc import Iterable, Iterator
 
 from seatrial.checker.monitoring.deviation import Deviation
+from seatrial.checker.narration.narrative import (
+    NONE,
+    Difference,
+    Moment,
+    Narrative,
+    ProcessView,
+    PropertyStatus,
+)
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import Caption
-from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, ProcessView, PropertyStatus
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.text.lines import HAN
+from seatrial.render.lines import HAN
 from seatrial.support.text import Identifier, Text, joined, say
 
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from seatrial.checker.trace.narrative import Flight, Moment, Narrative
+from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
 from seatrial.support.printable import UNPRINTABLE, printable
 

@@ -16,7 +16,7 @@ from typing import Any
 from attrs import Factory, frozen
 from cattrs import BaseValidationError, Converter, transform_error
 
-from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.html.bilingual import Bilingual, to_bilingual

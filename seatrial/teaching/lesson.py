@@ -6,16 +6,16 @@ from itertools import pairwise
 from attrs import frozen
 from markupsafe import Markup
 
-from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import lemmas
 from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.svg.blocks import document, draw_legend
-from seatrial.render.svg.hosts import picture_legend
-from seatrial.render.svg.links import draw_network, networks_of
+from seatrial.render.pictures.blocks import document, draw_legend
+from seatrial.render.pictures.hosts import picture_legend
+from seatrial.render.pictures.links import draw_network, networks_of
+from seatrial.render.pictures.strip import picture_svg
 from seatrial.render.svg.panels import moments_svg
-from seatrial.render.svg.strip import picture_svg
 from seatrial.support.text import Identifier, say
 from seatrial.teaching.course import Lesson, Picture, Theorem, Walkthrough, match_pictures
 

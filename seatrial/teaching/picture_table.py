@@ -14,9 +14,9 @@ from seatrial.core.hooks import picture_of
 from seatrial.core.picture import Picture
 from seatrial.render.html.bilingual import HTML_LANGUAGES
 from seatrial.render.language import localize
-from seatrial.render.svg.blocks import document, draw_legend, stack
-from seatrial.render.svg.hosts import draw_pictures, picture_legend
-from seatrial.render.svg.strip import PADDING
+from seatrial.render.pictures.blocks import document, draw_legend, stack
+from seatrial.render.pictures.hosts import draw_pictures, picture_legend
+from seatrial.render.pictures.strip import PADDING
 from seatrial.teaching.transition_table import TransitionTable, reachable_rows
 
 MAX_STATES, MAX_ROWS, MAX_PICTURES = 2_000_000, 50_000, 2_000

@@ -9,6 +9,7 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as search
 from seatrial.checker.construction import while_building
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -17,7 +18,6 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.scenario import Scenario

@@ -13,8 +13,8 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace, serialize
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage

@@ -18,12 +18,12 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Outcome
 from seatrial.core.property import Property
-from seatrial.model.kubernetes.actions.events import Crash
+from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.control_plane import apiserver as kube_apiserver
+from seatrial.model.kubernetes.events import Crash
 from seatrial.model.kubernetes.mutants import apiserver, control, node, store
 from seatrial.model.kubernetes.node import kubelet
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import Data, Item
 from seatrial.model.raft import quorum
 from seatrial.model.raft.messages import RequestVote
 from seatrial.model.raft.mutants import commitment, votes

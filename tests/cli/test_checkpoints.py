@@ -231,7 +231,7 @@ def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) 
 
 def test_liveness_graph_exceeds_memory_limit(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Liveness analysis needs every transition in memory."""
-    monkeypatch.setattr("seatrial.checker.search.liveness.graph.BYTES_PER_TRANSITION", 2**40)
+    monkeypatch.setattr("seatrial.checker.search.graph.BYTES_PER_TRANSITION", 2**40)
     result = run("check", "raft-learner", "--format", "json")
     assert (20, 29_646) == (result.code, result.json["transitions"])
     assert result.json["stopped_by"].endswith("MiB of memory, during liveness analysis")

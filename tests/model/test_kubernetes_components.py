@@ -6,7 +6,41 @@ import pytest
 from attrs import evolve
 
 from seatrial.core.process import Message, Outcome, ProcessId, Receive
-from seatrial.model.kubernetes.actions.events import (
+from seatrial.model.kubernetes.api.data import Data, Item, data_of
+from seatrial.model.kubernetes.api.objects import (
+    Address,
+    Endpoints,
+    Identity,
+    Lease,
+    Node,
+    NodeName,
+    Pod,
+    Role,
+    Thing,
+)
+from seatrial.model.kubernetes.api.requests import (
+    Answer,
+    Ask,
+    Bind,
+    Create,
+    Delete,
+    Ended,
+    Heartbeat,
+    Listing,
+    Report,
+    Request,
+    Result,
+    Taint,
+    Update,
+)
+from seatrial.model.kubernetes.cluster import cluster
+from seatrial.model.kubernetes.control_plane.balancer import Balancer, on_forward
+from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.component import on_receive as on_component_receive
+from seatrial.model.kubernetes.control_plane.controllers import node_lifecycle, replica_set
+from seatrial.model.kubernetes.control_plane.decision import View
+from seatrial.model.kubernetes.control_plane.observer import unjustified
+from seatrial.model.kubernetes.events import (
     Crash,
     CrashMember,
     CutMember,
@@ -22,37 +56,14 @@ from seatrial.model.kubernetes.actions.events import (
     StartStaticPod,
     Transact,
 )
-from seatrial.model.kubernetes.cluster import cluster
-from seatrial.model.kubernetes.control_plane.balancer import Balancer, on_forward
-from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.component import on_receive as on_component_receive
-from seatrial.model.kubernetes.control_plane.controllers import node_lifecycle, replica_set
-from seatrial.model.kubernetes.control_plane.decision import View
-from seatrial.model.kubernetes.control_plane.effects import DONE, REFUSED, Effect, StoreWrite, effect_of
-from seatrial.model.kubernetes.control_plane.observer import unjustified
-from seatrial.model.kubernetes.control_plane.requests import (
-    Answer,
-    Ask,
-    Bind,
-    Create,
-    Delete,
-    Ended,
-    Heartbeat,
-    Listing,
-    Report,
-    Request,
-    Result,
-    Taint,
-    Update,
-)
 from seatrial.model.kubernetes.node import kubelet as kubelets
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.node.proxy import on_receive as on_proxy_receive
-from seatrial.model.kubernetes.node.runtime import Sandbox, State
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.runtime import Sandbox, State
 from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
-from seatrial.model.kubernetes.store.data import Data, Item, data_of
+from seatrial.model.kubernetes.store.effects import DONE, REFUSED, Effect, StoreWrite, effect_of
 from seatrial.model.kubernetes.store.etcd import (
     on_crash_member,
     on_cut_member,
@@ -61,17 +72,6 @@ from seatrial.model.kubernetes.store.etcd import (
     on_replicate,
     on_show,
     on_transact,
-)
-from seatrial.model.kubernetes.store.objects import (
-    Address,
-    Endpoints,
-    Identity,
-    Lease,
-    Node,
-    NodeName,
-    Pod,
-    Role,
-    Thing,
 )
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.topology import stacked

@@ -5,16 +5,8 @@ from attrs import evolve
 
 from seatrial import check
 from seatrial.core.process import Message, ProcessId, Receive
-from seatrial.model.kubernetes.control_plane.component import Component, Memory, on_receive
-from seatrial.model.kubernetes.control_plane.controllers import node_lifecycle, replica_set
-from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Remembered, View
-from seatrial.model.kubernetes.control_plane.effects import DONE, StoreWrite, effect_of
-from seatrial.model.kubernetes.control_plane.listing import listing_for
-from seatrial.model.kubernetes.control_plane.requests import Delete, Request, SingleTaint, Taint
-from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.spec import Spec, Worker
-from seatrial.model.kubernetes.store.data import data_of
-from seatrial.model.kubernetes.store.objects import (
+from seatrial.model.kubernetes.api.data import data_of
+from seatrial.model.kubernetes.api.objects import (
     DetailedNode,
     Leadership,
     Lease,
@@ -25,6 +17,14 @@ from seatrial.model.kubernetes.store.objects import (
     TaintEffect,
     Value,
 )
+from seatrial.model.kubernetes.api.requests import Delete, Request, SingleTaint, Taint
+from seatrial.model.kubernetes.control_plane.component import Component, Memory, on_receive
+from seatrial.model.kubernetes.control_plane.controllers import node_lifecycle, replica_set
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Remembered, View
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.spec import Spec, Worker
+from seatrial.model.kubernetes.store.effects import DONE, StoreWrite, effect_of
+from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.properties.kubernetes import pods
 from seatrial.properties.kubernetes.clusters import W1, W2, W3, Values, address, budgets, lease
 from seatrial.properties.kubernetes.parameters import scenario

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Message, ProcessId
-from seatrial.model.kubernetes.actions.events import Admit, Elect, Probe, Show, Transact, TurnAway
-from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import (
+from seatrial.model.kubernetes.api.data import data_of
+from seatrial.model.kubernetes.api.objects import Address, Lease, NodeName, Pod, Thing
+from seatrial.model.kubernetes.api.requests import (
     Ask,
     Bind,
     Create,
@@ -25,8 +25,8 @@ from seatrial.model.kubernetes.control_plane.requests import (
     Taint,
     Update,
 )
-from seatrial.model.kubernetes.store.data import data_of
-from seatrial.model.kubernetes.store.objects import Address, Lease, NodeName, Pod, Thing
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.events import Admit, Elect, Probe, Show, Transact, TurnAway
 from seatrial.model.kubernetes.store.state import ETCD, Store, Tail, store_of
 from seatrial.properties.kubernetes.disabled import disabled_reason
 from seatrial.properties.kubernetes.parameters import MUTANTS

@@ -9,9 +9,9 @@ from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Box
+from seatrial.model.raft.snapshots.rules import EtcdSnapshots, JointSnapshots, Snapshots
+from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Log
-from seatrial.model.raft.variants.snapshots.rules import EtcdSnapshots, JointSnapshots, Snapshots
-from seatrial.model.raft.variants.snapshots.state import Snapshot
 from seatrial.properties.raft.snapshots.description import SNAPSHOT_DESCRIPTION
 from seatrial.properties.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_SNAPSHOTS, SNAPSHOTS
 

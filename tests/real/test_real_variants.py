@@ -11,10 +11,10 @@ from seatrial.checker.check import check
 from seatrial.checker.report import Report
 from seatrial.checker.trace.file import load
 from seatrial.core.system import GlobalState, System
+from seatrial.model.raft.etcd_extensions import EtcdReads, EtcdTransfer
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.snapshots.rules import EtcdSnapshots, Snapshots
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
-from seatrial.model.raft.variants.etcd_extensions import EtcdReads, EtcdTransfer
-from seatrial.model.raft.variants.snapshots.rules import EtcdSnapshots, Snapshots
 from seatrial.real.extensions.base import combine
 from seatrial.registry.catalogue import find_scenario
 

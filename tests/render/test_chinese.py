@@ -13,12 +13,12 @@ from narratives import STORED, shares_narratives, stored_narrative
 from page_languages import FUNCTION_WORDS
 from pages import TRACES
 
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
 from seatrial.checker.proof.mutant import with_nonconformance
-from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.scenario import Scenario
 from seatrial.locale import translated

@@ -23,9 +23,9 @@ from random_systems import scenarios
 from toys import one_token
 
 from seatrial.checker.case import make_case
-from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.narrative import Flight, Moment, ProcessView, StateView
-from seatrial.checker.trace.narrator import Narrator, narrate
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.narration.narrative import Flight, Moment, ProcessView, StateView
+from seatrial.checker.narration.narrator import Narrator, narrate
 from seatrial.core.scenario import Scenario
 from seatrial.render.html.diagram import Diagram, DiagramRun
 from seatrial.render.html.layout import lay_out

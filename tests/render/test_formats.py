@@ -33,8 +33,8 @@ from narratives import (
 from prerequisites import required_program
 
 from seatrial.checker.case import make_case
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace, trace_id
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Description

@@ -18,8 +18,8 @@ from narratives import TRACES, stored_replay, zoo_replay, zoo_trace
 from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load, trace_id
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import translated

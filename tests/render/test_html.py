@@ -19,10 +19,10 @@ from page_languages import FUNCTION_WORDS, HAN, texts_by_language
 from pages import TRACES, ParsedPage, long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
 
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import load, make_trace
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.properties.raft.liveness import a_leader_is_elected
 from seatrial.registry.catalogue import find_scenario

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from narratives import ZOO_MUTANTS, each_trace, replay_of_run, runs, zoo_narrative
 
 from seatrial.checker.case import make_case
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.render import shiviz
 from seatrial.render.shiviz import trace_shiviz
 

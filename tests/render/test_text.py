@@ -22,10 +22,10 @@ from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
+from seatrial.render import lines as text_lines
+from seatrial.render.lines import WIDTH, paragraph
 from seatrial.render.phrases import sentence
-from seatrial.render.text import lines as text_lines
 from seatrial.render.text.catalogue import listing_json, render_listing
-from seatrial.render.text.lines import WIDTH, paragraph
 from seatrial.render.text.report import render_report
 from seatrial.render.text.tables import proofs_json, render_proof, render_summary
 from seatrial.render.text.trace import render_trace

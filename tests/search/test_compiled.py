@@ -279,7 +279,7 @@ def test_widening_rows_in_a_level_of_many_blocks(workers: int, monkeypatch: pyte
     """When the rows widen, some blocks are already freed, some are full, and the last is partly filled."""
     system, properties = build_from_catalogue("raft", in_flight=None, duplicates=2)
     expected = comparable(reference.search(system, properties, Limits(depth=5)))
-    monkeypatch.setattr("seatrial.checker.search.compiled.store.levels.CHUNK", 8)
+    monkeypatch.setattr("seatrial.checker.search.compiled.levels.CHUNK", 8)
     assert expected == comparable(compiled.search(system, properties, Limits(depth=5), workers=workers))
 
 

@@ -10,9 +10,9 @@ from engine_oracles import EdgeListGraph, Step, distance_to_nearest, lasso_error
 from hypothesis import event, find, given, settings
 from hypothesis import strategies as st
 
+from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.decision import decide
 from seatrial.checker.search.liveness.fairness import Grouping
-from seatrial.checker.search.liveness.graph import Array, Graph
 from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 
 ACTIONS = "abcd"

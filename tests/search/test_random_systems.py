@@ -19,8 +19,8 @@ from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.state_machine import Violated
 from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.graph import Graph
 from seatrial.checker.search.liveness import decision as liveness_check
-from seatrial.checker.search.liveness.graph import Graph
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import NotPossible, replay

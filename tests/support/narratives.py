@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, encode_action, load, trace_id
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.step import steps_of
 

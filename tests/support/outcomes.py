@@ -2,8 +2,8 @@
 
 from seatrial import scenario
 from seatrial.checker.check import check
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.render.text.report import render_report
 

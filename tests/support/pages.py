@@ -10,10 +10,10 @@ from typing import Any
 
 from narratives import TRACES, zoo_narrative
 
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import make_trace
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.html.page import trace_html

@@ -7,10 +7,10 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.narration.narrative import Narrative
+from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.file import make_trace
-from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.property import PropertyResult, Shape, always

@@ -11,11 +11,11 @@ from click.testing import CliRunner
 from seatrial import CheckFailed, Cluster
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.trace.folding import MAX_CHAPTERS, fold
-from seatrial.checker.trace.narrative import Moment
-from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.narration.folding import MAX_CHAPTERS, fold
+from seatrial.checker.narration.narrative import Moment
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.replay import replay
-from seatrial.checker.trace.summary import summarize
 from seatrial.cli.check import check as check_command
 from seatrial.cli.replay import show
 from seatrial.core.errors import WrongUsage

@@ -22,9 +22,8 @@ from toys import Count, count, counters
 
 from seatrial.checker.case import make_case
 from seatrial.checker.monitoring.monitor import RuleMonitor
-from seatrial.checker.trace.divergence import prevented_in
-from seatrial.checker.trace.file import load
-from seatrial.checker.trace.narrative import (
+from seatrial.checker.narration.divergence import prevented_in
+from seatrial.checker.narration.narrative import (
     Deviation,
     Difference,
     FieldView,
@@ -33,7 +32,8 @@ from seatrial.checker.trace.narrative import (
     Prevented,
     StateView,
 )
-from seatrial.checker.trace.narrator import narrate
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Bound, Event, Outcome, ProcessId
 from seatrial.core.property import PropertyKind

@@ -14,14 +14,14 @@ from narratives import STORED, each_trace, stored_replay, trace_of
 from seatrial import Process, System, choose, initially, may, require, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
+from seatrial.checker.narration.folding import MAX_CHAPTERS
+from seatrial.checker.narration.slicing import slice_of
+from seatrial.checker.narration.summary import MAX_PHASES, Summary, summarize
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import SCRIPTED, make_trace
-from seatrial.checker.trace.folding import MAX_CHAPTERS
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.checker.trace.slicing import slice_of
-from seatrial.checker.trace.summary import MAX_PHASES, Summary, summarize
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import GlobalState
 from seatrial.examples import gossip, primary_backup, two_phase_commit

@@ -12,15 +12,15 @@ from attrs import evolve
 from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.objects import Address, Pod, ProcessState, Thing
+from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.requests import Result
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.node.runtime import Sandbox, in_order
+from seatrial.model.kubernetes.runtime import Sandbox, in_order
 from seatrial.model.kubernetes.spec import apiserver_on
-from seatrial.model.kubernetes.store.objects import Address, Pod, ProcessState, Thing
 from seatrial.model.kubernetes.store.raft_store import APISERVER
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.liveness import BUSY

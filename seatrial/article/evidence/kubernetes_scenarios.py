@@ -12,11 +12,11 @@ from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.kubernetes.actions.events import StartContainer
+from seatrial.model.kubernetes.api.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.cluster import cluster
+from seatrial.model.kubernetes.events import StartContainer
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
-from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.topology import external, single, stacked
 from seatrial.properties.kubernetes import reachability, scenarios, store
 from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of

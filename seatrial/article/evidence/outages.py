@@ -8,13 +8,13 @@ from seatrial.article.evidence.readings import HostNetwork
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Local
 from seatrial.core.system import ActionKind, System
-from seatrial.model.kubernetes.actions.faults import FAULTS, Faults, IsDead
+from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.objects import Node, Pod, Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.faults import FAULTS, Faults, IsDead
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
-from seatrial.model.kubernetes.store.data import Data
-from seatrial.model.kubernetes.store.objects import Node, Pod, Role
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.topology import external
 from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, store, traffic

@@ -5,9 +5,9 @@ They are not part of the mutation test suite. Traces store this module's path, s
 
 from collections.abc import Sequence
 
-from seatrial.model.kubernetes.node.runtime import Sandboxes
+from seatrial.model.kubernetes.api.objects import Address, NodeName
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.objects import Address, NodeName
+from seatrial.model.kubernetes.runtime import Sandboxes
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Durable, Log

@@ -4,12 +4,12 @@ from collections.abc import Callable
 
 from seatrial.article.subject import Event, Locals, Subject, Transition
 from seatrial.checker.case import Case
-from seatrial.model.kubernetes.actions.events import Restore
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.objects import Lease, Node, Pod
+from seatrial.model.kubernetes.api.requests import Ask, Bind, Create, Delete, Taint, Update
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Ask, Bind, Create, Delete, Taint, Update
+from seatrial.model.kubernetes.events import Restore
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.store.objects import Lease, Node, Pod
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.events import ChangeRequest
 from seatrial.model.raft.quorum import majority

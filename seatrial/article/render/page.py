@@ -10,7 +10,7 @@ from seatrial.article.claims import SECTIONS
 from seatrial.article.evaluation import ClaimResult
 from seatrial.article.render.formatter import GROUPS, MARKS, Formatter
 from seatrial.checker.trace.file import Trace
-from seatrial.render.text.lines import HAN, WIDTH, render_rich, terminal_width, wrap_chinese
+from seatrial.render.lines import HAN, WIDTH, render_rich, terminal_width, wrap_chinese
 
 LABEL = re.compile("^([^:：]+)([:：])")
 

@@ -9,7 +9,7 @@ from rich.table import Table as Grid
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.studies.practice import EXACT_TABLES
 from seatrial.article.studies.study import Columns, Row, StudyResult
-from seatrial.render.text.lines import paragraph, render_rich
+from seatrial.render.lines import paragraph, render_rich
 
 WIDTH = 120
 """Wider than other output, because wrapped tables are unreadable."""

@@ -15,6 +15,7 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.mutation.zoo import ZooEntry, zoo_entries
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.proof.conformance import (
     Conformance,
     Nonconformance,
@@ -28,7 +29,6 @@ from seatrial.checker.report import Report
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, make_trace
-from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Induction

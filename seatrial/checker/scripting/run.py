@@ -8,6 +8,7 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.table import Move, Table
+from seatrial.checker.narration.description import Describer
 from seatrial.checker.scripting.bounds import (
     INITIAL_BUDGET,
     Values,
@@ -20,7 +21,6 @@ from seatrial.checker.scripting.bounds import (
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import follow
-from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Message

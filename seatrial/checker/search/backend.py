@@ -32,7 +32,7 @@ from seatrial.support.clock import clock
 from seatrial.support.platform import usable_memory
 
 if TYPE_CHECKING:
-    from seatrial.checker.search.liveness.graph import Graph
+    from seatrial.checker.search.graph import Graph
 
 
 @frozen

@@ -16,7 +16,7 @@ from seatrial.core.system import System
 
 if TYPE_CHECKING:
     from seatrial.checker.search.backend import CompiledBackend
-    from seatrial.checker.search.liveness.graph import Graph
+    from seatrial.checker.search.graph import Graph
 
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
@@ -82,7 +82,7 @@ class Engine:
                 f"{option} cannot check liveness. Remove it, or select a safety property with --property."
             )
         if self.name == REFERENCE or system.quotient is not None:
-            from seatrial.checker.search.liveness import graph  # noqa: PLC0415  # SciPy is slow to import
+            from seatrial.checker.search import graph  # noqa: PLC0415  # SciPy is slow to import
 
             result = self.search(system, properties, limits, on_progress)
             return graph.with_graph(result, limits, partial(graph.explore, system))

@@ -4,19 +4,20 @@ from collections.abc import Iterator, Mapping
 
 from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import System
-from seatrial.model.kubernetes import user
-from seatrial.model.kubernetes.actions import faults
-from seatrial.model.kubernetes.actions.faults import FAULTS, Faults
+from seatrial.model.kubernetes import faults, user
 from seatrial.model.kubernetes.actions.kinds import kinds_of
+from seatrial.model.kubernetes.api.data import Data, data_of
+from seatrial.model.kubernetes.api.objects import Endpoints, Identity, ProcessState, Role
 from seatrial.model.kubernetes.control_plane import apiserver, balancer, component
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.faults import FAULTS, Faults
 from seatrial.model.kubernetes.node import kubelet, proxy
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.node.runtime import Sandbox, State, addresses_of
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
+from seatrial.model.kubernetes.runtime import Sandbox, State, addresses_of
 from seatrial.model.kubernetes.spec import (
     BALANCER,
     KUBECTL,
@@ -30,8 +31,6 @@ from seatrial.model.kubernetes.spec import (
     reads_cache,
 )
 from seatrial.model.kubernetes.store import etcd
-from seatrial.model.kubernetes.store.data import Data, data_of
-from seatrial.model.kubernetes.store.objects import Endpoints, Identity, ProcessState, Role
 from seatrial.model.kubernetes.store.state import Store, store_of
 from seatrial.model.kubernetes.user import User
 

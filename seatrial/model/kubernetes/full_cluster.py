@@ -8,15 +8,15 @@ from attrs import evolve
 from seatrial.core.faults import ENVIRONMENT, Partition, Reunite
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.model.kubernetes.actions.events import CrashMember, RestartMember, Show
-from seatrial.model.kubernetes.actions.faults import FAULTS, Spend
 from seatrial.model.kubernetes.actions.on_nodes import pods_of
+from seatrial.model.kubernetes.api.objects import Pod
+from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.model.kubernetes.cluster import cluster, make_rules
-from seatrial.model.kubernetes.control_plane.requests import Payload
+from seatrial.model.kubernetes.events import CrashMember, RestartMember, Show
+from seatrial.model.kubernetes.faults import FAULTS, Spend
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.store import replicated
-from seatrial.model.kubernetes.store.objects import Pod
 from seatrial.model.kubernetes.store.replicated import (
     Apply,
     MissesLeader,

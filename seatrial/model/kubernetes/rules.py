@@ -12,11 +12,11 @@ from attrs import field, frozen
 
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.rule import rule
-from seatrial.model.kubernetes.control_plane.grants import GRANTS, LEASE_OF, kind_of
-from seatrial.model.kubernetes.control_plane.requests import Ended, Heartbeat, Report, Request, Update
-from seatrial.model.kubernetes.node.runtime import Sandboxes, State, addresses_of
-from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import Address, Identity, Lease, Node, NodeName, Pod, Role
+from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.grants import GRANTS, LEASE_OF, kind_of
+from seatrial.model.kubernetes.api.objects import Address, Identity, Lease, Node, NodeName, Pod, Role
+from seatrial.model.kubernetes.api.requests import Ended, Heartbeat, Report, Request, Update
+from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 from seatrial.model.raft.quorum import majority
 
 DOCS = "Kubernetes documentation"

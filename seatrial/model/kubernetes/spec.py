@@ -4,10 +4,10 @@ from attrs import field, frozen
 from attrs.validators import ge
 
 from seatrial.core.process import Event, ProcessId
-from seatrial.model.kubernetes.actions import faults
-from seatrial.model.kubernetes.actions.faults import FAULTS
-from seatrial.model.kubernetes.control_plane.requests import Request
-from seatrial.model.kubernetes.store.objects import Identity, NodeName, Role, Value
+from seatrial.model.kubernetes import faults
+from seatrial.model.kubernetes.api.objects import Identity, NodeName, Role, Value
+from seatrial.model.kubernetes.api.requests import Request
+from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.topology import Kind, Topology, single
 
 USER = ProcessId("user")

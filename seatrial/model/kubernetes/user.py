@@ -3,11 +3,11 @@
 from attrs import frozen
 
 from seatrial.core.process import Message, Outcome, Receive, replace
-from seatrial.model.kubernetes.actions.events import BeginList, GiveUp, Submit
-from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Create, Listing, Request, Result
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Identity, ProcessState, Thing
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Create, Listing, Request, Result
+from seatrial.model.kubernetes.events import BeginList, GiveUp, Submit
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Identity, ProcessState, Thing
 
 
 @frozen(cache_hash=True)

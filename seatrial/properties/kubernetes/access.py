@@ -5,7 +5,8 @@ Properties that read ``members[0]`` are used only in scenarios with a single etc
 
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.model.kubernetes.control_plane.requests import (
+from seatrial.model.kubernetes.api.objects import Pod, Role
+from seatrial.model.kubernetes.api.requests import (
     Ask,
     Ended,
     Heartbeat,
@@ -15,7 +16,6 @@ from seatrial.model.kubernetes.control_plane.requests import (
     Result,
 )
 from seatrial.model.kubernetes.spec import BALANCER
-from seatrial.model.kubernetes.store.objects import Pod, Role
 from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.support.text import say

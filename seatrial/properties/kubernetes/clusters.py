@@ -8,9 +8,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.model.kubernetes.control_plane.requests import Create, Delete, Report
-from seatrial.model.kubernetes.spec import Budgets, Spec, Worker, kubelet_on
-from seatrial.model.kubernetes.store.objects import (
+from seatrial.model.kubernetes.api.objects import (
     Address,
     DetailedNode,
     Endpoints,
@@ -23,6 +21,8 @@ from seatrial.model.kubernetes.store.objects import (
     Thing,
     Value,
 )
+from seatrial.model.kubernetes.api.requests import Create, Delete, Report
+from seatrial.model.kubernetes.spec import Budgets, Spec, Worker, kubelet_on
 from seatrial.model.kubernetes.topology import Topology, external, single, stacked
 
 W1, W2, W3 = NodeName("w1"), NodeName("w2"), NodeName("w3")

@@ -7,16 +7,16 @@ from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description, Fields, Hosted
-from seatrial.model.kubernetes.actions.faults import FAULTS, Faults
+from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing, Update
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Listing, Update
+from seatrial.model.kubernetes.faults import FAULTS, Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.node.runtime import in_order
-from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User

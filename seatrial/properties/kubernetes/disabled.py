@@ -3,18 +3,8 @@
 from typing import Any
 
 from seatrial.core.process import Message
-from seatrial.model.kubernetes.actions.events import (
-    Admit,
-    Elect,
-    LoseContact,
-    Probe,
-    Show,
-    StandBy,
-    Transact,
-    TurnAway,
-)
-from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import (
+from seatrial.model.kubernetes.api.objects import Lease, describe_deletion
+from seatrial.model.kubernetes.api.requests import (
     Ask,
     Bind,
     Create,
@@ -26,9 +16,19 @@ from seatrial.model.kubernetes.control_plane.requests import (
     Taint,
     Update,
 )
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.events import (
+    Admit,
+    Elect,
+    LoseContact,
+    Probe,
+    Show,
+    StandBy,
+    Transact,
+    TurnAway,
+)
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.store.objects import Lease, describe_deletion
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.support.text import say
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.node.runtime import Sandbox, in_order
-from seatrial.model.kubernetes.store.objects import Pod
+from seatrial.model.kubernetes.runtime import Sandbox, in_order
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from typing import Any
 
 from seatrial.core.scenario import Box, Figure, Hosted
+from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.objects import Lease, Node, Pod
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.node.runtime import Sandbox, State, in_order
-from seatrial.model.kubernetes.store.data import Item
-from seatrial.model.kubernetes.store.objects import Lease, Node, Pod
+from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.support.text import say
 

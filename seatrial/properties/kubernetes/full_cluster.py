@@ -11,13 +11,13 @@ from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import System
-from seatrial.model.kubernetes.control_plane.requests import Create, Payload
+from seatrial.model.kubernetes.api.objects import Endpoints, Node, Pod, ProcessState, Role, Thing, Value
+from seatrial.model.kubernetes.api.requests import Create, Payload
 from seatrial.model.kubernetes.full_cluster import full_cluster
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.node.runtime import in_order
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
-from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, ProcessState, Role, Thing, Value
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.state import Server

@@ -5,10 +5,10 @@ from functools import partial
 
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.system import Action
+from seatrial.model.kubernetes.api.objects import Endpoints, Key, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.api.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.spec import USER
-from seatrial.model.kubernetes.store.objects import Endpoints, Key, Lease, Node, Pod, Value
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User

@@ -1,8 +1,8 @@
 """Small clusters for the Kubernetes course. Each has only the components that its lessons are about."""
 
-from seatrial.model.kubernetes.control_plane.requests import Create
+from seatrial.model.kubernetes.api.objects import Endpoints, Node, Pod, Role
+from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.spec import Spec, Worker
-from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.topology import single, stacked
 from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.clusters import W1, W2, Values, address, budgets, lease, topology_of

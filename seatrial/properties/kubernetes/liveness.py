@@ -6,9 +6,9 @@ Properties that read ``members[0]`` are used only in scenarios with a single etc
 from typing import Any
 
 from seatrial.core.liveness import Fairness, GoalResult, eventually, leads_to
+from seatrial.model.kubernetes.api.objects import Pod, ProcessState
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.node.runtime import State, in_order
-from seatrial.model.kubernetes.store.objects import Pod, ProcessState
+from seatrial.model.kubernetes.runtime import State, in_order
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.traffic import backends_and_running_pods, stale_backend

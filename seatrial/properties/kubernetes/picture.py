@@ -10,10 +10,10 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire
+from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Thing
+from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of

@@ -4,9 +4,9 @@ Properties that read ``members[0]`` are used only in scenarios with a single etc
 """
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step
+from seatrial.model.kubernetes.api.objects import Node, Pod, ProcessState
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.node.runtime import in_order
-from seatrial.model.kubernetes.store.objects import Node, Pod, ProcessState
+from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.properties.kubernetes.store import IGNORED_STATE
 from seatrial.support.text import say

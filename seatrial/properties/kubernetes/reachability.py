@@ -4,13 +4,13 @@ One occurrence is enough for a witness, so these read only the first etcd member
 """
 
 from seatrial.core.property import PropertyResult, Shape, sometimes
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.data import data_of
+from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod, ProcessState
 from seatrial.model.kubernetes.control_plane.component import Component, Memory
 from seatrial.model.kubernetes.control_plane.decision import FullDisruption
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.node.runtime import State, in_order
-from seatrial.model.kubernetes.store.data import data_of
-from seatrial.model.kubernetes.store.objects import Node, NodeName, Pod, ProcessState
+from seatrial.model.kubernetes.runtime import State, in_order
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.store import IGNORED_STATE

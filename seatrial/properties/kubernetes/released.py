@@ -9,10 +9,10 @@ from seatrial._compat.migrations import to_format_v1
 from seatrial.core.encoding import Json, encode
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System
+from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
-from seatrial.model.kubernetes.store.objects import Role
 from seatrial.properties.kubernetes.scope import scope
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})

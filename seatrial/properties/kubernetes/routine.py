@@ -7,13 +7,13 @@ lists again, and a standby lists only while the holder of its lease cannot reach
 
 from collections.abc import Hashable, Iterator
 
+from seatrial.model.kubernetes.api.grants import LEASE_OF
+from seatrial.model.kubernetes.api.objects import Leadership, Lease, Role
+from seatrial.model.kubernetes.api.requests import Ask, Update
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.grants import LEASE_OF
-from seatrial.model.kubernetes.control_plane.requests import Ask, Update
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import apiserver_on, kubelet_on
-from seatrial.model.kubernetes.store.objects import Leadership, Lease, Role
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.etcd_routine import EtcdRoutine
 from seatrial.properties.kubernetes.view import committed, host_of

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from seatrial.core.liveness import LivenessProperty
+from seatrial.model.kubernetes.api.objects import Lease, Node
 from seatrial.model.kubernetes.spec import Spec
-from seatrial.model.kubernetes.store.objects import Lease, Node
 from seatrial.model.kubernetes.topology import Kind
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 from seatrial.support.text import Identifier, joined, say

@@ -7,11 +7,11 @@ from attrs import evolve
 
 from seatrial.core.process import ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
+from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.objects import Leadership, ProcessState, Thing
+from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import Leadership, ProcessState, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority

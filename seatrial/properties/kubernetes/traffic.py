@@ -9,13 +9,13 @@ from attrs import evolve
 
 from seatrial.core.process import ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.objects import Address, Endpoints, ProcessState
+from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
-from seatrial.model.kubernetes.control_plane.requests import Result
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.store.objects import Address, Endpoints, ProcessState
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods

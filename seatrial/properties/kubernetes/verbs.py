@@ -6,11 +6,11 @@ from typing import Any, ClassVar
 from seatrial.core.faults import Partition
 from seatrial.core.process import Message
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.actions.events import CutMember, Submit
-from seatrial.model.kubernetes.actions.faults import CutOff, Die, Return
-from seatrial.model.kubernetes.control_plane.requests import Create, Result
+from seatrial.model.kubernetes.api.objects import Pod
+from seatrial.model.kubernetes.api.requests import Create, Result
+from seatrial.model.kubernetes.events import CutMember, Submit
+from seatrial.model.kubernetes.faults import CutOff, Die, Return
 from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on
-from seatrial.model.kubernetes.store.objects import Pod
 from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine

@@ -7,15 +7,15 @@ from attrs import frozen
 
 from seatrial.core.faults import Environment
 from seatrial.core.view import ClusterView
-from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.node.runtime import Sandbox, State, in_order
-from seatrial.model.kubernetes.store.data import Data
-from seatrial.model.kubernetes.store.objects import BarePod, Endpoints, Node, Pod, Thing
+from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.state import Server

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from attrs import evolve
 
 from seatrial.core.process import Event, Message, Outcome, Receive
+from seatrial.model.raft.etcd_extensions import EtcdReads
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.service import handlers
 from seatrial.model.raft.service.events import Confirm, Submit
@@ -18,7 +19,6 @@ from seatrial.model.raft.service.messages import (
 from seatrial.model.raft.service.reads import advance_reads
 from seatrial.model.raft.service.state import ConfirmedRead, PendingRead, Replica
 from seatrial.model.raft.state import ServerId
-from seatrial.model.raft.variants.etcd_extensions import EtcdReads
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.real.comparison import Observation, as_text, comparable_messages
 from seatrial.real.extensions.base import Extension, Transition

@@ -6,11 +6,11 @@ from attrs import evolve
 
 from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.model.raft.messages import AppendEntries
+from seatrial.model.raft.snapshots import handlers
+from seatrial.model.raft.snapshots import state as model
+from seatrial.model.raft.snapshots.rules import Snapshots
+from seatrial.model.raft.snapshots.state import Snapshot, SnapshotServer
 from seatrial.model.raft.state import Log, Progress, ServerId
-from seatrial.model.raft.variants.snapshots import handlers
-from seatrial.model.raft.variants.snapshots import state as model
-from seatrial.model.raft.variants.snapshots.rules import Snapshots
-from seatrial.model.raft.variants.snapshots.state import Snapshot, SnapshotServer
 from seatrial.real.comparison import Observation, as_text, comparable_answers
 from seatrial.real.extensions.base import Extension, Transition
 from seatrial.real.operations import Compact, SnapshotLost

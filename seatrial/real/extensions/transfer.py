@@ -3,12 +3,12 @@
 from attrs import astuple, evolve
 
 from seatrial.core.process import Event, Message, Outcome, Receive
+from seatrial.model.raft.etcd_extensions import EtcdTransfer
 from seatrial.model.raft.events import QuorumTimeout
 from seatrial.model.raft.messages import RequestVote
-from seatrial.model.raft.variants.etcd_extensions import EtcdTransfer
-from seatrial.model.raft.variants.transfer import handlers
-from seatrial.model.raft.variants.transfer import state as model
-from seatrial.model.raft.variants.transfer.state import TransferServer
+from seatrial.model.raft.transfer import handlers
+from seatrial.model.raft.transfer import state as model
+from seatrial.model.raft.transfer.state import TransferServer
 from seatrial.real.comparison import Observation, comparable_answers
 from seatrial.real.extensions.base import Extension, Transition
 from seatrial.real.operations import Transfer, TransferTimeout

@@ -10,7 +10,7 @@ from typing import Literal
 
 from attrs import frozen
 
-from seatrial.checker.trace.narrative import Flight, Moment, Narrative, ProcessView
+from seatrial.checker.narration.narrative import Flight, Moment, Narrative, ProcessView
 from seatrial.core.property import PropertyKind
 from seatrial.support.text import Text, say
 

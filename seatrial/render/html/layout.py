@@ -7,7 +7,7 @@ from math import hypot
 from attrs import evolve
 from rich.cells import cell_len
 
-from seatrial.checker.trace.narrative import Flight, Moment, StateView
+from seatrial.checker.narration.narrative import Flight, Moment, StateView
 from seatrial.render.html.diagram import (
     PAGE,
     Arrow,

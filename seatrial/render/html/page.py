@@ -16,7 +16,7 @@ from jinja2 import Environment, FunctionLoader, StrictUndefined
 from markupsafe import Markup
 
 from seatrial.checker.monitoring.source import wrap_signature
-from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.html.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.render.html.view import Page, frame_data
 from seatrial.support.printable import display_json, printable

@@ -5,12 +5,12 @@ from collections.abc import Hashable, Iterator
 from attrs import frozen
 from markupsafe import Markup
 
-from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.picture import Picture
 from seatrial.render.html.bilingual import HTML_LANGUAGES
-from seatrial.render.svg.blocks import document
-from seatrial.render.svg.links import Network, draw_network, networks_of
-from seatrial.render.svg.strip import picture_svg
+from seatrial.render.pictures.blocks import document
+from seatrial.render.pictures.links import Network, draw_network, networks_of
+from seatrial.render.pictures.strip import picture_svg
 
 
 @frozen

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from attrs import frozen
 
-from seatrial.checker.trace.narrative import Narrative, StateView
+from seatrial.checker.narration.narrative import Narrative, StateView
 
 Value = str | None
 """A field's value, or None if the process has no such field."""

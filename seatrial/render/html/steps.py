@@ -5,7 +5,7 @@ from difflib import SequenceMatcher
 
 from attrs import evolve, frozen
 
-from seatrial.checker.trace.narrative import Flight, Moment, Narrative, PropertyStatus
+from seatrial.checker.narration.narrative import Flight, Moment, Narrative, PropertyStatus
 from seatrial.core.property import PropertyKind
 from seatrial.render.html.bilingual import Bilingual, to_bilingual
 

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
+from seatrial.checker.narration.narrative import Narrative, PropertyStatus, StateView
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.narrative import Narrative, PropertyStatus, StateView
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
 from seatrial.render.html.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual

@@ -2,7 +2,7 @@
 
 from attrs import evolve
 
-from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.errors import WrongUsage
 from seatrial.render.html.diagram import DiagramRun, lanes_of, violating_step
 from seatrial.support.text import plural

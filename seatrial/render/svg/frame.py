@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 from typing import Any
 
+from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import describe_outcome
 from seatrial.render import phrases
 from seatrial.render.html.diagram import SYMBOL_WIDTHS, violating_step
 from seatrial.render.html.page import environment
 from seatrial.render.language import localize
-from seatrial.render.svg.blocks import (
+from seatrial.render.pictures.blocks import (
     SMALL,
     TITLE,
     Block,

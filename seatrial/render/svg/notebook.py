@@ -1,9 +1,9 @@
 """The figure that a notebook displays for a trace."""
 
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import Trace
-from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.checker.trace.summary import summarize
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg
 

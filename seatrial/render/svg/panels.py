@@ -2,12 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from seatrial.checker.trace.narrative import Moment, Narrative, StateView
-from seatrial.checker.trace.summary import Phase, Summary
+from seatrial.checker.narration.narrative import Moment, Narrative, StateView
+from seatrial.checker.narration.summary import Phase, Summary
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.summary import heading, notes, number_ranges
-from seatrial.render.svg.blocks import (
+from seatrial.render.pictures.blocks import (
     NORMAL,
     SMALL,
     Block,
@@ -18,11 +17,12 @@ from seatrial.render.svg.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.hosts import picture_legend, picture_width
+from seatrial.render.pictures.links import draw_network, network_legend, networks_of
+from seatrial.render.pictures.states import box_legend, draw_boxes, draw_name, draw_note, draw_role
+from seatrial.render.pictures.strip import Panel, draw_strip, titled
+from seatrial.render.summary import heading, notes, number_ranges
 from seatrial.render.svg.frame import MIN_WIDTH, framed, symbol, violation_note
-from seatrial.render.svg.hosts import picture_legend, picture_width
-from seatrial.render.svg.links import draw_network, network_legend, networks_of
-from seatrial.render.svg.states import box_legend, draw_boxes, draw_name, draw_note, draw_role
-from seatrial.render.svg.strip import Panel, draw_strip, titled
 from seatrial.support.text import say
 
 CONTENT_WIDTH, MIN_PANEL_WIDTH, MAX_PANEL_WIDTH = 1100, 220, 360

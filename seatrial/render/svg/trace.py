@@ -9,14 +9,14 @@ from itertools import groupby
 from attrs import evolve
 
 from seatrial.checker.monitoring.deviation import format_fields
-from seatrial.checker.trace.narrative import Moment, Narrative, StateView
+from seatrial.checker.narration.narrative import Moment, Narrative, StateView
 from seatrial.render import phrases
 from seatrial.render.html.bilingual import Bilingual
 from seatrial.render.html.diagram import Diagram, Size, StepRow, lanes_of, legend_of
 from seatrial.render.html.layout import lay_out
 from seatrial.render.html.steps import DOTS, ChangedField, StepView, steps_of
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.svg.blocks import (
+from seatrial.render.pictures.blocks import (
     NORMAL,
     SMALL,
     Block,
@@ -28,12 +28,12 @@ from seatrial.render.svg.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.hosts import changes_between, picture_legend
+from seatrial.render.pictures.measure import text_width
+from seatrial.render.pictures.states import box_legend, draw_name, draw_role, draw_state, labelled
+from seatrial.render.pictures.strip import Panel, draw_strip
 from seatrial.render.svg.excerpt import StepRange, excerpt
 from seatrial.render.svg.frame import framed, macros, step_notes, symbol
-from seatrial.render.svg.hosts import changes_between, picture_legend
-from seatrial.render.svg.measure import text_width
-from seatrial.render.svg.states import box_legend, draw_name, draw_role, draw_state, labelled
-from seatrial.render.svg.strip import Panel, draw_strip
 from seatrial.support.text import say
 
 FIGURE = Size(lane=68, max_lane=130, row=30, gutter=20, letter=10)

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 from seatrial.core.encoding import Json
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
-from seatrial.render.text.lines import format_parameters, paragraph, terminal_width
+from seatrial.render.lines import format_parameters, paragraph, terminal_width
 
 T = TypeVar("T")
 

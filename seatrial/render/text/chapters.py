@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from functools import partial
 
-from seatrial.checker.trace.folding import chapter_label
-from seatrial.checker.trace.narrative import Narrative
+from seatrial.checker.narration.folding import chapter_label
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.render import phrases
-from seatrial.render.text.lines import paragraph
+from seatrial.render.lines import paragraph
 from seatrial.support.text import Identifier, say
 
 

@@ -10,7 +10,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.lemma import AbstractStep, Conjunct
 from seatrial.core.process import Receive
 from seatrial.render import phrases
-from seatrial.render.text.lines import format_pairs, paragraph
+from seatrial.render.lines import format_pairs, paragraph
 from seatrial.render.text.report import suggest_bounds
 from seatrial.support.text import plural
 

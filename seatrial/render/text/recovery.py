@@ -1,7 +1,7 @@
 """Render the result of a recovery check as text."""
 
 from seatrial.checker.fuzzing.recovery import Unmet
-from seatrial.render.text.lines import paragraph
+from seatrial.render.lines import paragraph
 
 SHOWN_STEPS = 10
 """The number of steps to show from the end of the failures and from the end of the recovery."""

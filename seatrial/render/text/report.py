@@ -13,11 +13,11 @@ from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest
 from seatrial.render.language import ENGLISH, Glossed, localize
-from seatrial.render.text.lines import format_pairs, format_parameters, paragraph
+from seatrial.render.lines import format_pairs, format_parameters, paragraph
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
-    from seatrial.checker.trace.narrative import Narrative
+    from seatrial.checker.narration.narrative import Narrative
 
 NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 """The bounds that every network has."""

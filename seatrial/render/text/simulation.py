@@ -8,10 +8,10 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Verdict
-from seatrial.checker.trace.narrative import Narrative
 from seatrial.core.encoding import Json
-from seatrial.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
+from seatrial.render.lines import format_parameters, paragraph, render_rich, terminal_width
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.report import scope_lines
 from seatrial.render.text.trace import render_trace

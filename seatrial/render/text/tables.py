@@ -13,7 +13,7 @@ from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.text.lines import paragraph, render_rich
+from seatrial.render.lines import paragraph, render_rich
 from seatrial.support.text import plural, say
 
 DIGITS = 9

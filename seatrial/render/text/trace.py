@@ -7,17 +7,17 @@ from itertools import groupby
 
 from attrs import evolve
 
-from seatrial.checker.trace.description import Describer
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.narration.narrative import NONE, Divergence, Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED, Trace
-from seatrial.checker.trace.narrative import NONE, Divergence, Moment, Narrative
 from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.lines import paragraph
 from seatrial.render.text.chapters import chapter_lines
-from seatrial.render.text.lines import paragraph
 from seatrial.support.text import Identifier, Text, joined, say
 
 _MEMBER = re.compile(r"\[([^]]*)\]")

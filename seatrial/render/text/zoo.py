@@ -8,17 +8,17 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.monitoring.source import RuleSource, correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import MutationResult, ZooEntry
+from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.checker.trace.narrative import Narrative
 from seatrial.core.encoding import Json
-from seatrial.render.phrases import cited
-from seatrial.render.text.lines import (
+from seatrial.render.lines import (
     WIDTH,
     format_parameters,
     paragraph,
     render_rich,
     terminal_width,
 )
+from seatrial.render.phrases import cited
 from seatrial.render.text.report import render_report
 from seatrial.render.text.simulation import TABLE_WIDTH, render_simulation
 from seatrial.support.text import plural

@@ -7,7 +7,7 @@ import pytest
 
 from seatrial.checker.case import make_case
 from seatrial.model.raft.service.clients import Clients
-from seatrial.model.raft.service.store import APPEND, GET, PUT, execute
+from seatrial.model.raft.store import APPEND, GET, PUT, execute
 from seatrial.properties.raft.service.properties import linearizable
 
 

@@ -12,24 +12,24 @@ from seatrial.core.rule import rules_of
 from seatrial.model.raft.events import Crash, ElectionTimeout, Restart, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.group import RaftBounds
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
-from seatrial.model.raft.state import Configuration, Entry, Log, Role, Server, Value
-from seatrial.model.raft.variants.pre_vote import CheckQuorum
-from seatrial.model.raft.variants.snapshots.group import snapshot_group
-from seatrial.model.raft.variants.snapshots.handlers import react
-from seatrial.model.raft.variants.snapshots.rules import (
+from seatrial.model.raft.snapshots.group import snapshot_group
+from seatrial.model.raft.snapshots.handlers import react
+from seatrial.model.raft.snapshots.rules import (
     EtcdSnapshots,
     JointSnapshots,
     Snapshots,
     UnbatchedSnapshots,
 )
-from seatrial.model.raft.variants.snapshots.state import (
+from seatrial.model.raft.snapshots.state import (
     Compact,
     InstallSnapshot,
     SendSnapshot,
     Snapshot,
     SnapshotServer,
 )
-from seatrial.model.raft.variants.snapshots.storage import visible
+from seatrial.model.raft.snapshots.storage import visible
+from seatrial.model.raft.state import Configuration, Entry, Log, Role, Server, Value
+from seatrial.model.raft.variants.pre_vote import CheckQuorum
 
 RULES, JOINT_RULES = Snapshots(THREE), JointSnapshots(THREE)
 JOINT = Configuration(frozenset({N2}), outgoing=frozenset(THREE))

@@ -8,9 +8,9 @@ from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.model.raft.events import ClientRequest, Crash, QuorumTimeout
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
 from seatrial.model.raft.state import Role, Server, ServerId, Value
-from seatrial.model.raft.variants.transfer.handlers import react
-from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer
-from seatrial.model.raft.variants.transfer.state import (
+from seatrial.model.raft.transfer.handlers import react
+from seatrial.model.raft.transfer.rules import PreVoteTransfer
+from seatrial.model.raft.transfer.state import (
     SendTimeoutNow,
     TimeoutNow,
     TransferRequest,

@@ -17,9 +17,9 @@ from seatrial.checker.search.compiled.kernels.expand import (
     TOO_WIDE,
 )
 from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
+from seatrial.checker.search.compiled.levels import CHUNK, Level
 from seatrial.checker.search.compiled.limits import check_candidates, check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
-from seatrial.checker.search.compiled.store.levels import CHUNK, Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables

@@ -16,8 +16,8 @@ from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS, Worker
+from seatrial.checker.search.graph import Graph, with_graph
 from seatrial.checker.search.inspection import goal_argument
-from seatrial.checker.search.liveness.graph import Graph, with_graph
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.property import Property

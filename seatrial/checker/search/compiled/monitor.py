@@ -15,7 +15,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys, unpack_key
 from seatrial.checker.search.compiled.footprints import FootprintFilter
-from seatrial.checker.search.compiled.store.levels import Level
+from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.inspection import Inspector, Observations

@@ -19,9 +19,9 @@ from attrs import evolve
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
+from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.limits import MAX_LEVEL_SIZE
 from seatrial.checker.search.compiled.monitor import Step
-from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS
 from seatrial.checker.search.runs import take

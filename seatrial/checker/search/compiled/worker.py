@@ -27,7 +27,7 @@ from seatrial.checker.search.compiled.kernels.expand import (
     WorkItem,
 )
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, MAX_PARTS, Program
-from seatrial.checker.search.compiled.store.levels import Level
+from seatrial.checker.search.compiled.levels import Level
 
 T = TypeVar("T")
 

@@ -14,10 +14,10 @@ from attrs import evolve
 from seatrial.checker.search.checkpoint import INTERVAL_FACTOR
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys, resized
 from seatrial.checker.search.compiled.fingerprints import collision_probability
+from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.store.disk import DiskStore
-from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.distributed.node import (
     NO_QUERY,

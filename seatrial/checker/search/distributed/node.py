@@ -13,10 +13,10 @@ from seatrial.checker.search.compiled.arrays import Array, add_new_keys
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import HashPair
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF, ORDINAL_BITS
+from seatrial.checker.search.compiled.levels import CHUNK, Level
 from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.disk import UNLIMITED_MEMORY, DiskStore
-from seatrial.checker.search.compiled.store.levels import CHUNK, Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS
 from seatrial.core.errors import WrongUsage

@@ -24,6 +24,7 @@ import numpy as np
 from attrs import evolve, frozen
 
 from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.fairness import (
     NO_UNIT,
     Grouping,
@@ -32,7 +33,6 @@ from seatrial.checker.search.liveness.fairness import (
     find_fair_components,
     units_of,
 )
-from seatrial.checker.search.liveness.graph import Array, Graph
 from seatrial.checker.search.liveness.lasso import LoopBuilder, shortest_path
 from seatrial.checker.search.liveness.stuttering import with_stuttering
 from seatrial.checker.search.liveness.validation import LivenessStatus, validate_lasso

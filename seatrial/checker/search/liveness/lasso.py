@@ -10,8 +10,8 @@ from collections.abc import Iterable
 import numpy as np
 
 from seatrial.checker.search.compiled.kernels import nearest
+from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.fairness import NO_UNIT, Units
-from seatrial.checker.search.liveness.graph import Array, Graph
 
 
 def shortest_path(

@@ -3,7 +3,7 @@
 import numpy as np
 from attrs import evolve
 
-from seatrial.checker.search.liveness.graph import Array, Graph
+from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.validation import is_obligation
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import Stutter

@@ -5,9 +5,10 @@ from itertools import product
 
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.actions import events, faults
-from seatrial.model.kubernetes.actions.faults import FAULTS
-from seatrial.model.kubernetes.control_plane.requests import Create
+from seatrial.model.kubernetes import events, faults
+from seatrial.model.kubernetes.api.objects import BarePod, Role
+from seatrial.model.kubernetes.api.requests import Create
+from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
     BALANCER,
     KUBECTL,
@@ -19,7 +20,6 @@ from seatrial.model.kubernetes.spec import (
     processes_on,
     reads_cache,
 )
-from seatrial.model.kubernetes.store.objects import BarePod, Role
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.support.text import say
 

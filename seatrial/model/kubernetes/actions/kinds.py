@@ -5,8 +5,10 @@ from functools import partial
 
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
-from seatrial.model.kubernetes.actions import events, external, on_nodes
-from seatrial.model.kubernetes.control_plane.requests import Ask
+from seatrial.model.kubernetes import events
+from seatrial.model.kubernetes.actions import external, on_nodes
+from seatrial.model.kubernetes.api.objects import NodeName, Role
+from seatrial.model.kubernetes.api.requests import Ask
 from seatrial.model.kubernetes.spec import (
     BALANCER,
     Spec,
@@ -19,7 +21,6 @@ from seatrial.model.kubernetes.spec import (
     reads_cache,
     sessions_of,
 )
-from seatrial.model.kubernetes.store.objects import NodeName, Role
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.support.text import say
 

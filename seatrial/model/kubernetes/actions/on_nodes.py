@@ -4,9 +4,10 @@ from collections.abc import Iterator
 
 from seatrial.core.process import Event, Message, ProcessId
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.actions import events, faults
-from seatrial.model.kubernetes.actions.faults import FAULTS
-from seatrial.model.kubernetes.control_plane.requests import Ask, Create, Heartbeat
+from seatrial.model.kubernetes import events, faults
+from seatrial.model.kubernetes.api.objects import Lease, NodeName, Pod, Role
+from seatrial.model.kubernetes.api.requests import Ask, Create, Heartbeat
+from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
     Spec,
     Worker,
@@ -17,7 +18,6 @@ from seatrial.model.kubernetes.spec import (
     partition_guard,
     proxy_on,
 )
-from seatrial.model.kubernetes.store.objects import Lease, NodeName, Pod, Role
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.support.text import say
 

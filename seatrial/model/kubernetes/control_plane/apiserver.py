@@ -6,7 +6,10 @@ It holds no per-request state, so a crash during a request is equivalent to a lo
 from attrs import frozen
 
 from seatrial.core.process import Message, Outcome, Receive, replace
-from seatrial.model.kubernetes.actions.events import (
+from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.objects import ProcessState
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Result
+from seatrial.model.kubernetes.events import (
     Admit,
     Crash,
     Hang,
@@ -19,11 +22,8 @@ from seatrial.model.kubernetes.actions.events import (
     TurnAway,
     Watch,
 )
-from seatrial.model.kubernetes.control_plane.listing import listing_for
-from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import ProcessState
+from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.state import Events
 
 

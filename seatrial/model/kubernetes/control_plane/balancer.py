@@ -3,10 +3,10 @@
 from attrs import frozen
 
 from seatrial.core.process import Message, Outcome, ProcessId, replace
-from seatrial.model.kubernetes.actions.events import Forward, Probe
-from seatrial.model.kubernetes.control_plane.requests import Payload
+from seatrial.model.kubernetes.api.objects import ProcessState
+from seatrial.model.kubernetes.api.requests import Payload
+from seatrial.model.kubernetes.events import Forward, Probe
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.objects import ProcessState
 
 
 @frozen(cache_hash=True)

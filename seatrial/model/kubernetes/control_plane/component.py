@@ -8,15 +8,15 @@ process replaces it on standby in the same step.
 from attrs import Factory, frozen
 
 from seatrial.core.process import Message, Outcome, Receive, replace
-from seatrial.model.kubernetes.actions.events import BeginList, Crash, Restart
+from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.grants import LEASE_OF
+from seatrial.model.kubernetes.api.objects import Leadership, Lease, ProcessState, Role
+from seatrial.model.kubernetes.api.requests import Ask, Listing, Request, Update
 from seatrial.model.kubernetes.control_plane import controllers, released, scheduler
 from seatrial.model.kubernetes.control_plane.decision import Reconciler, Remembered, View
-from seatrial.model.kubernetes.control_plane.grants import LEASE_OF
 from seatrial.model.kubernetes.control_plane.observer import unjustified
-from seatrial.model.kubernetes.control_plane.requests import Ask, Listing, Request, Update
+from seatrial.model.kubernetes.events import BeginList, Crash, Restart
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import Item
-from seatrial.model.kubernetes.store.objects import Leadership, Lease, ProcessState, Role
 
 
 @frozen(cache_hash=True)

@@ -6,14 +6,9 @@ The node lifecycle controller keeps the node leases that it last observed, and w
 
 from collections.abc import Collection
 
-from seatrial.model.kubernetes.control_plane.decision import (
-    Decision,
-    Expected,
-    ExpectedDeletion,
-    FullDisruption,
-    View,
-)
-from seatrial.model.kubernetes.control_plane.requests import (
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, NodeName, Pod, TaintEffect
+from seatrial.model.kubernetes.api.requests import (
     Create,
     Delete,
     Request,
@@ -21,9 +16,14 @@ from seatrial.model.kubernetes.control_plane.requests import (
     Taint,
     Update,
 )
+from seatrial.model.kubernetes.control_plane.decision import (
+    Decision,
+    Expected,
+    ExpectedDeletion,
+    FullDisruption,
+    View,
+)
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Node, NodeName, Pod, TaintEffect
 
 SERVICE = "web"
 """The name of the model's only Service."""

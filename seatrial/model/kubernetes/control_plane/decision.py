@@ -4,10 +4,10 @@ from collections.abc import Callable
 
 from attrs import frozen
 
-from seatrial.model.kubernetes.control_plane.requests import Request
+from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.objects import Lease, NodeName
+from seatrial.model.kubernetes.api.requests import Request
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import Item
-from seatrial.model.kubernetes.store.objects import Lease, NodeName
 from seatrial.support.text import say
 
 

@@ -7,10 +7,10 @@ read its output.
 from collections.abc import Iterator
 
 from seatrial.core.process import ProcessId
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Address, Endpoints, Lease, Node, Pod
+from seatrial.model.kubernetes.api.requests import Bind, Delete, Request, Taint, Update
 from seatrial.model.kubernetes.control_plane.decision import View
-from seatrial.model.kubernetes.control_plane.requests import Bind, Delete, Request, Taint, Update
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Address, Endpoints, Lease, Node, Pod
 from seatrial.support.text import say
 
 

@@ -3,12 +3,12 @@
 They know no zones, treat the two taints as one, and do not wait for deletions. Never correct them.
 """
 
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Lease, Node, Pod, Role
+from seatrial.model.kubernetes.api.requests import Create, Delete, Request, Taint
 from seatrial.model.kubernetes.control_plane.controllers import taint_and_evict
 from seatrial.model.kubernetes.control_plane.decision import Decision, Expected, Reconciler, View
-from seatrial.model.kubernetes.control_plane.requests import Create, Delete, Request, Taint
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Lease, Node, Pod, Role
 
 
 def _replica_set(rules: Kubernetes, view: View) -> Decision:

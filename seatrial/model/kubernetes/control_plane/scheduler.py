@@ -4,11 +4,11 @@ It counts its own bindings until they appear in a list response (assumed pods), 
 overcommits a node. Two schedulers can, because they do not share assumed pods.
 """
 
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod
+from seatrial.model.kubernetes.api.requests import Bind
 from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, View
-from seatrial.model.kubernetes.control_plane.requests import Bind
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Node, NodeName, Pod
 
 
 def decide(rules: Kubernetes, view: View) -> Decision:

@@ -2,10 +2,10 @@
 
 from seatrial.core.process import ProcessId
 from seatrial.core.rule import mutant
-from seatrial.model.kubernetes.control_plane.requests import Request
+from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.objects import Identity, Pod, Role
+from seatrial.model.kubernetes.api.requests import Request
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import Item
-from seatrial.model.kubernetes.store.objects import Identity, Pod, Role
 
 
 @mutant(

@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterable, Sequence
 
 from seatrial.core.process import ProcessId
 from seatrial.core.rule import mutant
+from seatrial.model.kubernetes.api.objects import Lease, Node, NodeName, Pod
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.objects import Lease, Node, NodeName, Pod
 
 
 @mutant("forget-assumed", cites="kubernetes/kubernetes, scheduler cache: assumed pods")

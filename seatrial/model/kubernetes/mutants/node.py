@@ -1,9 +1,9 @@
 """Mutants of the kubelet and kube-proxy."""
 
 from seatrial.core.rule import mutant
-from seatrial.model.kubernetes.node.runtime import Sandboxes, State, addresses_of
+from seatrial.model.kubernetes.api.objects import Address, NodeName, Pod
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.objects import Address, NodeName, Pod
+from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 
 
 @mutant("trust-cache-after-restart", cites="kubernetes/kubernetes#59848")

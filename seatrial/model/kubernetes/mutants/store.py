@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from seatrial.core.rule import mutant
+from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import Data
 
 
 @mutant("write-on-one-disk", cites="etcd-io/etcd, --force-new-cluster: one surviving member continues alone")

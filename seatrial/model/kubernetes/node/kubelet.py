@@ -8,7 +8,10 @@ from collections.abc import Iterable
 from attrs import Factory, frozen
 
 from seatrial.core.process import Message, Outcome, ProcessId, Receive, replace
-from seatrial.model.kubernetes.actions.events import (
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import NodeName, Pod, ProcessState
+from seatrial.model.kubernetes.api.requests import Ask, Ended, Listing, Report, Request
+from seatrial.model.kubernetes.events import (
     BeginList,
     Crash,
     EndSandbox,
@@ -21,11 +24,8 @@ from seatrial.model.kubernetes.actions.events import (
     StartContainer,
     StartStaticPod,
 )
-from seatrial.model.kubernetes.control_plane.requests import Ask, Ended, Listing, Report, Request
-from seatrial.model.kubernetes.node.runtime import Sandbox, Sandboxes, State, in_order, sandbox_of
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import NodeName, Pod, ProcessState
+from seatrial.model.kubernetes.runtime import Sandbox, Sandboxes, State, in_order, sandbox_of
 
 
 @frozen(cache_hash=True)

@@ -3,11 +3,11 @@
 from attrs import frozen
 
 from seatrial.core.process import Outcome, Receive, replace
-from seatrial.model.kubernetes.actions.events import BeginList, Crash, LoseContact, Restart
-from seatrial.model.kubernetes.control_plane.requests import Listing
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Address, Endpoints, ProcessState
+from seatrial.model.kubernetes.api.requests import Listing
+from seatrial.model.kubernetes.events import BeginList, Crash, LoseContact, Restart
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Address, Endpoints, ProcessState
 
 
 @frozen(cache_hash=True)

@@ -8,7 +8,9 @@ At most one write is in progress. A partitioned leader can accept one write but 
 """
 
 from seatrial.core.process import Message, Outcome, replace
-from seatrial.model.kubernetes.actions.events import (
+from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Result
+from seatrial.model.kubernetes.events import (
     CrashMember,
     CutMember,
     Elect,
@@ -21,11 +23,9 @@ from seatrial.model.kubernetes.actions.events import (
     Show,
     Transact,
 )
-from seatrial.model.kubernetes.control_plane.effects import StoreWrite, effect_of
-from seatrial.model.kubernetes.control_plane.listing import listing_for
-from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.data import Data
+from seatrial.model.kubernetes.store.effects import StoreWrite, effect_of
+from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.state import ETCD, Events, Store, Tail, Waiting
 
 

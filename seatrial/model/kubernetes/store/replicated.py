@@ -12,12 +12,12 @@ from attrs import frozen
 
 from seatrial.core.faults import Environment, Link
 from seatrial.core.process import Event, Message, Outcome, replace
-from seatrial.model.kubernetes.actions.events import CrashMember, RestartMember, Show, Transact
-from seatrial.model.kubernetes.control_plane.effects import StoreWrite, effect_of
-from seatrial.model.kubernetes.control_plane.listing import listing_for
-from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Result
+from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Result
+from seatrial.model.kubernetes.events import CrashMember, RestartMember, Show, Transact
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.data import Data
+from seatrial.model.kubernetes.store.effects import StoreWrite, effect_of
+from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.quorum import is_quorum

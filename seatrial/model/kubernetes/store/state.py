@@ -3,9 +3,9 @@
 from attrs import Factory, frozen
 
 from seatrial.core.process import ProcessId, replace
-from seatrial.model.kubernetes.control_plane.requests import Payload
-from seatrial.model.kubernetes.store.data import Data
-from seatrial.model.kubernetes.store.objects import Key, ProcessState, Value, describe_deletion
+from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.objects import Key, ProcessState, Value, describe_deletion
+from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.support.text import say
 
 ETCD = ProcessId("etcd")

@@ -3,8 +3,8 @@
 from fractions import Fraction
 
 from seatrial.core.rule import mutant
-from seatrial.model.raft.service.store import Command, Session
 from seatrial.model.raft.state import Log, ServerId
+from seatrial.model.raft.store import Command, Session
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 

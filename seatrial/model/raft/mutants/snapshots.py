@@ -2,14 +2,14 @@
 
 from seatrial.core.process import replace
 from seatrial.core.rule import mutant
-from seatrial.model.raft.state import Log
-from seatrial.model.raft.variants.snapshots.rules import (
+from seatrial.model.raft.snapshots.rules import (
     JointSnapshots,
     Snapshots,
     UnbatchedSnapshots,
     latest_configuration,
 )
-from seatrial.model.raft.variants.snapshots.state import Snapshot
+from seatrial.model.raft.snapshots.state import Snapshot
+from seatrial.model.raft.state import Log
 
 
 @mutant("compact-uncommitted", cites="Raft paper §7")

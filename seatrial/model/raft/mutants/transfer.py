@@ -2,7 +2,7 @@
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.state import Log
-from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer
+from seatrial.model.raft.transfer.rules import PreVoteTransfer
 
 
 @mutant("transfer-before-catch-up", cites="Ongaro's dissertation §3.10 (step 2)")

@@ -8,7 +8,7 @@ from seatrial.core.encoding import Opaque
 from seatrial.core.linearizability import Operation
 from seatrial.core.process import Event, Outcome, ProcessId, replace
 from seatrial.model.raft.service.events import Call, Retry, Return
-from seatrial.model.raft.service.store import GET, Command
+from seatrial.model.raft.store import GET, Command
 
 CLIENTS = ProcessId("clients")
 

@@ -4,8 +4,8 @@ from seatrial.core.process import Outcome, replace
 from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.service.events import Return
 from seatrial.model.raft.service.state import Machine, Proposal, Replica
-from seatrial.model.raft.service.store import Command, Session, execute
 from seatrial.model.raft.state import Entry
+from seatrial.model.raft.store import Command, Session, execute
 from seatrial.model.raft.variants.clients import Sessions
 
 

@@ -3,8 +3,8 @@
 from attrs import frozen
 
 from seatrial.model.raft.service.state import Promise
-from seatrial.model.raft.service.store import Command
 from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.store import Command
 
 
 @frozen(cache_hash=True)

@@ -24,8 +24,8 @@ from seatrial.model.raft.service.events import (
     Submit,
 )
 from seatrial.model.raft.service.state import Replica
-from seatrial.model.raft.service.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.support.text import say

@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.model.raft.service.store import Command
+from seatrial.model.raft.store import Command
 from seatrial.support.text import say
 
 

@@ -12,8 +12,8 @@ from seatrial.model.raft.service.messages import (
     ReadIndexResponse,
 )
 from seatrial.model.raft.service.state import ConfirmedRead, PendingRead, Replica
-from seatrial.model.raft.service.store import Command, execute
 from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.store import Command, execute
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 
 

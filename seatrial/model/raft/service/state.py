@@ -2,8 +2,8 @@
 
 from attrs import frozen
 
-from seatrial.model.raft.service.store import Command, Pairs, Session
 from seatrial.model.raft.state import Server, ServerId, format_servers
+from seatrial.model.raft.store import Command, Pairs, Session
 from seatrial.support.text import say
 
 

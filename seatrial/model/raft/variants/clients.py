@@ -9,7 +9,7 @@ Sessions are never registered or expired: each client has one from the start.
 from attrs import frozen
 
 from seatrial.core.rule import rule
-from seatrial.model.raft.service.store import Command, Session
+from seatrial.model.raft.store import Command, Session
 from seatrial.model.raft.variants.new_leader import NoOp
 
 

@@ -9,8 +9,8 @@ from fractions import Fraction
 from attrs import frozen
 
 from seatrial.core.rule import rule
-from seatrial.model.raft.service.store import GET, Command
 from seatrial.model.raft.state import Log, ServerId, term_at
+from seatrial.model.raft.store import GET, Command
 from seatrial.model.raft.variants.clients import Sessions
 
 

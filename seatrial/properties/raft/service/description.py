@@ -19,7 +19,7 @@ from seatrial.model.raft.service.messages import (
     ReadIndexResponse,
 )
 from seatrial.model.raft.service.state import Replica
-from seatrial.model.raft.service.store import GET, PUT, Command
+from seatrial.model.raft.store import GET, PUT, Command
 from seatrial.properties.raft.description import RaftDescription
 from seatrial.support.text import Identifier, Text, clauses, joined, say
 

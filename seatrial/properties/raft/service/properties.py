@@ -4,7 +4,7 @@ from seatrial.core.linearizability import Operation, explain_nonlinearizable
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.service.state import Replica
-from seatrial.model.raft.service.store import GET, PUT, Command, Pairs, execute
+from seatrial.model.raft.store import GET, PUT, Command, Pairs, execute
 from seatrial.support.text import say
 
 _EMPTY: Pairs = ()

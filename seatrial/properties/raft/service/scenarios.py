@@ -14,8 +14,8 @@ from seatrial.core.system import System
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import clients as mutants
 from seatrial.model.raft.service.group import ServiceBounds, service_group
-from seatrial.model.raft.service.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.properties.raft.parameters import (

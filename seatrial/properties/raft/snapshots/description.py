@@ -6,9 +6,9 @@ from typing import Any
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Box, Fields, Figure
 from seatrial.model.raft.messages import AppendEntriesResponse
-from seatrial.model.raft.variants.snapshots.rules import latest_configuration
-from seatrial.model.raft.variants.snapshots.state import InstallSnapshot, SnapshotServer
-from seatrial.model.raft.variants.snapshots.storage import data_of
+from seatrial.model.raft.snapshots.rules import latest_configuration
+from seatrial.model.raft.snapshots.state import InstallSnapshot, SnapshotServer
+from seatrial.model.raft.snapshots.storage import data_of
 from seatrial.properties.raft.description import RaftDescription, format_log
 from seatrial.properties.raft.snapshots.properties import is_install
 from seatrial.support.text import Text, clauses, say

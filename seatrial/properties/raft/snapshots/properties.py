@@ -4,9 +4,9 @@ The properties of basic Raft also apply. They read a snapshot's data as the log 
 """
 
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
+from seatrial.model.raft.snapshots.state import SnapshotServer
+from seatrial.model.raft.snapshots.storage import data_of
 from seatrial.model.raft.state import Configuration
-from seatrial.model.raft.variants.snapshots.state import SnapshotServer
-from seatrial.model.raft.variants.snapshots.storage import data_of
 from seatrial.support.text import say
 
 

@@ -11,10 +11,10 @@ from seatrial.core.system import System
 from seatrial.model.raft.group import servers_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import snapshots as mutants
+from seatrial.model.raft.snapshots.group import joint_snapshot_group, snapshot_group
+from seatrial.model.raft.snapshots.initial_states import ABANDONED, ADOPTED, with_abandoned_change
+from seatrial.model.raft.snapshots.rules import JointSnapshots, Snapshots, UnbatchedSnapshots
 from seatrial.model.raft.state import Configuration
-from seatrial.model.raft.variants.snapshots.group import joint_snapshot_group, snapshot_group
-from seatrial.model.raft.variants.snapshots.initial_states import ABANDONED, ADOPTED, with_abandoned_change
-from seatrial.model.raft.variants.snapshots.rules import JointSnapshots, Snapshots, UnbatchedSnapshots
 from seatrial.properties.raft import safety, steps
 from seatrial.properties.raft.parameters import (
     FIXED_CHANGES,

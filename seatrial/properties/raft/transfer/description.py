@@ -5,7 +5,7 @@ from typing import Any
 
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Fields, Figure
-from seatrial.model.raft.variants.transfer.state import TimeoutNow, TransferServer, TransferVote
+from seatrial.model.raft.transfer.state import TimeoutNow, TransferServer, TransferVote
 from seatrial.properties.raft.description import RaftDescription
 from seatrial.support.text import Text, clauses, say
 

@@ -2,7 +2,7 @@
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.model.raft.state import Role
-from seatrial.model.raft.variants.transfer.state import TransferServer
+from seatrial.model.raft.transfer.state import TransferServer
 from seatrial.support.text import say
 
 

@@ -11,8 +11,8 @@ from seatrial.model.raft.group import servers_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import transfer as mutants
 from seatrial.model.raft.timing import Timing
-from seatrial.model.raft.variants.transfer.group import transfer_group
-from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer
+from seatrial.model.raft.transfer.group import transfer_group
+from seatrial.model.raft.transfer.rules import PreVoteTransfer
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,

@@ -21,10 +21,10 @@ from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.fingerprints import HashPair
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE, ORDINAL_BITS
+from seatrial.checker.search.compiled.levels import CHUNK, Level, PredecessorLog
 from seatrial.checker.search.compiled.limits import MAX_CANDIDATES, check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.candidates import Candidates
-from seatrial.checker.search.compiled.store.levels import CHUNK, Level, PredecessorLog
 from seatrial.checker.search.compiled.store.memory import NO_KEYS, StateStore
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import WorkerPool

@@ -12,8 +12,8 @@ from typing import Any
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, Visited
+from seatrial.checker.search.compiled.levels import Level, MemoryColumn, PredecessorLog
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
-from seatrial.checker.search.compiled.store.levels import Level, MemoryColumn, PredecessorLog
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.core.encoding import Json

@@ -16,8 +16,8 @@ import numpy as np
 
 from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.checkpoint import FORMAT, Checkpoint, DamagedCheckpointError
+from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.store.disk import DiskStore
-from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.records import SearchRecord
 from seatrial.core.errors import ModelError, WrongUsage
 

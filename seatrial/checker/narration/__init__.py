@@ -1,0 +1,1 @@
+"""Explain a replayed trace in words that every renderer displays."""

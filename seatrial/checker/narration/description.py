@@ -1,0 +1,244 @@
+"""Format a scenario's states, messages and actions with its `Description`, or by their fields."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any, get_args
+
+import attrs
+from attrs import evolve
+
+from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
+from seatrial.checker.monitoring.monitor import RuleMonitor
+from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
+from seatrial.checker.trace.step import FieldChange, Step
+from seatrial.core.encoding import contains_value, format_value
+from seatrial.core.headline import Headline
+from seatrial.core.hooks import hook, picture_of
+from seatrial.core.picture import Picture
+from seatrial.core.process import Local, Message, ProcessId
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import Action, GlobalState, PartResult, System
+from seatrial.support.text import Text, joined, say, verbatim
+
+MAX_LABEL_LENGTH = 32
+"""The maximum length of a default message label, which must fit on an arrow in a diagram."""
+
+
+def parts_of(
+    system: System, state: GlobalState, action: Action, monitor: RuleMonitor | None
+) -> Iterator[tuple[PartResult, tuple[Deviation, ...]]]:
+    """Yield each process's part of an action with its rule deviations, until a process rejects its event."""
+    if monitor is not None:
+        monitor.take_deviations()  # discard deviations from before this action
+    for part in system.parts(state, action):
+        deviations = (
+            ()
+            if monitor is None
+            else (evolve(deviation, process=part.process) for deviation in monitor.take_deviations())
+        )
+        yield part, tuple(deviations)
+
+
+class Describer:
+    """Describes processes, states, messages and actions for readers."""
+
+    def __init__(self, scenario: Scenario) -> None:
+        self._description = scenario.description
+
+    def data(self, text: str) -> str:
+        """Protect a name or a value from translation, if the scenario's description asks for that."""
+        return verbatim(text) if self._description.is_verbatim else self.reword(text)
+
+    def reword(self, text: str) -> str:
+        """Return a text of the model as it is displayed."""
+        reword: Callable[[str], str] = hook(self._description, "reword")
+        return reword(text)
+
+    def headlines(
+        self, before: GlobalState, after: GlobalState, action: Action
+    ) -> tuple[Headline, ...] | None:
+        """Return the events of a step, or None if the scenario does not define any."""
+        headlines = hook(self._description, "headlines")(before.locals, after.locals, action)
+        return None if headlines is None else tuple(headlines)
+
+    def step(self, step: Step) -> Step:
+        """Apply `data` to the changes and messages of a step."""
+        changes = (FieldChange(*map(self.data, attrs.astuple(change))) for change in step.changes)
+        return Step(self.reword(step.sentence), tuple(changes), tuple(map(self.data, step.sent)))
+
+    def deviation(self, deviation: Deviation) -> Deviation:
+        """Apply `data` to the arguments and results of a rule."""
+        return evolve(
+            deviation,
+            arguments=tuple((self.data(name), self.data(value)) for name, value in deviation.arguments),
+            mutated=self.data(deviation.mutated),
+            correct=self.data(deviation.correct),
+        )
+
+    def process(self, process_id: ProcessId) -> ProcessView:
+        """Describe a process by its id."""
+        name, background = self._description.process(process_id), self._description.is_background(process_id)
+        return ProcessView(str(process_id), self.data(name), background)
+
+    def state(self, process: ProcessId, local: Local, before: Local) -> StateView:
+        """Describe a process in a state; `before` is its state one step ago."""
+        old, new = (
+            {self.data(name): self.data(value) for name, value in self._fields(process, state)}
+            for state in (before, local)
+        )
+        fields = (
+            *(FieldView(name, value, changed=old.get(name) != value) for name, value in new.items()),
+            *(FieldView(name, NONE, changed=True, is_gone=True) for name in old if name not in new),
+        )
+        summary = self._description.summary(local)
+        is_raw = summary is not None and self._description.fields(local) is None
+        if summary is None:
+            summary = self.data(_summary(local, fields))
+        summary = self.reword(summary)
+        figure = self._description.figure(local)
+        return StateView(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
+
+    def label(self, message: Message) -> str:
+        """Return a short label for a message."""
+        label = self._description.message(message)
+        if label is not None:
+            return self.data(label)
+        text, kind = format_value(message.payload), type(message.payload)
+        return kind.__name__ if len(text) > MAX_LABEL_LENGTH and attrs.has(kind) else text
+
+    def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
+        """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""
+        return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
+
+    def picture(self, local_states: tuple[Local, ...]) -> Picture | None:
+        """Return the scenario's drawing of a whole state, if it has one."""
+        return picture_of(self._description, local_states)
+
+    def message_status(self, action: Action) -> str | None:
+        """Return the effect of an action on its message, or None if it has no message.
+
+        One of ``received``, ``lost``, ``duplicated`` (a copy is delivered or put in flight) and ``read``
+        (handled, but left in flight).
+        """
+        if action.message is None:
+            return None
+        status = self._description.message_status(action)
+        if status is None and action.consumes:
+            is_received = any(contains_value(event, action.message) for _, event in action.parts)
+            return "received" if is_received else "lost"
+        return status or "duplicated"
+
+    def delivery(
+        self,
+        action: Action,
+        system: System,
+        before: GlobalState,
+        after: GlobalState,
+        sends: Sequence[Message],
+    ) -> str:
+        """Return a short summary of an action's effect, with messages shown by their labels."""
+        message, description = action.message, action.description
+        if message is None:
+            return str(action)
+        if self.message_status(action) == "received" and message.destination in system.processes:
+            index = system.processes.index(message.destination)
+            sent = [reply for reply in sends if reply.source == message.destination]
+            summary = self._description.delivery(message, before.locals[index], after.locals[index], sent)
+            if summary is not None:
+                return summary
+        if not isinstance(description, Text):
+            return str(action)
+        label = say("“{}”", self.label(message))
+        full_label = say("{} from {} to {}", label, message.source, message.destination)
+        arguments = (
+            label if argument is message.payload else full_label if argument is message else argument
+            for argument in description.arguments
+        )
+        return say(description.template, *arguments, **description.named)
+
+    def explain_violation(self, prop: str, states: Sequence[GlobalState], run: Sequence[Action]) -> str:
+        """Return the scenario's explanation of a violation, or an empty string."""
+        return self._description.explain_violation(prop, [state.locals for state in states], run) or ""
+
+    def explain_stall(self, prop: str, loop: Sequence[GlobalState]) -> str:
+        """Return what blocks a liveness goal in all the states of a loop, or an empty string."""
+        first, *others = dict.fromkeys(
+            hook(self._description, "explain_stall")(prop, state.locals) for state in loop
+        )
+        return "" if others else first or ""
+
+    def initial_faults(self, system: System) -> str:
+        """Describe the faults that are in force before the first step, or return an empty string."""
+        local_states = system.initial().locals
+        faults = hook(self._description, "describe_faults")(local_states)
+        if faults is None:
+            pairs = zip(system.processes, local_states, strict=True)
+            down = [
+                self.process(process).name for process, local in pairs if self._description.is_down(local)
+            ]
+            faults = [say("{} is down" if len(down) == 1 else "{} are down", down)] if down else []
+            for ends in self.cuts(local_states):
+                template = "{} and {} cannot reach each other" if len(ends) > 1 else "{} cannot reach anybody"
+                faults.append(say(template, *(self.process(ProcessId(end)).name for end in ends)))
+        return say("from the start, {}", joined("; ", faults)) if faults else ""
+
+    def named_in(self, message: str, processes: Sequence[ProcessId]) -> tuple[str, ...]:
+        """Return the foreground processes that a message refers to."""
+        return tuple(
+            str(process)
+            for process in processes
+            if not self._description.is_background(process)
+            if any(
+                re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", message)
+                for name in (
+                    process,
+                    self._description.process(process),
+                    *hook(self._description, "process_aliases")(process),
+                )
+            )
+        )
+
+    def disabled_reason(self, system: System, state: GlobalState, action: Action) -> str | None:
+        """Return why an action is disabled, or None if it is enabled."""
+        reason = None
+        if action.message is None or action.message in state.messages:
+            for part in system.parts(state, action):
+                if part.outcome is None:
+                    reason = self._description.disabled_reason(part.process, part.local, part.event)
+        return reason or system.disabled_reason(state, action)
+
+    def _fields(self, process: ProcessId, local: Local) -> Iterator[tuple[str, str]]:
+        """Yield the fields that the description selects, or else all, with unambiguous names shortened."""
+        described = self._description.fields(local)
+        if described is not None:
+            yield from ((name, format_value(value)) for name, value in described)
+            return
+        fields = [(path, value) for path, value in _flatten((), local) if (path, value) != (("id",), process)]
+        leaf_names = [path[-1] for path, _ in fields]
+        for path, value in fields:
+            yield path[-1] if leaf_names.count(path[-1]) == 1 else ".".join(path), format_value(value)
+
+
+def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:
+    """Yield (path, value) for nested fields. A union of several record types is not expanded."""
+    if not attrs.has(type(value)):
+        yield path or ("state",), value
+        return
+    for field in attrs.fields(type(value)):
+        if field.eq:
+            inner, kinds = getattr(value, field.name), get_args(field.type)
+            if sum(isinstance(kind, type) and attrs.has(kind) for kind in kinds) > 1:
+                yield (*path, field.name), inner
+            else:
+                yield from _flatten((*path, field.name), inner)
+
+
+def _summary(local: Local, fields: Sequence[FieldView]) -> str:
+    """Summarize a local state on one line, with its ``__str__`` or else its fields."""
+    has_text = not attrs.has(type(local)) or "__str__" in vars(type(local))
+    text = (
+        truncate(format_value(local))
+        if has_text
+        else format_fields((field.name, field.value) for field in fields)
+    )
+    return text or type(local).__name__

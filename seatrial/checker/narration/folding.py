@@ -1,0 +1,118 @@
+"""Fold a run into a few chapters, each described by the headlines of its steps. Other steps are routine."""
+
+from collections.abc import Collection, Sequence
+from itertools import groupby, pairwise
+
+from attrs import evolve
+
+from seatrial.checker.narration.narrative import Chapter, Moment
+from seatrial.checker.trace.file import Caption
+from seatrial.core.headline import Headline, Importance
+from seatrial.support.text import Identifier, joined, say
+
+MAX_CHAPTERS = 8
+"""As many panels as fit on a slide, in two rows."""
+
+MAX_TITLE_LENGTH = 150
+"""A longer title loses its earliest headlines, but none that is `Importance.KEY`."""
+
+
+def fold(
+    steps: Sequence[Moment], *, key_steps: Sequence[int], loop: int | None, captions: Sequence[Caption]
+) -> tuple[Chapter, ...]:
+    """Return the chapters of a run.
+
+    Args:
+        steps: The moments after the initial one.
+        key_steps: The indexes of steps that must appear, if necessary with their own summary.
+        loop: The index at which the steps that repeat forever begin.
+        captions: The author's phases, which become the chapters if there are any.
+    """
+    by_step = [_headlines(step, is_key=index in key_steps) for index, step in enumerate(steps)]
+    loop_start = len(steps) if loop is None else loop
+    _drop_superseded(by_step, {loop_start, *(caption.start for caption in captions)})
+    if captions:
+        spans = captioned_spans(captions, len(steps))
+    else:
+        if sum(map(bool, by_step)) + (loop_start < len(steps)) > MAX_CHAPTERS:
+            by_step = [[item for item in items if item.importance > Importance.MINOR] for items in by_step]
+        spans = [(*span, "") for span in pairwise(_boundaries(by_step, loop_start))] or [(0, 0, "")]
+    chapters = []
+    for start, end, caption in spans:
+        headlines = [item for items in by_step[start:end] for item in items]
+        title = Identifier(caption) if caption else _title(headlines) if end else say("the beginning")
+        is_complete = not caption and title == _sentence(headlines)
+        details = () if is_complete else _clauses(headlines)
+        chapters.append(Chapter(start, end, title, details, repeats=end > loop_start))
+    return tuple(chapters)
+
+
+def captioned_spans(captions: Sequence[Caption], length: int) -> list[tuple[int, int, str]]:
+    """Return the start, end and caption of each phase of a script. Steps before the first have none."""
+    starts = [*([(0, "")] if captions[0].start else []), *((item.start, item.text) for item in captions)]
+    return [(start, end, text) for (start, text), (end, _) in pairwise([*starts, (length, "")])]
+
+
+def chapter_label(index: int, count: int) -> str:
+    """Return ``a``, ``b`` and so on, or numbers if the letters do not suffice."""
+    return chr(ord("a") + index) if count <= 26 else str(index + 1)
+
+
+def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
+    headlines = [*(step.headlines or ())]
+    if not is_key:
+        return headlines
+    return [evolve(item, importance=Importance.KEY) for item in headlines or [Headline(step.summary)]]
+
+
+def _drop_superseded(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:
+    final = set[str]()
+    for index in reversed(range(len(by_step))):
+        if any(item.importance is Importance.KEY for item in by_step[index]):
+            final.clear()
+        final.update(item.text for item in by_step[index] if not item.is_provisional)
+        by_step[index] = [item for item in by_step[index] if not (item.is_provisional and item.text in final)]
+        if index in phase_starts:
+            final.clear()
+
+
+def _boundaries(by_step: Sequence[Sequence[Headline]], loop_start: int) -> list[int]:
+    """End a chapter after each step with headlines, then join the neighbours with the shortest title."""
+    fixed = {0, loop_start, len(by_step)}
+    boundaries = set(fixed)
+    for start, end in pairwise(sorted(fixed)):
+        # Routine steps at the end belong to the last chapter.
+        boundaries.update([index + 1 for index in range(start, end) if by_step[index]][:-1])
+    result = sorted(boundaries)
+
+    def joined_length(index: int) -> int:
+        span = by_step[result[index - 1] : result[index + 1]]
+        return len(_sentence([item for items in span for item in items]))
+
+    while len(result) - 1 > MAX_CHAPTERS:
+        movable = (index for index, boundary in enumerate(result) if boundary not in fixed)
+        del result[min(movable, key=joined_length)]
+    return result
+
+
+def _title(headlines: Sequence[Headline]) -> str:
+    if not headlines:
+        return say("routine steps only")
+    kept = list(headlines)
+    for headline in sorted(headlines[:-1], key=lambda item: item.importance):
+        if len(_sentence(kept)) > MAX_TITLE_LENGTH and headline.importance < Importance.KEY:
+            kept.remove(headline)
+    omitted = len(headlines) - len(kept)
+    return say("{} (and {} more)", _sentence(kept), omitted) if omitted else _sentence(kept)
+
+
+def _sentence(headlines: Sequence[Headline]) -> str:
+    return joined("; ", _clauses(headlines))
+
+
+def _clauses(headlines: Sequence[Headline]) -> tuple[str, ...]:
+    clauses = list[str]()
+    for subject, group in groupby(headlines, key=lambda item: item.subject):
+        texts = [item.text for item in group]
+        clauses += [say("{}: {}", subject, joined(", ", texts))] if subject else texts
+    return tuple(clauses)

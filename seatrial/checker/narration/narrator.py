@@ -1,0 +1,263 @@
+"""Build the `Narrative` of a trace by re-executing its run.
+
+For a mutant, this also records the rule's deviations and runs the correct protocol on the same actions.
+"""
+
+from collections.abc import Iterator, Sequence
+from functools import cache, partial
+from typing import Any
+
+from attrs import asdict, evolve, frozen
+
+from seatrial.checker.monitoring.deviation import Deviation
+from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
+from seatrial.checker.monitoring.source import correct_and_mutated
+from seatrial.checker.narration.description import Describer, parts_of
+from seatrial.checker.narration.divergence import DescribedRun, divergence_of, prevented_in
+from seatrial.checker.narration.flights import FlightTracker
+from seatrial.checker.narration.folding import fold
+from seatrial.checker.narration.narrative import Chapter, Moment, Narrative, PropertyStatus
+from seatrial.checker.reproduction import reproducing_command
+from seatrial.checker.search.inspection import Inspector, goal_argument
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.replay import Replay
+from seatrial.core.encoding import contains_value
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.process import Message, ProcessId
+from seatrial.core.property import Property, PropertyKind
+from seatrial.core.rule import Mutant
+from seatrial.core.system import Action, GlobalState, System
+from seatrial.registry.catalogue import find_mutant
+from seatrial.support.text import say
+
+
+def narrate(replayed: Replay) -> Narrative:
+    """Return the narrative of a replayed trace."""
+    trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
+    parameters = scenario.complete(trace.parameters)
+    prop = next(
+        (candidate for candidate in scenario.all_properties if candidate.name == trace.property), None
+    )
+    describer = Describer(scenario)
+    narrator = Narrator(describer, scenario.properties, prop if isinstance(prop, LivenessProperty) else None)
+    states, mutant_fields = states_of(replayed.system, replayed.run), dict[str, Any]()
+    if trace.mutant is None:
+        moments, flights = narrator.describe_run(replayed.system, replayed.run)
+    else:
+        mutant = find_mutant(scenario, trace.mutant)[0]
+        mutated, monitor = build_system(scenario, parameters, mutant)
+        correct = scenario.build(parameters, None)
+        moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
+        mutant_fields = {
+            **_describe_mutant(mutant),
+            "divergence": divergence_of(
+                describer, narrator.describe_run, correct, replayed.run, states, (moments, flights)
+            ),
+        }
+        if trace.loop is not None and reproduces and monitor is not None:
+            mutant_fields["prevented"] = tuple(
+                prevented_in(correct, mutated, monitor, replayed.run, trace.loop)
+            )
+    chapters: tuple[Chapter, ...] = ()
+    if scenario.description.is_folded and replayed.run:
+        divergence = mutant_fields.get("divergence")
+        faulty = divergence.at - 1 if divergence else None
+        chapters = chapters_of(replayed, moments[1:], faulty, trace.loop if reproduces else None)
+    return Narrative(
+        id=trace.id,
+        scenario=trace.scenario,
+        scenario_summary=scenario.summary,
+        parameters=scenario.display_values(parameters),
+        property=trace.property,
+        property_description=prop.description
+        if prop
+        else ""
+        if trace.property == SCRIPTED
+        else say("In every state, some action is enabled."),
+        property_cites=prop.cites if prop else "",
+        property_kind=replayed.kind,
+        message=trace.finding,
+        timeline=tuple(scenario.description.timeline([state.locals for state in states])),
+        reproduces=reproduces,
+        stale_reason=replayed.why_gone,
+        undetermined=replayed.undetermined,
+        processes=tuple(map(describer.process, replayed.system.processes)),
+        moments=moments,
+        flights=flights,
+        loop=trace.loop if reproduces else None,
+        returns=trace.returns,
+        fair=trace.fair,
+        find_command=cache(partial(reproducing_command, replayed)),
+        chapters=chapters,
+        title=trace.title,
+        captions=trace.captions,
+        **explanations(replayed, replayed.run, states),
+        **mutant_fields,
+    )
+
+
+def chapters_of(
+    replayed: Replay, steps: Sequence[Moment], faulty: int | None, loop: int | None
+) -> tuple[Chapter, ...]:
+    """Fold a run or its slice. The step at index `faulty` is always kept, and so is one that ends it."""
+    key_steps = [] if faulty is None else [faulty]
+    if loop is None and replayed.trace.property != SCRIPTED:
+        key_steps.append(len(steps) - 1)
+    return fold(steps, key_steps=key_steps, loop=loop, captions=replayed.trace.captions)
+
+
+def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[GlobalState]) -> dict[str, Any]:
+    """Return the fields of a `Narrative` or a summary that explain the outcome. `run` may be a slice."""
+    trace, describer, explanation, cause = replayed.trace, Describer(replayed.scenario), "", ""
+    if replayed.finding is not None:
+        explanation = describer.explain_violation(trace.property, states, run)
+        if trace.loop is not None and trace.fair:  # without fairness, a run may stop for no reason
+            length = len(replayed.run) - trace.loop
+            cause = describer.explain_stall(trace.property, states[len(run) - length :])
+    return {
+        "explanation": explanation or cause,
+        "cause": cause,
+        "headline": describer.reword(trace.finding),
+        "initial_faults": describer.initial_faults(replayed.system),
+        "named": describer.named_in(trace.finding, replayed.system.processes),
+    }
+
+
+def _describe_mutant(mutant: Mutant) -> dict[str, Any]:
+    """Return the `Narrative` fields that describe a mutant."""
+    correct, mutated = correct_and_mutated(mutant)
+    return {
+        "mutant": mutant.name,
+        # An inherited docstring describes the protocol, not the bug.
+        "bug": mutant.description if mutant.protocol.__doc__ else "",
+        "bug_cites": mutant.cites,
+        "rule": mutant.rule,
+        "rule_description": correct.description,
+        "rule_cites": correct.cites,
+        "correct_source": correct.lines,
+        "mutated_source": mutated.lines,
+    }
+
+
+@frozen
+class Narrator:
+    """Describes runs of a scenario, tracking its safety properties and at most one liveness property."""
+
+    describer: Describer
+    properties: tuple[Property, ...]
+    liveness: LivenessProperty | None = None
+
+    def describe_run(
+        self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
+    ) -> DescribedRun:
+        """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
+        states, flights = states_of(system, run), FlightTracker(self.describer.label)
+        first_visit, moments = dict[GlobalState, int](), list[Moment]()
+        for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
+            before = states[max(number - 1, 0)]
+            local_states = zip(system.processes, state.locals, before.locals, strict=True)
+            moment = Moment(
+                number=number,
+                description=say("the beginning"),
+                kind="initial",
+                actors=(),
+                states=tuple(self.describer.state(*local) for local in local_states),
+                statuses=statuses,
+                cuts=self.describer.cuts(state.locals),
+                same_as=first_visit.get(state),
+                picture=self.describer.picture(state.locals),
+            )
+            first_visit.setdefault(state, number)
+            if number:
+                action = run[number - 1]
+                message_status = self.describer.message_status(action)
+                effects = _StepEffects(system, before, action, message_status, monitor)
+                actors, others = self._split_participants(effects)
+                events = flights.record_step(number, before, state, action, message_status, effects.sends)
+                moment = evolve(
+                    moment,
+                    description=self.describer.reword(str(action)),
+                    headlines=self.describer.headlines(before, state, action),
+                    summary=self.describer.reword(
+                        self.describer.delivery(
+                            action, system, before, state, [message for _, message in effects.sends]
+                        )
+                    ),
+                    kind=action.kind,
+                    actors=actors,
+                    others=others,
+                    deviations=tuple(map(self.describer.deviation, dict.fromkeys(effects.deviations))),
+                    **asdict(events),
+                )
+            else:
+                moment = evolve(moment, sent=flights.record_initial(state.messages))
+            moments.append(moment)
+        return tuple(moments), tuple(flights.all.values())
+
+    def _split_participants(self, effects: "_StepEffects") -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """Return `Moment.actors` and `Moment.others`."""
+        background = [
+            process for process in effects.participants if self.describer.process(process).background
+        ]
+        foreground = [process for process in effects.participants if process not in background]
+        actors = [process for process in foreground if process in effects.active]
+        if not actors:
+            actors = background if effects.by_network else foreground or background
+        return tuple(actors), tuple(process for process in effects.participants if process not in actors)
+
+    def _statuses(self, states: Sequence[GlobalState]) -> Iterator[tuple[PropertyStatus, ...]]:
+        """Yield the status of the properties in each state of a run."""
+        inspector = Inspector(self.properties)
+        by_name = {
+            prop.name: PropertyStatus(prop.name, prop.kind, not prop.is_witness) for prop in self.properties
+        }
+        for number, state in enumerate(states):
+            messages = dict[str, str]()
+            for observation in (
+                *inspector.of_step(states[max(number - 1, 0)], state),
+                *inspector.of_state(state),
+            ):
+                messages.setdefault(observation.prop.name, self.describer.reword(observation.message))
+            for name, message in messages.items():
+                old = by_name[name]
+                since = number if old.since is None else old.since
+                by_name[name] = evolve(
+                    old, holds=old.kind is PropertyKind.SOMETIMES, message=message, since=since
+                )
+            statuses = tuple(by_name.values())
+            if self.liveness is not None:
+                prop = self.liveness
+                unmet = prop.unmet_goal(goal_argument(prop, state.locals))
+                statuses += (PropertyStatus(prop.name, prop.kind, unmet is None, unmet),)
+            yield statuses
+
+
+class _StepEffects:
+    """The participants, sent messages and rule deviations of one action."""
+
+    def __init__(
+        self,
+        system: System,
+        state: GlobalState,
+        action: Action,
+        message_status: str | None,
+        monitor: RuleMonitor | None,
+    ) -> None:
+        self.by_network = message_status == "lost"
+        self.participants = tuple(
+            dict.fromkeys(process for process, _ in action.parts if process != action.bookkeeper)
+        )
+        self.active = set[ProcessId]()
+        self.sends = list[tuple[ProcessId, Message]]()
+        self.deviations = list[Deviation]()
+        for part, deviations in parts_of(system, state, action, monitor):
+            assert part.outcome is not None, f"not enabled: {action}"
+            sends = part.outcome.sends
+            self.deviations += deviations
+            self.sends += [(part.process, message) for message in sends]
+            # Losses and duplicates are attributed to the network, whichever process executes them.
+            self.by_network |= message_status == "duplicated" and action.message in sends
+            receives = action.message is not None and contains_value(part.event, action.message)
+            if part.outcome.local != part.local or ((receives or sends) and not self.by_network):
+                self.active.add(part.process)

@@ -1,0 +1,1 @@
+"""The objects and requests of the Kubernetes API."""

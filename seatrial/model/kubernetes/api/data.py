@@ -1,0 +1,87 @@
+"""etcd's key-value data: the latest value of each key, and a revision that every write increments.
+
+A deleted key leaves a tombstone, so that watches report the deletion. Compaction is not modelled.
+"""
+
+from collections.abc import Iterable
+from functools import lru_cache
+from typing import TypeVar
+
+from attrs import frozen
+
+from seatrial.core.process import replace
+from seatrial.model.kubernetes.api.objects import Key, Pod, Value, describe_deletion
+from seatrial.support.text import joined, say
+
+V = TypeVar("V")
+
+CACHE_SIZE = 1 << 12
+"""The number of writes to memoize. Most members apply the same writes to the same data."""
+
+
+@frozen(cache_hash=True)
+class Item:
+    """A key, its value (None for a tombstone) and the revision of its last modification."""
+
+    key: Key
+    value: Value | None
+    revision: int
+
+    def __str__(self) -> str:
+        return say("{} @{}", self.value or describe_deletion(self.key), self.revision)
+
+
+@frozen(cache_hash=True)
+class Data:
+    """The contents of etcd at one revision."""
+
+    revision: int = 0
+    items: frozenset[Item] = frozenset()
+
+    def find(self, key: Key) -> Item | None:
+        """Return the item for a key, or None if it is absent or deleted."""
+        for item in self.items:
+            if item.key == key:
+                return None if item.value is None else item
+        return None
+
+    def pod(self, name: str) -> Pod | None:
+        """Return the pod of that name, if there is one."""
+        item = self.find(("pod", name))
+        return item.value if item is not None and isinstance(item.value, Pod) else None
+
+    def put(self, key: Key, value: Value | None) -> "Data":
+        """Return the data after a write. A new pod gets its creation revision as its UID."""
+        return _apply_write(self, key, value)
+
+    def values(self, kind: type[V]) -> tuple[V, ...]:
+        """Return the stored values of a class, in the order of their keys."""
+        return values_in(self.items, kind)
+
+    def __str__(self) -> str:
+        items = joined(", ", sorted(map(str, self.items)))
+        return say("revision {}: {}", self.revision, items or "empty")
+
+
+@lru_cache(CACHE_SIZE)
+def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
+    revision = data.revision + 1
+    if isinstance(value, Pod) and not value.uid:
+        value = replace(value, uid=revision)
+    others = frozenset(item for item in data.items if item.key != key)
+    return Data(revision, others | {Item(key, value, revision)})
+
+
+def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
+    """Return the values of a class among items, in the order of their keys."""
+    return tuple(
+        item.value for item in sorted(items, key=lambda item: item.key) if isinstance(item.value, kind)
+    )
+
+
+def data_of(values: Iterable[Value]) -> Data:
+    """Return the data that results from writing `values` in order."""
+    data = Data()
+    for value in values:
+        data = data.put(value.key, value)
+    return data

@@ -1,0 +1,115 @@
+"""Build list responses that contain only the objects and fields that a client's role reads.
+
+Omitting the rest keeps the state space small.
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from seatrial.core.process import replace
+from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.grants import LEASE_OF
+from seatrial.model.kubernetes.api.objects import (
+    BarePod,
+    Endpoints,
+    Lease,
+    Node,
+    NodeName,
+    Pod,
+    Role,
+    Thing,
+    UnreadyPod,
+)
+from seatrial.model.kubernetes.api.requests import Listing
+from seatrial.model.kubernetes.rules import Kubernetes
+
+VERSIONED_KINDS = (Lease, Endpoints)
+"""Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""
+
+
+def listing_for(
+    role: Role,
+    node: NodeName | None,
+    data: Data,
+    *,
+    session: int = 0,
+    is_cached: bool = False,
+    revision: int = 0,
+    rules: Kubernetes | None = None,
+) -> Listing:
+    """Return the list response for a client with the given role and node.
+
+    The ReplicaSet controller reads the status of pods only if there are more than `rules` ask for.
+    """
+    items = frozenset(
+        Item(item.key, visible, item.revision if isinstance(visible, VERSIONED_KINDS) else 0)
+        for item in data.items
+        if (visible := _project(role, node, item.value)) is not None
+    )
+    if role is Role.REPLICA_SET and rules is not None and not rules.as_released:
+        items = _with_status(items, data) if _has_surplus(rules, data) else items
+    return Listing(items, session, is_cached, revision)
+
+
+def _has_surplus(rules: Kubernetes, data: Data) -> bool:
+    return sum(not pod.deleting and not isinstance(pod, BarePod) for pod in data.values(Pod)) > rules.replicas
+
+
+def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:
+    """Add the node, phase and readiness of each pod that is not terminating."""
+    unreachable = {node.name for node in data.values(Node) if node.tainted}
+    detailed = {
+        pod.key: (UnreadyPod if pod.address and pod.node in unreachable else Pod)(
+            pod.name, pod.uid, pod.node, pod.address
+        )
+        for pod in data.values(Pod)
+        if not pod.deleting
+    }
+    return frozenset(replace(item, value=detailed.get(item.key, item.value)) for item in items)
+
+
+def _project(role: Role, node: NodeName | None, value: Any) -> Any:
+    if isinstance(value, Lease):
+        is_own_lease = value.name == LEASE_OF.get(role)
+        return (
+            value
+            if is_own_lease or (role is Role.NODE_LIFECYCLE and value.name not in LEASE_OF.values())
+            else None
+        )
+    projection = PROJECTIONS.get((role, Node if isinstance(value, Node) else type(value)))
+    return None if projection is None else projection(value, node)
+
+
+def _local_pod(pod: Pod, node: NodeName | None) -> Pod | None:
+    return replace(pod, evicted=False) if pod.node == node else None
+
+
+def _placement_fields(pod: Pod, _: NodeName | None) -> Pod:
+    return replace(pod, address=None, evicted=False)
+
+
+def _replica_fields(pod: Pod, _: NodeName | None) -> Pod:
+    return Pod(pod.name, pod.uid, deleting=pod.deleting)
+
+
+def _all_fields(value: Any, _: NodeName | None) -> Any:
+    return value
+
+
+PROJECTIONS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
+    (Role.KUBELET, Pod): _local_pod,
+    (Role.KUBELET, BarePod): _local_pod,
+    (Role.SCHEDULER, Pod): _placement_fields,
+    (Role.SCHEDULER, BarePod): _placement_fields,
+    (Role.SCHEDULER, Node): _all_fields,
+    (Role.REPLICA_SET, Pod): _replica_fields,
+    (Role.STATEFUL_SET, Pod): _replica_fields,
+    (Role.NODE_LIFECYCLE, Node): _all_fields,
+    (Role.NODE_LIFECYCLE, Pod): _placement_fields,
+    (Role.NODE_LIFECYCLE, BarePod): _placement_fields,
+    (Role.ENDPOINTS, Pod): _all_fields,
+    (Role.ENDPOINTS, Node): _all_fields,
+    (Role.ENDPOINTS, Endpoints): _all_fields,
+    (Role.PROXY, Endpoints): _all_fields,
+    (Role.USER, Thing): _all_fields,
+}

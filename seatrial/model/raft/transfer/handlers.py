@@ -1,0 +1,103 @@
+"""Event handlers for leadership transfer. Other events go to the handlers of basic Raft."""
+
+from typing import cast
+
+from seatrial.core.process import Event, Message, Outcome, Receive, replace
+from seatrial.model.raft import handlers
+from seatrial.model.raft.elections import (
+    adopt_newer_term,
+    on_election_timeout,
+    on_request_vote,
+    start_election,
+)
+from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout
+from seatrial.model.raft.messages import Payload, RequestVote
+from seatrial.model.raft.state import Server, ServerId
+from seatrial.model.raft.transfer.rules import Transfer
+from seatrial.model.raft.transfer.state import (
+    SendTimeoutNow,
+    TimeoutNow,
+    TransferRequest,
+    TransferServer,
+    TransferTimeout,
+    TransferVote,
+)
+
+
+def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
+    """Handle an event, and end the transfer of a server that no longer leads. Return None if disabled."""
+    commit_index = 0 if server.volatile is None else server.volatile.commit_index
+    outcome = _dispatch(rules.in_force(server.durable.log, commit_index), server, event)
+    if outcome is None or outcome.local.leads():
+        return outcome
+    return replace(outcome, local=_end_transfer(outcome.local))
+
+
+def _dispatch(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
+    match event:
+        case TransferRequest(target):
+            return on_transfer_request(rules, server, target)
+        case SendTimeoutNow(peer):
+            return on_send_timeout_now(rules, server, peer)
+        case TransferTimeout():
+            return None if server.transferee is None else Outcome(_end_transfer(server))
+        case ClientRequest() | ChangeRequest() if (
+            server.transferee and not rules.takes_requests_during_transfer()
+        ):
+            return None
+        case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
+            return on_receive(rules, server, ServerId(source), payload)
+        case _:
+            return handlers.react(rules, server, event)
+
+
+def on_transfer_request(rules: Transfer, server: TransferServer, target: ServerId) -> Outcome | None:
+    if not server.leads() or server.transferee is not None or not rules.may_transfer_to(server.id, target):
+        return None
+    return Outcome(replace(server, transferee=target))
+
+
+def on_send_timeout_now(rules: Transfer, server: TransferServer, peer: ServerId) -> Outcome | None:
+    progress = server.progress_of(peer)
+    if progress is None or server.transferee != peer or server.timeout_now_sent:
+        return None
+    if not rules.is_caught_up(progress.match_index, server.durable.log):
+        return None
+    message = Message(server.id, peer, TimeoutNow(server.durable.current_term))
+    return Outcome(replace(server, timeout_now_sent=True), (message,))
+
+
+def on_receive(
+    rules: Transfer, server: Server, sender: ServerId, payload: TimeoutNow | TransferVote
+) -> Outcome | None:
+    volatile = server.volatile
+    if volatile is None:
+        return None
+    if rules.ignores(cast("Payload", payload), volatile.role, volatile.leader, server.durable.current_term):
+        return Outcome(server)
+    server = adopt_newer_term(rules, server, payload.term)
+    if isinstance(payload, TransferVote):
+        return on_request_vote(rules, server, sender, payload)
+    return on_timeout_now(rules, server, payload)
+
+
+def on_timeout_now(rules: Transfer, server: Server, request: TimeoutNow) -> Outcome | None:
+    role, current_term = server.running().role, server.durable.current_term
+    if not rules.obeys_timeout_now(request.term, current_term, role) or not rules.may_stand(server.id, role):
+        return Outcome(server)
+    if not rules.skips_pre_vote():
+        return on_election_timeout(rules, server, ElectionTimeout())
+    outcome = start_election(rules, server)
+    return Outcome(outcome.local, tuple(map(_flagged, outcome.sends)))
+
+
+def _flagged(message: Message) -> Message:
+    """Mark a RequestVote as part of a transfer."""
+    request = message.payload
+    if not isinstance(request, RequestVote):
+        return message
+    return replace(message, payload=TransferVote(request.term, request.last_log_index, request.last_log_term))
+
+
+def _end_transfer(server: TransferServer) -> TransferServer:
+    return replace(server, transferee=None, timeout_now_sent=False)

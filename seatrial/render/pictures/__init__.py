@@ -1,0 +1,1 @@
+"""Draw states as SVG fragments, for figures and pages."""

@@ -1,0 +1,200 @@
+"""Rectangular pieces of a figure that know their size, and so can be arranged without overlapping."""
+
+import re
+from collections.abc import Iterable, Iterator
+from xml.etree.ElementTree import Element, fromstring, indent, tostring
+
+from attrs import frozen
+
+from seatrial.render.pictures.measure import printable, text_width, wrap
+from seatrial.render.pictures.style import FONTS, INK, apply_style
+
+TITLE, NORMAL, SMALL = 19, 15, 13
+"""Font sizes, in pixels."""
+
+LINE_HEIGHT = 1.3
+MARGIN = 16
+
+COORDINATES = {
+    "text": ("x", "y"),
+    "rect": ("x", "y"),
+    "line": ("x1", "y1", "x2", "y2"),
+    "circle": ("cx", "cy"),
+    "title": (),
+}
+
+
+@frozen
+class Block:
+    """SVG elements within a rectangle whose top left corner is the origin."""
+
+    width: float = 0
+    height: float = 0
+    elements: tuple[Element, ...] = ()
+
+    def at(self, x: float, y: float) -> "Block":
+        """Return the block moved right and down. Its size includes the offset."""
+        if not (x or y) or not self.elements:
+            return Block(self.width + x, self.height + y, self.elements)
+        moved = Element("g", transform=f"translate({_number(x)} {_number(y)})")
+        moved.extend(self.elements)
+        return Block(self.width + x, self.height + y, (moved,))
+
+    def grouped(self, kind: str, step: int | None = None) -> "Block":
+        """Return the block as a group with a class, and the number of the step that it belongs to."""
+        group = Element("g", {"class": kind} | ({} if step is None else {"data-at": str(step)}))
+        group.extend(self.elements)
+        return Block(self.width, self.height, (group,))
+
+
+Legend = Iterable[tuple[Block, str]]
+"""Samples and their meanings."""
+
+
+def _number(value: float) -> str:
+    return f"{value:.1f}".removesuffix(".0")
+
+
+def _element(tag: str, kind: str, **attributes: float | str) -> Element:
+    values = {
+        name.replace("_", "-"): value if isinstance(value, str) else _number(value)
+        for name, value in attributes.items()
+    }
+    return Element(tag, {"class": kind, **values} if kind else values)
+
+
+def text(content: str, width: float, size: float = NORMAL, kind: str = "", *, centred: bool = False) -> Block:
+    """Wrap text to a width. `kind` has class names from `style`. Centred text takes the whole width."""
+    is_bold = "bold" in kind.split()
+    lines, elements = wrap(content, width, size, is_bold=is_bold), []
+    for index, line in enumerate(lines):
+        element = _element("text", kind, y=size * (1 + LINE_HEIGHT * index), font_size=size)
+        if centred:
+            element.attrib |= {"x": _number(width / 2), "text-anchor": "middle"}
+        element.text = line
+        elements.append(element)
+    widest = max((text_width(line, size, is_bold=is_bold) for line in lines), default=0)
+    return Block(width if centred else widest, size * LINE_HEIGHT * len(lines), tuple(elements))
+
+
+def rectangle(width: float, height: float, kind: str, **attributes: float | str) -> Block:
+    """Draw a rectangle."""
+    return Block(width, height, (_element("rect", kind, width=width, height=height, **attributes),))
+
+
+def line(x1: float, y1: float, x2: float, y2: float, kind: str) -> Block:
+    """Draw a straight line."""
+    return Block(max(x1, x2), max(y1, y2), (_element("line", kind, x1=x1, y1=y1, x2=x2, y2=y2),))
+
+
+def cross(width: float, height: float, kind: str) -> Block:
+    """Draw both diagonals of a rectangle."""
+    return overlay(line(0, 0, width, height, kind), line(0, height, width, 0, kind))
+
+
+def circle(x: float, y: float, radius: float, kind: str) -> Block:
+    """Draw a circle around a point."""
+    return Block(x + radius, y + radius, (_element("circle", kind, cx=x, cy=y, r=radius),))
+
+
+def markup(source: str, width: float, height: float) -> Block:
+    """Parse the output of a template macro."""
+    return Block(width, height, tuple(fromstring(f"<g>{source}</g>")))  # noqa: S314  # escaped by the template
+
+
+def overlay(*blocks: Block) -> Block:
+    """Draw blocks over each other, the last one on top."""
+    return Block(
+        max((block.width for block in blocks), default=0),
+        max((block.height for block in blocks), default=0),
+        tuple(element for block in blocks for element in block.elements),
+    )
+
+
+def stack(blocks: Iterable[Block], gap: float = 0) -> Block:
+    """Place blocks below each other, skipping empty ones."""
+    placed: list[Block] = []
+    for block in blocks:
+        if block.height:
+            placed.append(block.at(0, placed[-1].height + gap if placed else 0))
+    return overlay(*placed)
+
+
+def beside(blocks: Iterable[Block], gap: float = 0, *, centred: bool = False) -> Block:
+    """Place blocks from left to right, aligned at their tops or their centres."""
+    shown, placed = [block for block in blocks if block.width], list[Block]()
+    height = max((block.height for block in shown), default=0)
+    for block in shown:
+        x = placed[-1].width + gap if placed else 0
+        placed.append(block.at(x, (height - block.height) / 2 if centred else 0))
+    return overlay(*placed)
+
+
+def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, centred: bool = True) -> Block:
+    """Place blocks from left to right, in as many rows as the width requires."""
+    rows: list[list[Block]] = [[]]
+    for block in blocks:
+        if rows[-1] and sum(other.width + gap for other in rows[-1]) + block.width > width + 0.1:
+            rows.append([])
+        rows[-1].append(block)
+    return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
+
+
+def draw_legend(entries: Legend, width: float) -> Block:
+    """Draw samples with their meanings, in as many rows as the width requires."""
+    pairs = (
+        beside((sample, text(meaning, width - 60, SMALL)), 6, centred=True) for sample, meaning in entries
+    )
+    return flow(pairs, width, 16, 4).grouped("legend")
+
+
+def document(content: Block, title: str, language: str, *, has_classes: bool = True) -> str:
+    """Return a block as an SVG file, with a margin and an opaque background.
+
+    Without classes, the style sheet of a page that embeds it cannot restyle it by accident, and the file
+    needs no groups, which makes it smaller.
+    """
+    width, height = round(content.width + 2 * MARGIN), round(content.height + 2 * MARGIN)
+    root = _element(
+        "svg",
+        "",
+        xmlns="http://www.w3.org/2000/svg",
+        width=width,
+        height=height,
+        viewBox=f"0 0 {width} {height}",
+        role="img",
+        font_family=FONTS,
+        fill=INK,
+    )
+    root.set("xml:lang", language)  # selects the regional forms of Chinese characters
+    name = Element("title")
+    name.text = printable(title)
+    root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
+    apply_style(root)
+    if not has_classes:
+        root.set("font-size", str(SMALL))
+        root[:] = [leaf for child in root for leaf in _flattened(child, 0, 0)]
+    indent(root, space="")
+    return tostring(root, encoding="unicode")
+
+
+def _flattened(element: Element, x: float, y: float) -> Iterator[Element]:
+    """Yield the shapes in an element at their final positions, without classes and default values."""
+    attributes = {
+        name: value
+        for name, value in element.items()
+        if name != "class" and (name, value) not in {("font-size", str(SMALL)), ("rx", "0")}
+    }
+    if element.tag == "g" and attributes.keys() <= {"transform"}:
+        right, down = map(float, re.findall(r"[-\d.]+", attributes.get("transform", "0 0")))
+        for child in element:
+            yield from _flattened(child, x + right, y + down)
+        return
+    for name in COORDINATES.get(element.tag, ()):
+        attributes[name] = _number(float(attributes.get(name, 0)) + (x if "x" in name else y))
+    if element.tag not in COORDINATES:
+        attributes["transform"] = f"translate({_number(x)} {_number(y)})"
+    leaf = Element(element.tag, attributes)
+    leaf.text = element.text
+    leaf.extend(element)
+    yield leaf

@@ -1,0 +1,246 @@
+"""Draw a `Picture`: rows of hosts, the wires between them, and what changed since an earlier picture."""
+
+from collections.abc import Iterator, Sequence
+
+from attrs import evolve, frozen
+
+from seatrial.core.picture import Fact, Host, Part, Picture, Wire
+from seatrial.render.language import localize
+from seatrial.render.pictures.blocks import (
+    NORMAL,
+    SMALL,
+    Block,
+    beside,
+    circle,
+    cross,
+    flow,
+    line,
+    overlay,
+    rectangle,
+    stack,
+    text,
+)
+from seatrial.render.pictures.measure import text_width
+from seatrial.support.text import clauses, say
+
+MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 148, 220
+GAP, INSET, HEADER = 8, 5, 22
+WIRE = 14
+"""The length of the wire from a host to the line that joins its row."""
+
+STAR = "★"
+
+
+def picture_width(picture: Picture) -> float:
+    """Return the width that a picture needs."""
+    return max(MIN_WIDTH, max(map(len, picture.rows), default=0) * (MIN_HOST_WIDTH + GAP) - GAP)
+
+
+def draw_pictures(
+    pictures: Sequence[Picture], previous: Picture | None, language: str, width: float = 0
+) -> list[Block]:
+    """Draw successive states, with their rows level, and mark what differs from the state before each."""
+    width = max([width, *map(picture_width, pictures)])
+    painters = [
+        _Painter(picture, before, width, language)
+        for picture, before in zip(pictures, [previous, *pictures], strict=False)
+    ]
+    heights = [painter.heights() for painter in painters]
+    if len({len(row) for row in heights}) == 1:
+        heights = [list(map(max, zip(*heights, strict=True)))] * len(painters)
+    return [painter.draw(rows) for painter, rows in zip(painters, heights, strict=True)]
+
+
+def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple[Block, str]]:
+    """Yield a sample and the meaning of each symbol in the pictures that is not labelled in place."""
+    hosts = [host for picture in pictures for row in picture.rows for host in row]
+    parts, first = [part for host in hosts for part in host.parts], pictures[0]
+    shapes = {part.shape for part in parts}
+    entries = (
+        (any(part.stands_out for part in parts), text(STAR, 20, SMALL), first.star),
+        ("workload" in shapes, rectangle(26, 14, "part workload", rx=7), first.workload),
+        ("absent" in shapes, rectangle(26, 14, "part absent", rx=7), first.absent),
+        (
+            any("unused" in {host.above, host.below} for host in hosts),
+            line(0, 1, 26, 1, "idle"),
+            say("unused link"),
+        ),
+        (any(host.is_cut_off for host in hosts), cross(10, 10, "cross"), say("cut link")),
+        (
+            len({*pictures}) > 1,
+            _marked(rectangle(26, 14, "part fresh")).at(0, 2),
+            say("just changed"),
+        ),
+    )
+    return ((sample, localize(meaning, language)) for is_used, sample, meaning in entries if is_used)
+
+
+@frozen
+class _Painter:
+    picture: Picture
+    previous: Picture | None
+    width: float
+    language: str
+
+    def heights(self) -> list[float]:
+        """Return the least height of each row."""
+        return [max(self._host(host, self._width(row)).height for host in row) for row in self.picture.rows]
+
+    def draw(self, heights: Sequence[float]) -> Block:
+        rows, blocks = self.picture.rows, list[Block]()
+        for index, (row, height) in enumerate(zip(rows, heights, strict=True)):
+            hosts = beside((self._host(host, self._width(row), height) for host in row), GAP)
+            following = rows[index + 1] if index + 1 < len(rows) else ()
+            blocks += (hosts.at((self.width - hosts.width) / 2, 0), self._wires(row, following))
+        facts = stack(map(self._fact, self.picture.facts), 2)
+        return overlay(stack((stack(blocks), facts), 6), Block(self.width)).grouped("picture")
+
+    def _width(self, row: Sequence[Host]) -> float:
+        is_wide = len(row) == 1 and (not row[0].parts or _has_columns(row[0]))
+        widest = self.width if is_wide else MAX_HOST_WIDTH
+        return min(widest, (self.width + GAP) / len(row) - GAP)
+
+    def _text(self, message: str, width: float, size: float = SMALL, kind: str = "") -> Block:
+        return text(localize(message, self.language), width, size, kind)
+
+    def _before(self, host: Host) -> Host:
+        """Return a host as it was in the previous picture, or itself if there is none."""
+        rows = self.previous.rows if self.previous else ()
+        return next((old for row in rows for old in row if old.name == host.name), host)
+
+    def _host(self, host: Host, width: float, height: float = 0) -> Block:
+        old, inner = self._before(host), width - 2 * INSET
+        is_changed = (old.is_down, old.is_cut_off, old.note) != (host.is_down, host.is_cut_off, host.note)
+        if not host.parts and not host.is_down:
+            return self._label(host, width, is_changed=is_changed)
+        header = self._header(host, width)
+        note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()
+        column = (inner - GAP) / 2 if width > MAX_HOST_WIDTH else inner
+        parts = flow(self._parts(host, old, column), inner, GAP, 3, centred=False)
+        body = stack((note, parts), 3).at(INSET, header.height + 3)
+        height = max(height, body.height + INSET)
+        kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
+        box = overlay(rectangle(width, height, kind), header, body)
+        return (_marked(box) if is_changed else box).grouped("machine")
+
+    def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
+        """Draw a host without parts on one line."""
+        name = self._text(host.name, width - 2 * GAP, SMALL, "bold")
+        content = beside((name, self._text(host.note, width - name.width - 3 * GAP)), GAP).at(GAP, 2)
+        kind = "host fresh" if is_changed else "host"
+        box = overlay(rectangle(content.width + GAP, content.height + 3, kind), content)
+        return (_marked(box) if is_changed else box).grouped("machine")
+
+    def _header(self, host: Host, width: float) -> Block:
+        """Write the name and the status. A host that is down has them in white on black."""
+        status = say("DOWN") if host.is_down else say("CUT OFF") if host.is_cut_off else ""
+        kind = "bold inverse" if host.is_down else "bold"
+        name = self._text(host.name, width - 2 * INSET, NORMAL, kind).at(INSET, 1)
+        word = self._text(status, width, SMALL, kind if host.is_down else "bold bad")
+        label = overlay(name, word.at(width - word.width - INSET, 3), Block(0, HEADER))
+        if not host.is_down:
+            return label
+        mark = cross(9, 9, "crossed").at(width - word.width - INSET - 15, 7)
+        return overlay(rectangle(width, label.height, "banner"), mark, label)
+
+    def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
+        """Draw the parts, and those that have just gone. A failure is marked on the host as a whole."""
+        is_comparable = old.is_down == host.is_down
+        for part in host.parts:
+            is_changed = part not in old.parts and (is_comparable or part.shape != "program")
+            yield self._part(part, width, is_changed=is_changed)
+        for part in _gone(old, host):
+            gone = evolve(part, notes=(say("gone"),), shape="absent", is_down=True, is_alarming=False)
+            yield self._part(gone, width, is_changed=True)
+
+    def _part(self, part: Part, width: float, *, is_changed: bool) -> Block:
+        is_program = part.shape == "program"
+        margin = 4 if is_program else 7
+        inner = width - 2 * margin
+        kind = "" if is_program else "bold"
+        name = self._text(part.name, inner, SMALL, kind)
+        if part.is_down:
+            name = overlay(name, line(0, 9, name.width, 9, "strike"))
+        if part.stands_out:
+            star = text(STAR, 20, SMALL)
+            name = overlay(name, star.at(inner - text_width(STAR, SMALL) + 6, 0))
+        notes = [
+            self._text(note, inner, SMALL, "bad bold" if part.is_alarming else "") for note in part.notes
+        ]
+        if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
+            name = beside((name, notes.pop(0)), GAP)
+        content = stack((name, *notes)).at(margin, 0 if is_program else 1)
+        style = f"part {part.shape}{' halted' * (part.is_down and is_program)}{' fresh' * is_changed}"
+        border = rectangle(width, content.height + 2, style, rx=0 if is_program else 9)
+        box = Block(width, border.height, (*border.elements, *content.elements))
+        return (_marked(box) if is_changed else box).grouped("component")
+
+    def _wires(self, upper: Sequence[Host], lower: Sequence[Host]) -> Block:
+        """Join two rows, or the hosts of the last row, to one horizontal line."""
+        down = [(x, host.below) for x, host in self._centres(upper) if host.below]
+        up = [(x, host.above) for x, host in self._centres(lower) if host.above]
+        ends = [x for x, _ in (*down, *up)]
+        if not ends:
+            return Block(0, GAP if lower else 0)
+        used = [x for x, wire in (*down, *up) if wire != "unused"]
+        return overlay(
+            line(min(ends), WIRE, max(ends), WIRE, "idle") if len(used) < len(ends) else Block(),
+            line(min(used), WIRE, max(used), WIRE, "wire") if used else Block(),
+            *(_wire(x, wire) for x, wire in down),
+            *(_wire(x, wire).at(0, WIRE) for x, wire in up),
+            Block(0, 2 * WIRE if lower else WIRE),
+        )
+
+    def _centres(self, row: Sequence[Host]) -> Iterator[tuple[float, Host]]:
+        for index, host in enumerate(row):
+            yield self.width / 2 + (index - (len(row) - 1) / 2) * (self._width(row) + GAP), host
+
+    def _fact(self, fact: Fact) -> Block:
+        is_changed = self.previous is not None and fact not in self.previous.facts
+        content = self._text(fact.text, self.width - 2 * GAP, SMALL, "bad bold" if fact.is_alarming else "")
+        kind = "part fresh" if is_changed else "broken" if fact.is_alarming else ""
+        border = rectangle(self.width, content.height + 3, kind) if kind else Block(0, content.height + 3)
+        box = overlay(border, content.at(GAP, 1))
+        return (_marked(box) if is_changed else box).grouped("fact")
+
+
+def _has_columns(host: Host) -> bool:
+    """Return whether a host that is alone in its row has enough programs for two columns."""
+    return sum(part.shape == "program" for part in host.parts) > 2
+
+
+def _wire(x: float, wire: Wire) -> Block:
+    if wire == "cut":
+        return cross(11, 11, "cross").at(x - 5.5, (WIRE - 11) / 2).grouped("severed")
+    return line(x, 0, x, WIRE, "wire" if wire == "connected" else "idle")
+
+
+def _marked(block: Block) -> Block:
+    """Put the dot that marks a change on the top left corner, without changing the size."""
+    return Block(block.width, block.height, (*block.elements, *circle(0, 1, 4.5, "mark").elements))
+
+
+def changes_between(previous: Picture, picture: Picture) -> Iterator[tuple[str, str]]:
+    """Yield the name of each host that has changed, and the change in words."""
+    before = {host.name: host for row in previous.rows for host in row}
+    for host in (host for row in picture.rows for host in row):
+        old = before.get(host.name, host)
+        if old.is_down != host.is_down:
+            yield host.name, say("down") if host.is_down else say("up")
+            continue
+        if old.is_cut_off != host.is_cut_off:
+            yield host.name, say("cut off") if host.is_cut_off else say("reconnected")
+        if host.note and host.note != old.note:
+            yield host.name, host.note
+        for part in host.parts:
+            if part not in old.parts:
+                status = say("down") if part.is_down else picture.star if part.stands_out else None
+                yield host.name, say("{}: {}", part.name, clauses(status, *part.notes) or say("up"))
+        for part in _gone(old, host):
+            yield host.name, say("{}: {}", part.name, say("gone"))
+
+
+def _gone(old: Host, host: Host) -> list[Part]:
+    """Return the workloads that have left a host."""
+    names = {part.name for part in host.parts}
+    return [part for part in old.parts if part.name not in names and part.shape != "program"]

@@ -1,0 +1,93 @@
+"""Draw the local states of processes: a `Figure` with its boxes, or else text."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from seatrial.checker.narration.narrative import StateView
+from seatrial.core.scenario import Box, Figure
+from seatrial.render.language import localize
+from seatrial.render.pictures.blocks import (
+    NORMAL,
+    SMALL,
+    Block,
+    beside,
+    cross,
+    flow,
+    overlay,
+    rectangle,
+    stack,
+    text,
+)
+from seatrial.render.pictures.style import epoch_fill
+from seatrial.support.text import clauses, say
+
+NAME_WIDTH = 170
+"""The width at which the name of a process is wrapped."""
+
+BOX_TEXT_WIDTH = 150
+
+
+def draw_box(box: Box) -> Block:
+    """Draw a box. Its epoch is written out and a final box has a thick border, for print in greyscale."""
+    label = f"{box.epoch}:{box.text}" if box.epoch else box.text
+    size = text(label, BOX_TEXT_WIDTH, NORMAL)
+    width, height = max(size.width + 6, 24), max(size.height + 3, 22)
+    border = rectangle(width, height, "box final" if box.is_final else "box", fill=epoch_fill(box.epoch))
+    return overlay(border, text(label, width, NORMAL, centred=True).at(0, 1)).grouped("cell")
+
+
+def draw_boxes(figure: Figure, width: float) -> Block:
+    """Draw the boxes of a figure in a row, which wraps at `width`."""
+    return flow(map(draw_box, figure.boxes), width, 3, 4)
+
+
+def draw_note(figure: Figure, width: float, language: str) -> Block:
+    """Write the note of a figure, which is its additional line of text."""
+    return text(localize(figure.note, language), width, SMALL, "quiet") if figure.note else Block()
+
+
+def draw_role(state: StateView, width: float, language: str) -> Block:
+    """Write the role and era of a process, or its summary if it has no figure. Down is white on black."""
+    figure = state.figure
+    if figure is None:
+        return text(localize(state.summary, language), width, SMALL)
+    role = localize(clauses(figure.role, figure.era), language)
+    if not state.down:
+        return text(role, width, NORMAL, "bold" if figure.stands_out else "")
+    label = text(role, width - 24, NORMAL, "bold inverse").at(20, 0)
+    mark = cross(9, 9, "crossed").at(6, 5.5)
+    return overlay(rectangle(label.width + 4, label.height + 1, "banner"), mark, label)
+
+
+def draw_state(state: StateView, width: float, language: str, role_width: float = 0) -> Block:
+    """Draw a state on one line if it fits. Boxes start at `role_width`, so that those of rows line up."""
+    role = draw_role(state, width, language)
+    if state.figure is None:
+        return role
+    padded, note = overlay(role, Block(role_width)), draw_note(state.figure, width, language)
+    return flow((padded, draw_boxes(state.figure, width), note), width, 8, 3)
+
+
+def labelled(rows: Sequence[tuple[str, Block]], name_width: float = 0) -> Block:
+    """Stack blocks, each after the name of its process."""
+    names = [draw_name(name) for name, _ in rows]
+    column = Block(max([name_width, *(name.width for name in names)]))
+    pairs = zip(names, rows, strict=True)
+    return stack((beside((overlay(name, column), block), 8, centred=True) for name, (_, block) in pairs), 4)
+
+
+def draw_name(name: str) -> Block:
+    """Write the name of a process."""
+    return text(name, NAME_WIDTH, SMALL, "bold")
+
+
+def box_legend(states: Iterable[StateView], language: str) -> Iterator[tuple[Block, str]]:
+    """Yield sample boxes and their meanings: the number in a box, and the thick border."""
+    figures = [state.figure for state in states if state.figure is not None]
+    boxes = [box for figure in figures for box in figure.boxes]
+    eras = {figure.epoch: figure.era for figure in figures if figure.epoch and figure.era}
+    sample = next((box for box in boxes if box.epoch in eras), None)
+    if sample is not None:
+        meaning = say("{} ({})", sample.text, eras[sample.epoch])
+        yield draw_box(Box(sample.text, sample.epoch)), localize(meaning, language)
+    if any(box.is_final for box in boxes):
+        yield draw_box(Box("", is_final=True)), localize(say("committed entry"), language)

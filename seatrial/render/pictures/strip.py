@@ -1,0 +1,101 @@
+"""Draw the `Picture` of one state, or a strip of captioned states in the proportions of a slide."""
+
+from collections.abc import Sequence
+from math import ceil
+
+from attrs import frozen
+
+from seatrial.core.picture import Picture
+from seatrial.render.language import ENGLISH, localize
+from seatrial.render.pictures.blocks import (
+    NORMAL,
+    TITLE,
+    Block,
+    Legend,
+    beside,
+    document,
+    draw_legend,
+    overlay,
+    rectangle,
+    stack,
+    text,
+)
+from seatrial.render.pictures.hosts import draw_pictures, picture_legend, picture_width
+
+SLIDE = 16 / 9
+PADDING = 10
+FRAME_HEIGHT = 220
+"""The usual height of the heading, the legend and the caption around the panels."""
+
+
+@frozen
+class Panel:
+    """A picture with its sentence. `remarks` are drawn below it, and `kind` styles its border."""
+
+    picture: Picture
+    caption: str
+    remarks: Block = Block()  # noqa: RUF009  # it is immutable
+    kind: str = "frame"
+
+
+def picture_svg(
+    picture: Picture, previous: Picture | None = None, language: str = ENGLISH, *, has_legend: bool = False
+) -> str:
+    """Return the picture of one state as an SVG file, with the changes since `previous` marked."""
+    (block,) = draw_pictures([picture], previous, language)
+    if has_legend:
+        entries = picture_legend([picture, previous or picture], language)
+        block = stack((block, draw_legend(entries, block.width)), PADDING)
+    facts = "; ".join(localize(fact.text, language) for fact in picture.facts)
+    return document(block, facts, language, has_classes=False)
+
+
+def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
+    """Return pictures with their captions, a legend and an optional title as an SVG file."""
+    body = draw_strip([Panel(*panel) for panel in panels], language)
+    entries = picture_legend([picture for picture, _ in panels], language)
+    return titled(body, entries, title, language)
+
+
+def titled(body: Block, entries: Legend, title: str, language: str) -> str:
+    """Return panels below a title and above a legend, as an SVG file that a page can embed."""
+    heading = text(localize(title, language), body.width, TITLE, "bold")
+    content = stack((heading, body, draw_legend(entries, body.width)), PADDING)
+    return document(content, localize(title, language), language, has_classes=False)
+
+
+def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
+    """Arrange panels in the number of columns that makes them largest on a 16:9 slide.
+
+    The first panel marks the changes since `initial`.
+    """
+    width = max(picture_width(panel.picture) for panel in panels)
+    titles = [text(localize(panel.caption, language), width, NORMAL, "bold") for panel in panels]
+
+    def grid(columns: int) -> Block:
+        rows = []
+        for start in range(0, len(panels), columns):
+            row, headings = panels[start : start + columns], titles[start : start + columns]
+            previous = panels[start - 1].picture if start else initial
+            pictures = draw_pictures([panel.picture for panel in row], previous, language, width)
+            top = Block(0, max(title.height for title in headings))
+            cells = [
+                stack((overlay(title, top), picture, panel.remarks), 7).at(PADDING, 6)
+                for title, picture, panel in zip(headings, pictures, row, strict=True)
+            ]
+            height = max(cell.height for cell in cells) + 6
+            framed = (
+                overlay(rectangle(width + 2 * PADDING, height, panel.kind), cell).grouped("panel")
+                for cell, panel in zip(cells, row, strict=True)
+            )
+            rows.append(beside(framed, PADDING))
+        return stack(rows, PADDING)
+
+    single = grid(len(panels))
+
+    def slide_width(columns: int) -> float:
+        height = ceil(len(panels) / columns) * (single.height + PADDING) + FRAME_HEIGHT
+        return max(columns * single.width / len(panels), height * SLIDE)
+
+    columns = min(range(1, len(panels) + 1), key=slide_width)
+    return single if columns == len(panels) else grid(columns)
