@@ -1,5 +1,16 @@
 """Predict what node losses and drains do to a Kubernetes cluster, from a dump of its objects.
 
-`dump` reads the objects into a `cluster.Cluster`. For each failure, `translation` states a `model.problem`,
-and `analysis` finds its outcomes. See ``docs/guides/audit.md``.
+`dump` reads the objects into a `cluster.Cluster`. Then `auditor.Auditor.case` answers each failure; start
+reading there:
+
+1. `control_plane` decides whether the control plane survives. If it does not, no pod is replaced.
+2. `translation` states a `model.problem.Problem`: the replicas that may move, and their constraints.
+3. `analysis` finds the outcomes of all orders of evictions and placements.
+4. `interpretation` turns the outcomes into an answer for each workload.
+
+The `findings` are rendered as `text`, `html` or JSON. `scenario` turns a bad order into an ordinary trace.
+
+An answer must never be more certain than its evidence. An unsupported constraint, an incomplete dump or an
+unfinished search widens the answer or makes it unknown, with a cause. The audit has a model of its own, which
+scales to real clusters because it has placement but no messages, caches or etcd revisions.
 """

@@ -27,6 +27,7 @@ MAX_STATES = 30_000
 """The default limit of each search. With many cases it is lower, except for the loss of a zone."""
 
 _TOTAL_STATES, _MIN_STATES = 200_000, 1000
+"""The cases divide the total to limit an audit's time, but each gets enough to search a small group."""
 
 
 @frozen(repr=False)

@@ -13,6 +13,7 @@ from seatrial.support.text import plural
 
 WIDTH = 110
 _MAX_CASES, _MAX_CAUSES, _MAX_ROWS, _MAX_STEPS = 8, 4, 12, 12
+"""Keep each section of the default report within a screen. The report counts what it leaves out."""
 """How much of each list is shown without ``--all``."""
 
 

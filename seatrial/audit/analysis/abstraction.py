@@ -18,6 +18,7 @@ from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
 from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Problem, Tally, Target, Topology
 
 MAX_STATES = 4000
+"""The limit of one group's search. It is low because every group is searched; beyond it, bounds are loose."""
 
 Waiting = tuple[int, Mask]
 """The spec of a pending pod, and the representative nodes that would take it if they had room."""
@@ -134,7 +135,7 @@ class Abstraction:
         )
 
 
-@lru_cache(2048)
+@lru_cache(2048)  # many groups and failures reduce to the same abstract problem
 def _search(problem: Problem, node_classes: tuple[int, ...]) -> Endings | None:
     endings: dict[Ending, None] = {}
     bound, preemptors = Counter[int](), set[Waiting]()

@@ -91,6 +91,6 @@ def _free(nodes: Nodes) -> NDArray[np.float64]:
 def _prices(totals: NDArray[np.float64]) -> Iterator[NDArray[np.float64]]:
     """Yield prices that make the total slack of each resource cost the same, and some with one discounted."""
     yield 1 / totals
-    for discount in (0.7, 0.5, 0.3):
+    for discount in (0.7, 0.5, 0.3):  # any prices give a valid bound; a spread of them finds a tighter one
         for cheaper in np.eye(len(totals), dtype=bool):
             yield np.where(cheaper, discount, 1) / totals

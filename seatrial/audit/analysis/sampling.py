@@ -70,6 +70,7 @@ def steer(problem: Problem, random: Random, number: int, up: Collection[int], do
     last = [random.choice(indexes) for indexes in placeable if indexes]
     others = {index for indexes in placeable for index in indexes} - {*last}
     victim = max(last, key=lambda index: problem.spec_of(index).requests, default=None)
+    # Sometimes delay the whole workload. The odds affect only how soon an outcome is found.
     if len(opposed) == 1 and random.random() < 0.3:
         return Plan((), {*last, *others}, victim, **plan)
     return Plan(others, set(last), victim, **plan)
@@ -87,7 +88,7 @@ class _Sampler:
         self._steps: list[Step] = []
         order = random.sample(range(len(problem.replicas)), len(problem.replicas))
         order.sort(key=lambda index: (index not in preemptors, index not in plan.first))
-        # Pods with unknown constraints come last, so that no other pod's fate depends on them.
+        # Pods with unknown constraints come last, so that no other placement depends on them.
         optional = [index for index in order if problem.spec_of(index).is_optional]
         self._order = order
         self._deferred = [{*optional, *plan.last} - {*preemptors}, set(optional), set[int]()]
@@ -141,6 +142,7 @@ class _Sampler:
         if plan.victim is not None and index not in plan.first:
             wanted = rules.scheduler.feasible(rules.problem.spec_of(plan.victim), rules.state.cordoned)
             if feasible & wanted:
+                # Compare only a few nodes, so that a step stays cheap in a large cluster.
                 return self._fullest(index, islice(nodes_in(feasible & wanted), 8))
         return next(islice(nodes_in(feasible), self._random.randrange(feasible.bit_count()), None))
 

@@ -2,8 +2,8 @@
 
 1. `groups` splits the replicas into groups that share only the resources of the nodes.
 2. `bounds` searches each group without resources, and `capacity` rules out most shortages.
-3. A group that is left with several outcomes is joined with its rivals for room. `sampling` tries some of
-   their orders, and `search` all of them if there are few enough.
+3. A group that is left with several outcomes is joined with those that compete for its nodes. `sampling`
+   tries some of their orders, and `search` all of them if there are few enough.
 
 Bounds say what cannot happen, and runs show what can. An answer is exact where the two meet.
 """
@@ -24,7 +24,14 @@ from seatrial.audit.analysis.search import Visit, explore, interchangeable_nodes
 from seatrial.audit.model.masks import mask_of, nodes_in
 from seatrial.audit.model.problem import NOWHERE, Problem
 
-_FIRST_RUNS, _MAX_RUNS = 6, 200
+_FIRST_RUNS = 6
+"""The runs to try before a search: one cycle of `steer`, with its two directions and three group sizes."""
+
+_MAX_RUNS = 200
+"""The most runs to try if the search is skipped or unfinished. More runs can only narrow the answer."""
+
+_ESTIMATE_SLACK = 300
+"""`_estimate_states` ignores all constraints, so a search is tried up to this multiple of its limit."""
 
 
 @frozen
@@ -200,7 +207,7 @@ class _Refinement:
         """Search all orders, unless there are clearly too many. Return whether the result is exact."""
         problem, found = self._problem, Outcomes()
         classes = interchangeable_nodes(problem)
-        if _estimate_states(problem, classes) > 300 * self._max_states:
+        if _estimate_states(problem, classes) > _ESTIMATE_SLACK * self._max_states:
             return False
 
         def record(visit: Visit) -> None:

@@ -16,9 +16,13 @@ Source: TypeAlias = str | PathLike[str]
 """A path, or ``-`` for standard input."""
 
 MAX_BYTES = 2**30
+"""The largest input. A file is parsed in memory, where it takes several times its size."""
+
 MAX_NESTING = 200
+"""Far deeper than any Kubernetes object, and well within Python's default recursion limit of 1,000."""
+
 MAX_EXPANSION = 20
-"""How many values per character the aliases of a YAML file may stand for."""
+"""The most values per character that YAML aliases may expand to. Nested aliases grow exponentially."""
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULLS = frozenset({"", "~", "null", "Null", "NULL"})

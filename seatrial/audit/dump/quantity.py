@@ -12,7 +12,7 @@ _SUFFIXES = {
 _QUANTITY = re.compile(r"\+?(\d{1,40}\.?\d{0,40}|\.\d{1,40})(?:[eE]([+-]?\d{1,2})|([a-zA-Z]{0,2}))", re.ASCII)
 
 
-@lru_cache(4096)
+@lru_cache(4096)  # a dump repeats a few quantities for all of its pods
 def thousandths(quantity: str) -> int | None:
     """Return a quantity in thousandths, rounded up as the apiserver does, or None if it is invalid.
 

@@ -14,6 +14,7 @@ from seatrial.audit.selectors import CORDON, NODE_NAME, Taint
 from seatrial.core.errors import WrongUsage
 
 MAX_NODES = 10_000
+"""Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
 
 
 def read_cluster(sources: Sequence[Source]) -> Cluster:

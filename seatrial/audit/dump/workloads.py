@@ -22,7 +22,7 @@ from seatrial.audit.dump.pods import (
 from seatrial.audit.model.problem import Phase
 
 MAX_MISSING = 1000
-"""The number of uncreated replicas of a workload that are modelled."""
+"""The number of uncreated replicas of a workload that are modelled, since ``replicas`` may be huge."""
 
 _Owner: TypeAlias = tuple[str, str, str]
 """A kind, a namespace and a name."""

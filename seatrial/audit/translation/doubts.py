@@ -1,4 +1,4 @@
-"""Find what is unsupported or missing, and could change the fate of a pod."""
+"""Find what is unsupported or missing, and could change the outcome for a pod."""
 
 from collections.abc import Iterator
 

@@ -202,7 +202,7 @@ class Endpoints:
 
 @frozen(cache_hash=True)
 class Thing:
-    """A generic object, such as a ConfigMap. Only its existence is modelled."""
+    """A generic object, such as a ConfigMap. Only its existence is modelled. Trace ids hash this name."""
 
     name: str
 
