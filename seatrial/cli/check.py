@@ -1,8 +1,8 @@
 """``seatrial check``: search every reachable state of a scenario."""
 
 from collections.abc import Mapping
-from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -26,13 +26,17 @@ from seatrial.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.cli.output import publish, require_text, verbose_option
+from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.screen import progress_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH
+from seatrial.render.text.next_step import after_check, with_next_step
 from seatrial.render.text.report import render_report
+
+if TYPE_CHECKING:
+    from seatrial.checker.trace.narrative import Narrative
 
 
 @click.command(cls=LimitedCommand)
@@ -75,7 +79,7 @@ from seatrial.render.text.report import render_report
     help="Distribute the search over a Ray cluster. Use auto for this machine's cluster, or local:3 "
     "for three local processes.",
 )
-@verbose_option
+@verbose_report_option
 @language_option
 @report_options()
 def check(  # noqa: PLR0917  # click passes every option by name
@@ -160,13 +164,19 @@ def check(  # noqa: PLR0917  # click passes every option by name
             report = deepen(search, given, limits)
         else:
             report = search(given, limits)
-    text = partial(render_report, report, language=language or ENGLISH, verbose=verbose)
+    can_resume = open_checkpoint is not None and report.result.stopped_by
+
+    def text(narrative: "Narrative | None") -> str:
+        rendered = render_report(report, narrative, language or ENGLISH, verbose=verbose)
+        step = None if can_resume else after_check(report, is_saved=output is not None)
+        return with_next_step(rendered, step, language or ENGLISH)
+
     publish(report.as_json(), text, form, output, report.trace, language=language)
     if form in TRACE_FORMATS and output is None and report.violated_without_mutant:
         print_error(
             f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace"
         )
-    if open_checkpoint is not None and report.result.stopped_by:
+    if can_resume:
         print_error(
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
             "a --time-limit must also cover re-verifying the checkpoint"

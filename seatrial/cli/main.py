@@ -33,7 +33,7 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     "topology": (".prove:topology_command", "Compare the cost and availability of cluster topologies."),
     "audit": ("seatrial.cli.audit:audit", "Predict what failures and drains do to your own cluster."),
     "driver": ("seatrial.cli.driver:driver", "Build or test an adapter for a real implementation."),
-    "list": (".list:list_command", "List scenarios, properties, mutants, lemmas and tables."),
+    "list": (".list:list_command", "List scenarios to start with, or everything with --all."),
 }
 """The import path and summary of each command, so that ``seatrial --help`` need not import any."""
 

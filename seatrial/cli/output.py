@@ -28,6 +28,9 @@ if TYPE_CHECKING:
 verbose_option = click.option(
     "--verbose", is_flag=True, help="List every step and change of a trace whose text is abridged."
 )
+verbose_report_option = click.option(
+    "--verbose", is_flag=True, help="Add action counts and other statistics, and every step of a trace."
+)
 
 
 def require_text(form: str | None, output: Path | None, *, verbose: bool) -> None:

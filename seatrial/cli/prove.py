@@ -85,7 +85,7 @@ def prove(
     if name is not None and ":" in name:
         known = ", ".join(goal.name for goal in inductions())
         raise WrongUsage(
-            f"only {known} and the lemmas in seatrial list can be proved; "
+            f"only {known} and the lemmas in seatrial list --all can be proved; "
             f"for your own system, run seatrial check {name}"
         )
     if mutant is not None and trace is not None:

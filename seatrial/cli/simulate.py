@@ -1,7 +1,6 @@
 """``seatrial simulate``: look for violations with random runs."""
 
 from collections.abc import Mapping
-from functools import partial
 from pathlib import Path
 
 import click
@@ -23,7 +22,7 @@ from seatrial.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.cli.output import publish, require_text, verbose_option
+from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.screen import format_simulation_progress, progress_line
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
@@ -64,7 +63,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
 @never_option
 @case_options
 @addition_options
-@verbose_option
+@verbose_report_option
 @report_options()
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
@@ -99,6 +98,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     # Imported late to keep --help fast.
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
+    from seatrial.render.text.next_step import after_simulation, with_next_step  # noqa: PLC0415
     from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
 
     require_text(form, output, verbose=verbose)
@@ -131,7 +131,14 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
-    publish(report.as_json(), partial(render_simulation, report, verbose=verbose), form, output, report.trace)
+    step = after_simulation(report, is_saved=output is not None)
+    publish(
+        report.as_json(),
+        lambda narrative: with_next_step(render_simulation(report, narrative, verbose=verbose), step),
+        form,
+        output,
+        report.trace,
+    )
     return report.exit_code
 
 

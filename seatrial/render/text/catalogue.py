@@ -1,6 +1,8 @@
 """Render the catalogue of scenarios, properties, mutants and proofs for ``seatrial list``."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from importlib import import_module
+from itertools import starmap
 from textwrap import shorten
 from typing import Any, TypeVar
 
@@ -12,6 +14,8 @@ from seatrial.render.lines import format_parameters, paragraph, terminal_width
 T = TypeVar("T")
 
 NAME_WIDTH = 30
+"""The width of the column of names. Nearly all built-in names fit, and a longer one shifts its own line."""
+
 EXAMPLES_TITLE = "Examples (seatrial new --help)"
 
 
@@ -93,6 +97,27 @@ def _with_scenarios(
     return list(found.values())
 
 
+def render_starters(groups: Mapping[str, Sequence[str]], suggestions: Mapping[str, Sequence[str]]) -> str:
+    """Return one screen: the named scenarios under their headings, those of plugins, and commands to try."""
+    sections = [
+        [title, *(_row(name, catalogue.built_in_scenario(name).summary) for name in names)]
+        for title, names in groups.items()
+    ]
+    built_in = {scenario.name for scenario in import_module(catalogue.BUILT_IN_CATALOGUE).SCENARIOS}
+    added = [scenario.name for scenario in catalogue.scenarios() if scenario.name not in built_in]
+    if added:
+        sections.append(["From plugins", *paragraph(", ".join(added), "  ", "  ")])
+    sections += ([title, *(f"  {line}" for line in lines)] for title, lines in suggestions.items())
+    return "\n\n".join(map("\n".join, sections))
+
+
+def _row(name: str, description: str) -> str:
+    """Return a name and its description as one line, truncated to fit if the output is a terminal."""
+    label, width = f"  {name:{NAME_WIDTH}}  ", terminal_width()
+    available = width - len(label) if width else len(description)
+    return (label + shorten(description, max(available, 1), placeholder="…")).rstrip()
+
+
 def render_listing(name: str | None = None, *, verbose: bool = False) -> str:
     """Return the catalogue as text: one line per item, or every detail if `verbose`."""
     listing = listing_json(name)
@@ -100,7 +125,7 @@ def render_listing(name: str | None = None, *, verbose: bool = False) -> str:
 
 
 def _brief_lines(listing: Json) -> Iterator[str]:
-    """Yield each item's name and description, truncated to fit if the output is a terminal."""
+    """Yield each item's name and description, under a heading for its kind."""
     properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
     sections = {
         "Scenarios (seatrial check NAME)": listing["scenarios"],
@@ -115,7 +140,6 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         "Tables (seatrial table NAME)": listing["tables"],
         EXAMPLES_TITLE: [{"name": name, "sentence": ""} for name in listing["examples"]],
     }
-    width = terminal_width()
     for title, items in sections.items():
         if not items:
             continue
@@ -123,10 +147,7 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         descriptions: dict[str, str] = {}
         for item in items:  # scenarios may word the same property differently
             descriptions.setdefault(item["name"], item["sentence"])
-        for name, description in descriptions.items():
-            label = f"  {name:{NAME_WIDTH}}  "
-            available = width - len(label) if width else len(description)
-            yield (label + shorten(description, max(available, 1), placeholder="…")).rstrip()
+        yield from starmap(_row, descriptions.items())
         yield ""
     yield "Use `seatrial list SCENARIO` for one scenario, and --verbose for details."
 

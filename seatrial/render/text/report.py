@@ -25,13 +25,24 @@ NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 NO_PROPERTY = say("The scenario has no properties, so this only shows that no exception is raised.")
 
 MAX_RULE_LIST_WIDTH = 75
-"""Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count."""
+"""Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count.
+
+With its label, a list of this length fills one line.
+"""
+
+NEGLIGIBLE_PROBABILITY = 1e-6
+"""A fingerprint collision that is less likely than this does not qualify a verdict, so only ``--verbose``
+shows it. The probability grows with the square of the number of states, and is 2e-12 for 200,000."""
 
 
 def render_report(
     report: Report, narrative: "Narrative | None" = None, language: str = ENGLISH, *, verbose: bool = False
 ) -> str:
-    """Return a report as text. A `narrative` explains the trace, and `verbose` lists all of its steps."""
+    """Return a report as text. A `narrative` explains the trace.
+
+    `verbose` adds every step of the trace, and statistics that have no bearing on the verdict. Anything that
+    qualifies a verdict must be shown without it.
+    """
     return "\n".join(_report_lines(report, narrative, language, verbose=verbose))
 
 
@@ -57,7 +68,7 @@ def _report_lines(
         yield from wrap(line, "  ")
     yield from scope_lines(case, language, has_trace=report.trace is not None)
     if report.trace is None:
-        yield from _statistics(report, language)
+        yield from _statistics(report, language, verbose=verbose)
         yield from rule_lines(report, language)
     else:
         from seatrial.render.text.trace import trace_lines  # noqa: PLC0415  # slow to import
@@ -77,14 +88,14 @@ def _report_lines(
             verbose=verbose,
         )
         yield f"\n{localize(say('Statistics:'), language)}"
-        yield from _statistics(report, language)
+        yield from _statistics(report, language, verbose=verbose)
     for line in _deepening_lines(report):
         yield from wrap(line, "  ")
 
 
-def _statistics(report: Report, language: str) -> Iterator[str]:
+def _statistics(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
     statuses = (say("{}: {}", status, _names(names)) for status, names in _status_groups(report) if names)
-    for line in (*_coverage_lines(report), *statuses, *_fairness_lines(report)):
+    for line in (*_coverage_lines(report, verbose=verbose), *statuses, *_fairness_lines(report)):
         yield from paragraph(line, "  ", language=language)
 
 
@@ -100,28 +111,31 @@ def _fairness_lines(report: Report) -> Iterator[str]:
         yield say("{}; no such action here: {}", line, _names(missing)) if missing else line
 
 
-def _size(result: Result) -> str:
-    """Describe the size and the speed of a search."""
+def _size(result: Result, *, verbose: bool) -> str:
+    """Describe the size of a search and, if `verbose`, its speed and engine."""
     size = clauses(
         say("{} distinct state" if result.states == 1 else "{} distinct states", f"{result.states:,}"),
         say("{} transition" if result.transitions == 1 else "{} transitions", f"{result.transitions:,}"),
         say("depth {}", result.depth),
         say("{} s", f"{result.seconds:.2f}"),
-        say("{} states/s", f"{result.states / result.seconds:,.0f}") if result.seconds > 0.01 else "",
     )
+    if not verbose:
+        return size
+    if result.seconds > 0.01:  # a shorter time is mostly noise
+        size = clauses(size, say("{} states/s", f"{result.states / result.seconds:,.0f}"))
     workers = say("{} workers", result.workers) if result.workers > 1 else ""
     return say("{} ({})", size, clauses(say("{} engine", Identifier(result.engine)), workers))
 
 
-def _coverage_lines(report: Report) -> Iterator[str]:
+def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     """Describe the parameters, size and coverage of the search."""
     result = report.result
     yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters) or "none")
-    yield _size(result)
+    yield _size(result, verbose=verbose)
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
         yield say("symmetry: represents {} states, {} times as many", states, times)
-    if result.collision_probability:
+    if result.collision_probability and (verbose or result.collision_probability >= NEGLIGIBLE_PROBABILITY):
         probability = f"{result.collision_probability:.1g}"
         yield say("probability of a missed state (fingerprint collision): {}", probability)
     if result.bounds_reached:
@@ -134,11 +148,11 @@ def _coverage_lines(report: Report) -> Iterator[str]:
         remedy = say("if it is not meant to occur, pass --never {}", Identifier(report.unexercised[0]))
         # For a mutant, rule_lines suggests bounds.
         yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
-    if result.taken:
+    if result.taken and verbose:
         yield say("actions taken: {}", _names(f"{kind} {count:,}" for kind, count in result.taken.items()))
     exempt = [kind for kind, count in result.taken.items() if not count and kind not in report.unexercised]
     if exempt and result.verdict is Verdict.HOLDS:
-        yield say("not required to occur here: {}", _names(exempt))
+        yield say("actions never taken, and not required here: {}", _names(exempt))
     yield from _rule_coverage(report)
 
 

@@ -41,7 +41,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
         f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}", "  "
     )
     if simulation.runs:
-        yield from _runs(report)
+        yield from _runs(report, verbose=verbose)
     for search in report.macro_searches:
         end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
         yield from paragraph(
@@ -68,10 +68,10 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
         yield from paragraph(_describe_shrinking(report), "  ")
 
 
-def _runs(report: SimulationReport) -> Iterator[str]:
-    """Describe the number and coverage of the random runs."""
+def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
+    """Describe the number and coverage of the random runs. `verbose` adds the speed and the frequencies."""
     simulation = report.simulation
-    rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if simulation.seconds else ""
+    rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if verbose and simulation.seconds else ""
     runs = "1 run" if simulation.runs == 1 else f"{simulation.runs:,} runs"
     yield from paragraph(
         f"{runs} of up to {report.plan.steps:,} steps, "
@@ -79,13 +79,14 @@ def _runs(report: SimulationReport) -> Iterator[str]:
         f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})",
         "  ",
     )
-    taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
-    yield from paragraph(f"actions taken: {taken}", "  ")
-    reached = [
-        f"{name} in {count / simulation.runs:.1%}" for name, count in simulation.witnesses.items() if count
-    ]
+    if verbose:
+        taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
+        yield from paragraph(f"actions taken: {taken}", "  ")
+    reached = {name: count / simulation.runs for name, count in simulation.witnesses.items() if count}
     if reached:
-        yield from paragraph(f"witnesses reached: {', '.join(reached)} of the runs", "  ")
+        shares = ", ".join(f"{name} in {share:.1%}" for name, share in reached.items())
+        names = f"{shares} of the runs" if verbose else ", ".join(reached)
+        yield from paragraph(f"witnesses reached: {names}", "  ")
     missed = [name for name, count in simulation.witnesses.items() if not count]
     if missed and report.trace is None:
         yield from paragraph(f"witnesses not reached: {', '.join(missed)}", "  ")

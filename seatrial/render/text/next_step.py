@@ -1,0 +1,81 @@
+"""The last line of a report on the command line: what to try next.
+
+It names options to add rather than a whole command, because a report does not record every option given.
+"""
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from seatrial.checker.case import Case
+from seatrial.checker.report import Report
+from seatrial.checker.search.verdict import Verdict
+from seatrial.core.errors import WrongUsage
+from seatrial.render.language import ENGLISH
+from seatrial.render.text.lines import paragraph
+from seatrial.support.text import Identifier, say
+
+if TYPE_CHECKING:
+    from seatrial.checker.fuzzing.simulate import SimulationReport
+
+SAVE_TRACE = say("add -o trace.json to save the trace for seatrial show, replay and cite")
+
+
+def with_next_step(text: str, step: str | None, language: str = ENGLISH) -> str:
+    """Append a step, if there is one, to the text of a report."""
+    if step is None:
+        return text
+    return "\n".join([text, *paragraph(say("next: {}", step), "  ", language=language)])
+
+
+def after_check(report: Report, *, is_saved: bool) -> str | None:
+    """Return the step after a search, or None if the report or the note on its file already has one."""
+    case, verdict = report.case, report.result.verdict
+    if report.trace is not None:
+        return None if is_saved else SAVE_TRACE
+    if verdict is Verdict.VACUOUS or case.mutant or report.deepened:
+        return None
+    if verdict is Verdict.INCOMPLETE:
+        return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
+    larger = next(_larger_models(report), None)
+    mutant = _mutant(case) if verdict is Verdict.HOLDS and case.witness is None else None
+    if larger and mutant:
+        return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
+    if larger:
+        return say("try a larger model with {}", larger)
+    return say("inject a bug with {}", mutant) if mutant else None
+
+
+def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | None:
+    """Like `after_check`, for random runs."""
+    if report.trace is not None:
+        return None if is_saved else SAVE_TRACE
+    if report.verdict is Verdict.VACUOUS or report.simulation.unmet is not None:
+        return None
+    if not report.plan.runs:
+        return say("search every state with seatrial check")
+    return say("try another --seed or more --runs, or search every state with seatrial check")
+
+
+def _larger_models(report: Report) -> Iterator[str]:
+    """Yield valid options that raise a parameter by one, starting with the bounds that were reached."""
+    scenario = report.case.scenario
+    values = scenario.with_defaults(report.case.parameters)
+    # The bound on a field is called process.field, and its parameter usually has the name of the field.
+    reached = {name.rpartition(".")[2].replace("_", "-") for name in report.result.bounds_reached}
+    for parameter in sorted(scenario.parameters, key=lambda parameter: parameter.name not in reached):
+        value = values[parameter.name]
+        if parameter.metavar != "N" or not parameter.can_grow(value, values):
+            continue
+        try:
+            scenario.complete({**values, parameter.name: value + 1})
+        except WrongUsage:
+            continue
+        separator = "=" if parameter.option.startswith("--set ") else " "
+        yield Identifier(f"{parameter.option}{separator}{value + 1}")
+
+
+def _mutant(case: Case) -> str | None:
+    """Return the option for the scenario's first mutant that violates one of the checked properties."""
+    checked = {prop.name for prop in (*case.checked, *case.liveness)}
+    names = (test.mutant.name for test in case.scenario.mutation_tests if test.killed_by in checked)
+    return next((Identifier(f"--mutant {name}") for name in names), None)
