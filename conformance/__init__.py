@@ -1,1 +1,4 @@
-"""Compare seatrial's predictions with a real Kubernetes control plane. See docs/development/conformance.md."""
+"""Compare seatrial's predictions with a real Kubernetes control plane.
+
+See docs/development/conformance.md.
+"""

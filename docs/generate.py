@@ -1,13 +1,12 @@
 """Update the generated parts of the documentation: ``make docs``, or ``python docs/generate.py``.
 
 These are the command output in console blocks, and the text between ``<!-- name -->`` and
-``<!-- end of name -->``. ``--all`` also updates the slow parts: long commands, simulations, and the claims
-and questions pages with the traces that they name.
+``<!-- end of name -->``. ``--all`` also updates the slow parts: long commands, the proof's counterexamples,
+and the bundled traces of the claims and questions. ``make site`` builds the reports on those.
 """
 
 import re
 import sys
-from collections.abc import Iterable
 from pathlib import Path
 
 DOCS = Path(__file__).resolve().parent
@@ -18,26 +17,13 @@ sys.path[:0] = [str(ROOT), str(DOCS)]
 
 from generator.evidence import bundle
 from generator.picture import picture, summary_picture
+from generator.reports import evaluate
 from generator.tables import SLOW_TABLES, TABLES
 from generator.transcripts import with_transcripts
 
-from seatrial.article.claims import CLAIMS
-from seatrial.article.evaluation import ClaimEvaluator, ClaimResult
-from seatrial.article.question import AnsweredQuestion, answer
-from seatrial.article.questions import QUESTIONS
-from seatrial.article.render.answer import questions_page
-from seatrial.article.render.formatter import Formatter
-from seatrial.article.render.page import claims_page
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE
 
-QUESTION_PAGES = {"en": DOCS / "questions.md", "zh-TW": DOCS / "questions.zh-TW.md"}
-CLAIMS_PAGES = {"en": DOCS / "article" / "claims.md", "zh-TW": DOCS / "article" / "claims.zh-TW.md"}
-
-PAGES = [
-    ROOT / "README.md",
-    ROOT / "tests" / "README.md",
-    *sorted({*DOCS.rglob("*.md")} - {*CLAIMS_PAGES.values(), *QUESTION_PAGES.values()}),
-]
+PAGES = [ROOT / "README.md", ROOT / "tests" / "README.md", *sorted(DOCS.rglob("*.md"))]
 
 
 def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:
@@ -62,22 +48,6 @@ def counterexample() -> dict[Path, str]:
     }
 
 
-def article_pages(evaluated: Iterable[ClaimResult] | None = None) -> dict[Path, str]:
-    """Evaluate the article's claims once, and return the page in each language and the bundled traces."""
-    evaluator = ClaimEvaluator()
-    results = [evaluator.evaluate(claim) for claim in CLAIMS] if evaluated is None else list(evaluated)
-    pages = {page: claims_page(results, Formatter(language)) for language, page in CLAIMS_PAGES.items()}
-    return pages | bundle(CLAIM_EVIDENCE, results)
-
-
-def question_pages(answered: Iterable[AnsweredQuestion] | None = None) -> dict[Path, str]:
-    """Answer the questions once, and return the page in each language and the bundled traces."""
-    evaluator = ClaimEvaluator()
-    results = [answer(question, evaluator) for question in QUESTIONS] if answered is None else list(answered)
-    pages = {page: questions_page(results, Formatter(language)) for language, page in QUESTION_PAGES.items()}
-    return pages | bundle(QUESTION_EVIDENCE, results)
-
-
 def write(files: dict[Path, str]) -> None:
     """Write the files that changed, and print their paths."""
     for file, text in files.items():
@@ -93,5 +63,6 @@ if __name__ == "__main__":
         if "--all" in sys.argv:
             write(regenerate(path, slow=True))
     if "--all" in sys.argv:
-        write(article_pages())
-        write(question_pages())
+        claims, answers = evaluate()
+        write(bundle(CLAIM_EVIDENCE, claims))
+        write(bundle(QUESTION_EVIDENCE, answers))

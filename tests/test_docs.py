@@ -29,16 +29,16 @@ PAGES = sorted(
 )
 
 
-def in_its_tier(page: Path) -> object:
+def with_tier(page: Path) -> object:
     """Mark a page as slow if it runs commands, except for one quick example."""
     runs_commands = "\n$ seatrial " in page.read_text(encoding="utf-8")
-    is_slow = runs_commands and page != ROOT / "docs" / "article" / "README.md"
+    is_slow = runs_commands and page != ROOT / "docs" / "models" / "article.md"
     return pytest.param(
         page, id=page.relative_to(ROOT).as_posix(), marks=[pytest.mark.slow] if is_slow else []
     )
 
 
-@pytest.mark.parametrize("page", [in_its_tier(page) for page in generate.PAGES])
+@pytest.mark.parametrize("page", [with_tier(page) for page in generate.PAGES])
 def test_a_page_is_current(page: Path) -> None:
     """Command output and generated tables are up to date. If not, run ``make docs``."""
     for file, text in generate.regenerate(page).items():
@@ -47,8 +47,8 @@ def test_a_page_is_current(page: Path) -> None:
 
 @pytest.mark.deep
 @pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
-def test_what_takes_long_is_current(page: Path) -> None:
-    """The same for long commands and simulations. If not, run ``python docs/generate.py --all``."""
+def test_slow_parts_are_current(page: Path) -> None:
+    """The same for long commands and the proof. If not, run ``python docs/generate.py --all``."""
     for file, text in generate.regenerate(page, slow=True).items():
         assert text == file.read_text(encoding="utf-8"), file
 
@@ -59,21 +59,70 @@ def test_the_picture_is_current() -> None:
         assert text == file.read_text(encoding="utf-8"), file
 
 
+def prose(page: Path) -> str:
+    """Return a page without its code blocks."""
+    return re.sub(r"(?ms)^ *```.*?^ *```$", "", page.read_text(encoding="utf-8"))
+
+
+def anchors(page: Path) -> set[str]:
+    headings = re.findall(r"(?m)^#+ (.*)", prose(page))
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
-def test_links_lead_somewhere(page: Path) -> None:
-    """Every relative link, and every path of the repository that is named, is there: by its real name."""
-    text = page.read_text(encoding="utf-8")
-    text = re.sub(r"https?://[^\s)]+", "https:", site.SITE_ONLY.sub("", text))
-    links = re.findall(r"\]\((?!https?:|#)([^)#\s]+)[^)]*\)", text)
-    linked = {page.parent / link for link in links}
+def test_links_and_paths_exist(page: Path) -> None:
+    """Every link, section and repository path exists, and none goes through a symbolic link."""
+    links = re.findall(r"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)", site.SITE_ONLY.sub("", prose(page)))
+    targets = [(Path(os.path.normpath(page.parent / (link or page.name))), part) for link, part in links]
+    text = re.sub(r"https?://[^\s)]+", "", page.read_text(encoding="utf-8"))
+    names = re.findall(r"(?<![\w/-])(?:seatrial|tests|docs|benchmarks)/[\w/.-]*\w", text)
+    paths = {path for path, _ in targets} | {ROOT / name for name in names}
+    assert [] == [path for path in paths if not path.exists()]
+    assert [] == [path for path in paths if (ROOT / path.relative_to(ROOT).parts[0]).is_symlink()]
+    assert [] == [
+        (path.name, part)
+        for path, part in targets
+        if part and path.suffix == ".md" and part not in anchors(path)
+    ]
+
+
+def test_docs_named_in_the_source_exist() -> None:
+    """Messages, docstrings and comments name real pages. Programs recorded from releases are frozen."""
+    directories = (
+        "seatrial",
+        "tests",
+        "docs",
+        "examples",
+        "benchmarks",
+        "conformance",
+        "compat",
+        "tools",
+        ".ci",
+    )
+    suffixes = {"", ".py", ".md", ".toml", ".po", ".go", ".rs", ".js", ".html", ".jinja", ".yml"}
+    files = [*ROOT.iterdir(), *(file for name in directories for file in (ROOT / name).rglob("*"))]
     named = {
-        ROOT / name for name in re.findall(r"\b(?:seatrial|tests|docs|traces|benchmarks)/[\w/.-]*\w", text)
+        (file.relative_to(ROOT).as_posix(), name)
+        for file in files
+        if file.suffix in suffixes and file.is_file() and not {"programs", "target"} & {*file.parts}
+        for name in re.findall(r"(?<![\w/])docs/[\w/.-]+\.md", file.read_text("utf-8", errors="replace"))
     }
-    assert [path for path in linked | named if not path.exists()] == []
-    for_readers = {ROOT / name for name in ("model", "properties", "checker")}
-    assert [
-        path for path in linked if for_readers & {path.resolve(strict=False), *path.absolute().parents}
-    ] == []
+    assert len(named) > 50
+    assert [] == sorted(item for item in named if not (ROOT / item[1]).is_file())
+
+
+def test_contents_list_every_page() -> None:
+    """The site's navigation follows the contents page, and adds the generated reports."""
+    parts = site.navigation()
+    assert ["Start", "Guides", "Models", "Reference", "Development"] == list(parts)
+    pages = {page.relative_to(site.DOCS).as_posix() for page in site.DOCS.rglob("*.md")} - {"README.md"}
+    listed = [path for part in parts.values() for path in part.values()]
+    assert sorted([*pages, *site.REPORTS.values()]) == sorted(listed)
+
+
+def test_the_site_links_to_the_generated_reports() -> None:
+    links = {link for _, link, _ in site.LINK.findall(site.page(site.DOCS / "models" / "article.md", None))}
+    assert {Path(path).name for path in site.REPORTS.values()} <= links
 
 
 @pytest.mark.slow
@@ -81,7 +130,7 @@ def test_every_trace_id_opens() -> None:
     """Each id in the documentation, its figures and the course is built in, and its trace replays."""
     files = [*PAGES, *(ROOT / "docs").rglob("*.svg"), *SHIPPED.rglob("*.toml"), SHIPPED / "captions.json"]
     ids = {name for file in files for name in re.findall(r"\bST-[A-Z2-7]{10}\b", file.read_text("utf-8"))}
-    assert len(ids) > 100
+    assert len(ids) > 5
     assert [] == [name for name in sorted(ids) if not is_shipped(name)]
     assert [] == [name for name in sorted(ids) if seatrial.replay(load(Path(name))).finding is None]
 
@@ -96,15 +145,15 @@ def test_a_trace_that_is_no_longer_evidence_is_retired(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("sources", [None, "https://example.org/seatrial"])
-def test_a_page_of_the_site_leads_within_the_site(sources: str | None) -> None:
-    """The README is its first page. Links lead to other pages; to the sources, if they have an address."""
+def test_links_on_the_front_page_stay_within_the_site(sources: str | None) -> None:
+    """Links to the source code are kept only if the repository's URL is given."""
     first = site.page(ROOT / "README.md", sources)
     links = [link for link in re.findall(r"\]\(([^)#\s]+)", first) if link not in site.GENERATED]
-    assert "your-own-system.md" in links
+    assert "start/your-own-system.md" in links
     assert "[Play it here](vote-twice.html)" in first
     assert sources is None or f"{sources}/blob/HEAD/CONTRIBUTING.md" in links
     there = [link for link in links if not link.startswith("https:")]
-    assert [link for link in there if not (site.DOCS / link).exists() and link != "index.md"] == []
+    assert [link for link in there if not (site.DOCS / link).exists() and link != "contents.md"] == []
 
 
 def test_the_public_names() -> None:

@@ -1,6 +1,7 @@
 """Tables generated from the code, inserted between ``<!-- name -->`` and ``<!-- end of name -->``."""
 
 import ast
+import inspect
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -12,8 +13,9 @@ from generator.api import api
 from generator.cli import commands, json_fields
 from generator.proof import story
 
-from seatrial.checker.fuzzing.plan import Plan
+from seatrial.article.questions import QUESTIONS
 from seatrial.checker.mutation import zoo
+from seatrial.core import Description
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
@@ -150,25 +152,24 @@ def mutation_tests() -> Lines:
     )
 
 
-def simulations() -> Lines:
-    """Simulate each safety mutant that random runs can detect, and tabulate the effort."""
-    rows = []
-    for entry in zoo.zoo_entries():
-        if entry.liveness is not None or not entry.is_exhaustible:
-            continue
-        report = zoo.simulate_mutant(entry, Plan(late=None))
-        weights = ", ".join(f"{kind} {factor:g}" for kind, factor in entry.test.weights.items())
-        effort = f"`{entry.name}`", f"{report.simulation.runs:,}", f"{report.simulation.steps:,}"
-        if report.simulation.violation is None:
-            rows.append((*effort, "not found", "-", "-", weights or "-"))
-            continue
-        shortest = _manifest()[f"{entry.found_as} {entry.name}"]["depth"]
-        star = "" if report.shortened.shortest or len(report.trace.actions) == shortest else "*"
-        lengths = str(report.shortened.found), str(report.shortened.shrunk)
-        rows.append((*effort, *lengths, f"{len(report.trace.actions)}{star}", weights or "-"))
-    yield from _table(
-        ("mutant", "runs", "total steps", "failed after", "shrunk to", "trace length", "weights"), rows
+def questions() -> Lines:
+    """Tabulate the operators' questions."""
+    yield from _table(("name", "question"), ((f"`{item.id}`", item.question) for item in QUESTIONS))
+
+
+def hooks() -> Lines:
+    """Tabulate the methods of `Description`."""
+    methods = {name: value for name, value in vars(Description).items() if inspect.isfunction(value)}
+    rows = (
+        (f"`{name}({', '.join([*inspect.signature(method).parameters][1:])})`", _one_line(method.__doc__))
+        for name, method in methods.items()
+        if name == method.__name__ and method.__module__ == Description.__module__ and name[0] != "_"
     )
+    yield from _table(("method", "purpose"), rows)
+
+
+def _one_line(docstring: str | None) -> str:
+    return " ".join((docstring or "").split()).replace("``", "`")
 
 
 def systems() -> Lines:
@@ -182,7 +183,7 @@ def systems() -> Lines:
         mutants = [test.mutant for test in scenario.mutation_tests]
         system = text[: min(text.index(f"class {mutant.protocol.__name__}(") for mutant in mutants)]
         names = ", ".join(f"`{mutant.name}`" for mutant in mutants)
-        link = f"[{scenario.name}](../{file.relative_to(ROOT).as_posix()})"
+        link = f"[{scenario.name}](../../{file.relative_to(ROOT).as_posix()})"
         rows.append((link, _first_sentence(file), f"{_lines_of_code(system)}", f"{states:,}", names))
     yield from _table(("system", "what it shows", "lines", "states", "mutants"), rows)
 
@@ -216,12 +217,14 @@ TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "cluster scenarios": cluster_scenarios,
     "mutant sources": mutant_sources,
     "lemmas": lemma_table,
-    "hunts": mutation_tests,
+    "mutants": mutation_tests,
+    "questions": questions,
+    "hooks": hooks,
     "systems": systems,
     "api": api,
 }
 
-SLOW_TABLES = {"walks": simulations, "story": story}
+SLOW_TABLES = {"story": story}
 
 
 @cache

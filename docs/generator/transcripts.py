@@ -26,7 +26,7 @@ SLOW = (
     "seatrial check ongaro --cluster",  # it needs Ray
     "seatrial check synced:synced",  # it needs PySyncObj
     "seatrial election",
-    "seatrial practice",
+    "seatrial sizing",
     "seatrial prove raft --",
     "seatrial simulate raft --mutant commit-old-term-by-count",
     "seatrial table topology",
@@ -40,7 +40,7 @@ MODULE = re.compile(
 )
 """Matches an example module, named either just before its code block or in its first line."""
 
-COPIED = re.compile(r"\]\(\.\./(examples/[\w/]+\.(?:py|json))\)")
+COPIED = re.compile(r"\]\((?:\.\./)+(examples/[\w/]+\.(?:py|json))\)")
 """Matches a link to an example module or data file in the repository."""
 
 TIME = re.compile(r"\d[\d.,]* s\b(?:,\s+[\d,]+\s+(?:states|steps)/s)?")

@@ -1,6 +1,6 @@
 """The client for a driver: a subprocess that applies events to real Raft nodes.
 
-Each request and response is one line of JSON on stdin or stdout. docs/guides/real-code.md specifies the protocol.
+Each request and response is one line of JSON on stdin or stdout. See docs/guides/real-code.md.
 """
 
 import json
@@ -22,10 +22,18 @@ from seatrial.real.response import Response, first_difference, protocol_error, t
 from seatrial.support import platform
 
 RESPONSE_SECONDS = 60.0
-"""Seconds to wait for output before concluding that the driver has hung."""
+"""Seconds to wait for output before concluding that the driver has hung. A step takes far less, but the first
+response also waits for the driver to start, which may include compiling it.
+"""
+
+CHUNK_BYTES = 1 << 16
+"""Size of one read from the driver: the default capacity of a Linux pipe, so one read can empty it."""
 
 MAX_UNREAD_CHUNKS = 4096
-"""Limit on buffered output, so that a runaway driver cannot exhaust memory."""
+"""Limit on buffered output (256 MiB at most), so that a runaway driver cannot exhaust memory."""
+
+MAX_STDERR_BYTES = 100_000
+"""How much of a failed driver's stderr to read: enough to reach the last line of a long traceback."""
 
 
 def split_command(command: str) -> list[str]:
@@ -161,7 +169,7 @@ class DriverClient:
     def _stderr_summary(self) -> str:
         """Return the first lines of the driver's stderr, or the last line if it is a Python traceback."""
         self._errors.seek(0)
-        lines = self._errors.read(100_000).decode(errors="replace").strip().splitlines()
+        lines = self._errors.read(MAX_STDERR_BYTES).decode(errors="replace").strip().splitlines()
         is_python = lines[:1] == ["Traceback (most recent call last):"]
         summary = truncate(" ".join(lines[-1:] if is_python else lines[:2]))
         return summary and f": {summary}"
@@ -175,7 +183,7 @@ class DriverClient:
 def _forward(stdout: IO[bytes], output: SimpleQueue[bytes]) -> None:
     """Copy a driver's output to a queue: Windows cannot wait for a pipe with a timeout."""
     with stdout, suppress(OSError):
-        while output.qsize() < MAX_UNREAD_CHUNKS and (chunk := stdout.read(1 << 16)):
+        while output.qsize() < MAX_UNREAD_CHUNKS and (chunk := stdout.read(CHUNK_BYTES)):
             output.put(chunk)
     output.put(b"")
 

@@ -5,11 +5,11 @@ import re
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
-from runpy import run_path
 
 import pytest
 from attrs import asdict
 from page_languages import FUNCTION_WORDS
+from report_pages import assert_published, reports
 
 from seatrial.article.claim import Claim, Count, Search
 from seatrial.article.claims import CLAIMS
@@ -21,6 +21,7 @@ from seatrial.article.render.report import claims_json
 from seatrial.article.studies.practice import EXACT_TABLES, cheapest, cost, exponential_wait
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits, Verdict
+from seatrial.checker.trace.library import CLAIM_EVIDENCE
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.article.claims import caption_of
 from seatrial.core.process import ProcessId
@@ -208,10 +209,8 @@ def test_chinese_page_has_no_english_prose(results: dict[str, ClaimResult]) -> N
 
 @pytest.mark.slow
 def test_generated_pages_are_current(results: dict[str, ClaimResult]) -> None:
-    pages = run_path(str(ROOT / "docs" / "generate.py"))["article_pages"](results.values())
-    assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md", "claims.jsonl", "retired.jsonl"]
-    for file, page in pages.items():
-        assert page == file.read_text(encoding="utf-8"), file
+    evaluated, recorded = list(results.values()), Path(__file__).with_name("claims_figures.json")
+    assert_published(reports.claim_pages(evaluated), evaluated, CLAIM_EVIDENCE, recorded)
 
 
 @pytest.mark.slow

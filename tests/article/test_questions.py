@@ -4,13 +4,13 @@ import re
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from runpy import run_path
 from typing import Any
 
 import pytest
 from attrs import evolve
 from console import CliResult, assert_usage_error, run_in_process
 from page_languages import FUNCTION_WORDS
+from report_pages import assert_published, reports
 
 from seatrial.article.claim import Search
 from seatrial.article.evaluation import ClaimEvaluator
@@ -20,12 +20,12 @@ from seatrial.article.questions import QUESTIONS, find_question
 from seatrial.article.render.answer import answer_page, command_of, sentences
 from seatrial.article.render.formatter import Formatter
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.library import QUESTION_EVIDENCE
 from seatrial.checker.trace.replay import replay
 from seatrial.locale.zh_tw import CHINESE
 from seatrial.registry.catalogue import find_protocol
 from seatrial.support.text import say
 
-ROOT = Path(__file__).parents[2]
 
 BY_ID = {question.id: question for question in QUESTIONS}
 
@@ -197,15 +197,8 @@ def test_chinese_pages_have_no_english_prose(answered: dict[str, AnsweredQuestio
 
 @pytest.mark.slow
 def test_generated_pages_are_current(answered: dict[str, AnsweredQuestion]) -> None:
-    pages = run_path(str(ROOT / "docs" / "generate.py"))["question_pages"](answered.values())
-    assert [file.name for file in pages] == [
-        "questions.md",
-        "questions.zh-TW.md",
-        "questions.jsonl",
-        "retired.jsonl",
-    ]
-    for file, page in pages.items():
-        assert page == file.read_text(encoding="utf-8"), file
+    answers, recorded = list(answered.values()), Path(__file__).with_name("questions_figures.json")
+    assert_published(reports.question_pages(answers), answers, QUESTION_EVIDENCE, recorded)
 
 
 def test_links_point_to_upstream_issues_and_docs() -> None:

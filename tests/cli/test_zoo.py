@@ -334,38 +334,30 @@ def test_a_control_is_searched_once(monkeypatch: pytest.MonkeyPatch) -> None:
 # Simulation
 
 
-def documented_simulations() -> dict[str, list[int]]:
-    """Return each mutant's runs, steps, and original and (if found) shrunk trace lengths from docs/models/mutants.md."""
-    page = (TRACES.parent / "docs" / "models" / "mutants.md").read_text(encoding="utf-8")
-    section = page.partition("<!-- walks -->")[2].partition("<!-- end of walks -->")[0]
-    rows = [[cell.strip(" `") for cell in line.split("|")[1:]] for line in section.strip().splitlines()[2:]]
-    return {
-        name: [int(cell.replace(",", "")) for cell in cells[:4] if cell[0].isdigit()] for name, *cells in rows
-    }
+RECORDED = json.loads(Path(__file__).with_name("simulations.json").read_text(encoding="utf-8"))
+"""Each mutant's runs and steps and, if it is found, the length of the run before and after shrinking."""
 
-
-DOCUMENTED = documented_simulations()
 QUICK = {"vote-twice", "match-index-too-high", "create-over", "take-lease-at-once", "quorum-half"}
 
 
 @pytest.mark.slow_except("quorum-half", "vote-twice", "take-lease-at-once")
 @pytest.mark.parametrize(
-    "name", [name if name in QUICK else pytest.param(name, marks=pytest.mark.deep) for name in DOCUMENTED]
+    "name", [name if name in QUICK else pytest.param(name, marks=pytest.mark.deep) for name in RECORDED]
 )
-def test_simulation_matches_documented_figures(name: str) -> None:
+def test_simulation_matches_recorded_figures(name: str) -> None:
     report = simulate_mutant(find_entry(name), Plan(late=None))
     simulation, shortened = report.simulation, report.shortened
     lengths = [] if simulation.violation is None else [shortened.found, shortened.shrunk]
-    assert DOCUMENTED[name] == [simulation.runs, simulation.steps, *lengths]
+    assert RECORDED[name] == [simulation.runs, simulation.steps, *lengths]
     if lengths:
         assert report.trace.property == find_entry(name).test.killed_by
 
 
-def test_every_safety_mutant_is_documented() -> None:
-    """The table omits only the mutants that are too deep for an exhaustive search."""
+def test_every_safety_mutant_is_recorded() -> None:
+    """The file omits only the mutants that are too deep for an exhaustive search."""
     assert {
         exhibit.name for exhibit in zoo_entries() if exhibit.liveness is None and exhibit.is_exhaustible
-    } == {*DOCUMENTED}
+    } == {*RECORDED}
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""The classic models give the published results, which ``docs/models/examples.md`` lists, and work in every tool."""
+"""The classic models give the published results in ``docs/models/examples.md``, and work in every tool."""
 
 import re
 import sys

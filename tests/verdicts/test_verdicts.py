@@ -1,6 +1,7 @@
 """Small models in ordinary Python, each with one exact result on both engines.
 
-The expected results are model-labelled, from docs/reference/semantics.md. Each file in cases/ says what it is about.
+The expected results are model-labelled, from docs/reference/semantics.md.
+Each file in cases/ says what it is about.
 """
 
 import json

@@ -33,7 +33,8 @@ class Cluster:
     """A run of a scenario that you direct. Every step is one of the model, and checks all safety properties.
 
     Besides the members below, it has the attributes of the scenario's view, such as ``servers``, and the
-    scenario's verbs, such as ``elect``; see ``docs/guides/scripting.md``. ``cluster["n1"]`` is ``view["n1"]``.
+    scenario's verbs, such as ``elect``; see ``docs/guides/scripting.md``.
+    ``cluster["n1"]`` is ``view["n1"]``.
     A verb raises `NotPossible`, and takes no step, if the state does not allow it. It raises `CheckFailed`
     if a step violates a property.
 
