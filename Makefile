@@ -2,7 +2,7 @@
 # make test          run the quick tests, which need only Python; pytest options go in ARGS
 # make test-slow     run the slow tests, some of which need Go, Chromium, Node.js or Graphviz
 # make test-all      run the quick and the slow tests, as CI does
-# make lint          run ruff and mypy
+# make lint          run ruff, import-linter and mypy
 # make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
 # make conformance   compare the Kubernetes predictions with a real control plane; options go in ARGS
 # make bench         compare seatrial with other installed model checkers (about 50 minutes)
@@ -55,6 +55,7 @@ browser: .venv/extra-browser
 lint: $(READY)
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
+	$(BIN)/lint-imports --no-cache
 	$(BIN)/mypy
 	$(BIN)/mypy conformance
 

@@ -1,49 +1,22 @@
-"""Layering and purity: which packages may import which, and what a model may call.
+"""Purity and portability: what a model may call, and where protocol and platform knowledge may be.
 
-Each rule is one test, and names every file that breaks it.
+Each rule is one test, and names every file that breaks it. ``make lint`` checks the layers, with import-linter.
 """
 
 import ast
 import re
+import shutil
+import subprocess
 import sys
 import tomllib
 from collections.abc import Iterator
 from functools import cache
-from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
 
-import seatrial
-
 ROOT = Path(__file__).parents[1]
 FILES = sorted(path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial").rglob("*.py"))
-PACKAGES = (
-    "core",
-    "locale",
-    "objects",
-    "examples",
-    "model",
-    "properties",
-    "real",
-    "checker",
-    "article",
-    "audit",
-)
-
-MAY_IMPORT = {
-    "core": {"core"},
-    "locale": {"core", "locale"},
-    "objects": {"core", "objects"},
-    "examples": set(seatrial.__all__),  # as a user does
-    "model": {"core", "model"},
-    "properties": {"core", "locale", "model", "properties"},
-    "real": {"core", "model", "properties", "real"},
-    "checker": {"aliases", "core", "locale", "objects", "checker"},
-    "article": set(PACKAGES),
-    "audit": {"core", "model", "checker", "audit"},
-}
-"""The packages that each package may import."""
 
 PURE = {
     *("abc", "bisect", "collections", "enum", "fractions", "functools", "heapq", "inspect", "itertools"),
@@ -105,40 +78,14 @@ def test_nested_imports_are_detected() -> None:
     assert list(imports_of(hidden)) == ["os.path", "time", "seatrial.core"]
 
 
-@pytest.mark.parametrize("package", PACKAGES)
-def test_layering(package: str) -> None:
-    """Imports follow core ← model ← properties and core ← checker."""
-    assert files_in(package)
-    imported = (
-        (
-            path,
-            {module.split(".")[1] for module in imports_of(parse(path)) if module.startswith("seatrial.")},
-        )
-        for path in files_in(package)
-    )
-    assert {} == violations((path, targets - MAY_IMPORT[package]) for path, targets in imported)
-
-
-def test_traces_need_no_renderer() -> None:
-    """Renderers import traces, never the reverse. Only a notebook's display hook looks one up, by name."""
-    traces = files_in("checker/trace")
-    assert traces
-    rendered = "seatrial.render"
-    assert [
-        path for path in traces if any(item.startswith(rendered) for item in imports_of(parse(path)))
-    ] == []
-
-
 def test_imports_are_declared_dependencies() -> None:
-    """The optional dependency on Ray is confined to one file."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
-    # pytest itself loads the plugin. annotationlib is in the standard library since Python 3.14.
-    known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest"}.union(
+    # pytest loads the plugin, and Ray is an extra. annotationlib is in the standard library since Python 3.14.
+    known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest", "ray"}.union(
         *(IMPORTED_AS.get(name, {name}) for name in names)
     )
-    unknown = violations((path, packages_of(path) - known) for path in FILES)
-    assert {"seatrial/checker/search/distributed/ray_transport.py": ["ray"]} == unknown
+    assert {} == violations((path, packages_of(path) - known) for path in FILES)
 
 
 PLATFORM_SPECIFIC = re.compile(
@@ -172,13 +119,6 @@ def test_platform_code_is_seen() -> None:
 def test_platform_code_is_in_one_module() -> None:
     others = [path for path in FILES if path != "seatrial/support/platform.py"]
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
-
-
-@pytest.mark.slow
-def test_only_jit_imports_numba() -> None:
-    """Anywhere else, a broken Numba would have no fallback."""
-    others = [path for path in FILES if "/jit/" not in path]
-    assert {} == violations((path, packages_of(path) & {"numba", "llvmlite"}) for path in others)
 
 
 def test_models_import_only_pure_modules() -> None:
@@ -227,6 +167,8 @@ PROTOCOL_WORDS = {
 }
 """Words of Raft and of Kubernetes, in the singular."""
 
+PROTOCOL_COMMANDS = ("seatrial/cli/article/", "seatrial/cli/audit.py", "seatrial/cli/driver.py")
+
 EXEMPT_WORDS = {
     "seatrial/checker/__init__.py": {"raft", "kubernetes"},
     "seatrial/testing/fuzz.py": {"raft"},
@@ -263,39 +205,18 @@ def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
     code = (
         (path, set().union(*map(words_of, texts_of(parse(path))), words_of(path)))
-        for path in files_in("checker")
+        for package in ("checker", "cli", "render", "teaching", "testing")
+        for path in files_in(package)
+        if not path.startswith(PROTOCOL_COMMANDS)
     )
     pages = [
         (path.relative_to(ROOT).as_posix(), words_of(path.read_text(encoding="utf-8")))
-        for path in (ROOT / "seatrial" / "checker" / "render" / "html" / "templates").glob("*.*")
+        for path in (ROOT / "seatrial" / "render" / "html" / "templates").glob("*.*")
     ]
     assert pages
     assert {} == violations(
         (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set())) for path, found in [*code, *pages]
     )
-
-
-def without_type_checking(path: str) -> ast.Module:
-    body = [
-        node for node in parse(path).body if getattr(getattr(node, "test", None), "id", "") != "TYPE_CHECKING"
-    ]
-    return ast.Module(body, [])
-
-
-def test_no_import_cycles() -> None:
-    """Imports inside functions count; those for annotations only do not."""
-    paths = {path.removesuffix(".py").removesuffix("/__init__").replace("/", "."): path for path in FILES}
-    del paths["seatrial"]
-    graph = {
-        module: {
-            name if name in paths else name.rpartition(".")[0]
-            for name in imports_of(without_type_checking(path))
-        }
-        for module, path in paths.items()
-    }
-    # Thawing a closure instruments its code, whose `is` operator compares snapshots. The import is lazy.
-    graph["seatrial.objects.reducers"].remove("seatrial.objects.instrument")
-    assert set(TopologicalSorter(graph).static_order()) >= set(paths)
 
 
 MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/__init__.py")
@@ -317,3 +238,22 @@ def test_rules_do_not_read_history() -> None:
     fields = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)}
     assert set() == names & {"History", "Server", "Committed"}
     assert "history" not in fields
+
+
+@pytest.mark.slow
+def test_import_contracts_count_imports_by_string(tmp_path) -> None:
+    """A lower layer cannot evade ``make lint`` by naming a higher one in a string."""
+    for name in ("seatrial", "tools"):
+        shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("traces", "__pycache__"))
+    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+    (tmp_path / "seatrial/core/lazy.py").write_text('RENDERER = "seatrial.render.formats:FORMATS"\n')
+    program = "from importlinter.cli import lint_imports_command as lint; lint(['--no-cache'])"
+    done = subprocess.run(
+        [sys.executable, "-X", "utf8", "-c", program],
+        cwd=tmp_path,
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+    assert done.returncode == 1
+    assert "seatrial.core.lazy -> seatrial.render.formats" in done.stdout
