@@ -17,8 +17,15 @@ from seatrial.real.response import first_difference, truncate
 Message = dict[str, Any]
 
 NODES = (1, 2, 3)
+"""The smallest cluster that can commit while a node is down."""
 
 WALKS, STEPS = 40, 60
+"""A walk must be long enough to elect a leader and commit. Every request is sent six times in all, so the
+product, 2,400, is kept small enough for a slow driver.
+"""
+
+FAULT_PROBABILITY, DELIVERY_PROBABILITY, DUPLICATE_PROBABILITY = 0.1, 0.8, 0.1
+"""Most steps deliver a message, because frequent campaigns and crashes would prevent every commit."""
 
 COMMON_EVENTS, RARE_EVENTS = ("campaign", "propose", "beat"), ("crash", "restart")
 
@@ -59,13 +66,12 @@ def _record_runs(driver: DriverClient) -> dict[str, Message]:
         states = dict.fromkeys(NODES, "")
         in_flight: list[Message] = []
         for _ in range(STEPS):
-            event: Message = (
-                {"do": rng.choice(RARE_EVENTS)} if rng.random() < 0.1 else {"do": rng.choice(COMMON_EVENTS)}
-            )
+            events = RARE_EVENTS if rng.random() < FAULT_PROBABILITY else COMMON_EVENTS
+            event: Message = {"do": rng.choice(events)}
             node = rng.choice(NODES)
-            if in_flight and rng.random() < 0.8:
+            if in_flight and rng.random() < DELIVERY_PROBABILITY:
                 message = rng.choice(in_flight)
-                if rng.random() < 0.9:  # otherwise leave a duplicate in flight
+                if rng.random() < 1 - DUPLICATE_PROBABILITY:
                     in_flight.remove(message)
                 node, event = message["to"], {"do": "receive", "message": message}
             response = send({"state": states[node], "id": node, "peers": len(NODES), **event, "value": "v"})

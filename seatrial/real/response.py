@@ -31,7 +31,7 @@ READ_TYPES = ("MsgReadIndex", "MsgReadIndexResp")
 TYPES = {bool: "true or false", str: "a string", int: "a number", list: "a list", dict: "an object"}
 
 MAX_SHOWN = 300
-"""Maximum number of characters of a request or response to quote in an error."""
+"""Maximum number of characters of a request or response to quote, so that an error stays a few lines long."""
 
 
 def truncate(text: str) -> str:

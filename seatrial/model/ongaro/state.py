@@ -12,6 +12,7 @@ from seatrial.model.raft.state import Durable, Log, Progress, Role, ServerId
 from seatrial.support.text import say
 
 FIRST_TERM = 1
+"""The specification starts at term 1, whereas the paper starts at 0."""
 
 
 @frozen(cache_hash=True)

@@ -3,14 +3,24 @@
 It follows Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)",
 2014. Section and figure numbers refer to that paper unless stated otherwise.
 
-Start with `rules`, which has one cited method for each protocol decision. `elections` and `replication` apply
-the rules to events, and `group` assembles a cluster. `variants` adds PreVote, CheckQuorum, no-op entries,
-membership changes, snapshots and leadership transfer, and `service` adds clients and reads.
+Start with `rules.Raft`, which has one cited method, a *rule*, for each protocol decision. A step enters at
+`handlers.react`, whose handlers in `elections` and `replication` ask the rules what to do and return the
+server's next state and its messages. The handlers decide nothing themselves, so a variant (`variants`) or a
+bug (`mutants`) is a subclass that overrides rules. `group` adds the network, faults, timeouts and bounds.
+`snapshots`, `transfer` and `service` (clients and reads) extend the server's state and wrap these handlers.
+
+The rest of seatrial relies on these invariants:
+
+- A step is atomic: the next state and the messages take effect together. Durable state is therefore on disk
+  before a response is sent, and a crash falls between two steps.
+- Rules and handlers are pure functions of one server's state and one event, so engines can memoize them.
+- Servers differ only in their ids, and terms are only compared or incremented. Symmetry reduction and
+  `term_renaming` would be unsound otherwise.
+- History variables (`state.History`) never affect behaviour. Only properties read them.
 
 Differences from the paper:
 
 - A candidate rejected by a majority reverts to follower immediately, as in etcd (`Raft.vote_result`).
-- A rejection decrements nextIndex by one, but never below matchIndex + 1 (`Raft.next_index_after_refusal`).
-- Each server has history variables, which only properties read (`state.History`).
+- A rejection decrements nextIndex by one, but never below matchIndex + 1 (`Raft.next_index_after_rejection`).
 - Clients contact the leader directly. Redirects are not modelled.
 """

@@ -14,8 +14,10 @@ from seatrial.properties.lemmas.quorum import failure_tolerance
 from seatrial.properties.raft.reachability import entry_committed
 
 LARGEST = 9
+"""The largest cluster in the table. etcd's FAQ lists the same sizes, so the two can be compared."""
 
 LARGEST_SEARCHED = 5
+"""The largest cluster whose row is also model-checked. The searches grow exponentially with the size."""
 
 Parameters = Mapping[str, int | None]
 

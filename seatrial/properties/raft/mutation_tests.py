@@ -45,7 +45,7 @@ RAFT_TESTS = (
         votes.DuplicateVotesCounted,
         election_safety,
         ONE_ELECTION,
-        {"time-out": 1, "duplicate": 0.3},
+        {"time-out": 1, "duplicate": 0.3},  # the bug needs two candidates, and a duplicated vote for each
         servers=4,
         duplicates=2,
         in_flight=5,

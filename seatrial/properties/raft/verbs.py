@@ -13,7 +13,9 @@ from seatrial.support.text import listed
 VOTING = (RequestVote, RequestVoteResponse, RequestPreVote, PreVoteResponse)
 
 MAX_ELECTIONS = 3
-"""A server first learns the current term from a refusal, and may then tie with votes that were cast in it."""
+"""Timeouts to try before giving up on electing a server. The first may only teach it the current term, and
+the second may fail because the others have already voted in the next one.
+"""
 
 
 class RaftVerbs(Verbs):

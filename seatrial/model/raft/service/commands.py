@@ -26,10 +26,10 @@ def apply_committed(rules: Sessions, server: Replica) -> Replica:
     machine, proposals = server.machine, server.proposals
     for entry in server.durable.log[machine.applied : server.running().commit_index]:
         machine, result = _apply(rules, machine, entry.value)
-        settled = {proposal for proposal in proposals if proposal.index == machine.applied}
-        proposals = proposals - settled | {
+        decided = {proposal for proposal in proposals if proposal.index == machine.applied}
+        proposals = proposals - decided | {
             replace(proposal, result=result)
-            for proposal in settled
+            for proposal in decided
             if result is not None and rules.is_outcome_of(entry.value, proposal.command)
         }
     return replace(server, machine=machine, proposals=proposals)

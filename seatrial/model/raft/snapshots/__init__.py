@@ -1,7 +1,9 @@
 """Log compaction and InstallSnapshot (§7, Figure 13; Ongaro's dissertation, chapter 5).
 
-`rules` has the decisions, `handlers` applies them, and `group` assembles a cluster. `storage` hides compacted
-entries from the rules and the handlers.
+Compaction removes nothing from a server's state: the log prefix stays as the snapshot's data, so the
+properties of basic Raft apply unchanged. Instead, `handlers.react` replaces that prefix with placeholders
+before each step and restores it afterwards (`storage`). No rule or handler can therefore depend on a
+compacted entry. Start with `rules`, which has the decisions.
 
 Differences from the paper:
 

@@ -1,6 +1,7 @@
 """Leadership transfer (Ongaro's dissertation, §3.10), and its exemption from leases (§4.2.3).
 
-`rules` has the decisions, `handlers` applies them, and `group` assembles a cluster.
+Start with `rules`, which has the decisions. `handlers.react` wraps the handlers of basic Raft, and the
+transfer in progress is the only additional state. The target wins an ordinary election, or none.
 
 The leader stops accepting requests, brings the target's log up to date and sends it TimeoutNow, once for each
 transfer. The target starts an election at once. A transfer ends when the leader steps down or gives up.

@@ -1,8 +1,14 @@
 """An inductive proof of Raft's safety for any number of servers, terms and log entries.
 
-`relations` defines the abstract state, `steps` the transitions, `invariant` the inductive invariant and
-`safety` its consequences. `refinement` connects them to the executable model. The names of relations,
-variables and conjuncts are passed to Z3 and affect its running time.
+The proof is about an abstract model in first-order logic. Read `relations` first, for its state, and then
+`steps`. Z3 shows that each conjunct of `invariant` holds initially and after every step, and that together
+they imply the properties in `safety`.
+
+`refinement` ties the result to the executable model, by mapping each of its steps to abstract steps. That
+mapping is checked on small clusters, not proved. An unsafe mutant fails it at the precondition it breaks.
+
+The names of relations and variables are passed to Z3 and affect its running time. The hints in
+`seatrial.checker.proof` refer to conjuncts by name: run ``make hints`` after changing the invariant.
 """
 
 from seatrial.core.lemma import Induction

@@ -112,6 +112,7 @@ def _scenario(
 
 _READ_PARAMETERS = (
     *with_defaults(_CLUSTER, entries=3, batch=2),
+    # Each write has its own letter as its value, hence the maximum.
     Parameter("writes", "writes of the client c1", 1, maximum=26, enables=("write-observed",)),
     Parameter("reads", "clients that each read once", 1, minimum=1, maximum=8),
     _RETRIES,
@@ -125,7 +126,7 @@ _READ_PARAMETERS = (
 )
 _LEADER_READS = (*PROPERTIES, linearizable, write_observed, deposed_leader_drops_read)
 _NO_RETRIES = {"retries": 0}
-_PROMPT = {"reply": 10, "deliver": 3}
+_FAST_REPLIES = {"reply": 10, "deliver": 3}
 """Weights under which one operation tends to end before the next begins."""
 
 READS = _scenario(
@@ -138,7 +139,7 @@ READS = _scenario(
     play_parameters=_NO_RETRIES,
     mutation_tests=(
         mutation_test(mutants.LocalRead, linearizable, _NO_RETRIES),
-        mutation_test(mutants.ReadIndexBeforeOwnTermCommit, linearizable, _NO_RETRIES, _PROMPT),
+        mutation_test(mutants.ReadIndexBeforeOwnTermCommit, linearizable, _NO_RETRIES, _FAST_REPLIES),
         mutation_test(mutants.ReadBeforeApplied, linearizable, _NO_RETRIES),
         mutation_test(mutants.ReadIndexContextReused, linearizable, {}, reads=2, forwarding=0, severed=1),
     ),
@@ -175,7 +176,9 @@ CLIENTS = _scenario(
     properties=(*PROPERTIES, linearizable, write_observed, retry_committed),
     mutation_tests=(
         mutation_test(mutants.NoSessionDedup, linearizable, {}),
-        mutation_test(mutants.DedupLatestOnly, linearizable, {}, _PROMPT, operations=3, entries=5, terms=1),
+        mutation_test(
+            mutants.DedupLatestOnly, linearizable, {}, _FAST_REPLIES, operations=3, entries=5, terms=1
+        ),
         mutation_test(mutants.ReplyByIndex, linearizable, {}, clients=2, operations=1, entries=3),
     ),
 )

@@ -141,6 +141,7 @@ JOINT_SNAPSHOTS = evolve(
             mutants.SnapshotDropsJointConfig,
             safety.election_safety,
             {},
+            # Random walks must get through the change, and bring the crashed server back for a snapshot.
             {"change": 10, "deliver": 10, "restart": 10, "send-snapshot": 3},
         ),
         mutation_test(mutants.SnapshotTakesUncommittedConfig, properties.snapshot_has_its_configuration, {}),

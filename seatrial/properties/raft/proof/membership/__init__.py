@@ -1,4 +1,10 @@
-"""An inductive proof of Raft's safety under single-server membership changes, for any cluster size."""
+"""An inductive proof of Raft's safety under single-server membership changes, for any cluster size.
+
+It extends `seatrial.properties.raft.proof`, and has the same modules. That proof assumes that any two quorums
+intersect, which is false once configurations change. Here, only the quorums of equal or adjacent
+configurations do, and the additional conjuncts show that no others ever compete. Start with the argument at
+the top of `invariant`.
+"""
 
 from attrs import evolve
 
