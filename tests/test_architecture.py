@@ -1,6 +1,6 @@
 """Purity and portability: what a model may call, and where protocol and platform knowledge may be.
 
-Each rule is one test, and names every file that breaks it. ``make lint`` checks the layers, with import-linter.
+Each rule is one test, and names every file that breaks it. ``make lint`` checks the layers.
 """
 
 import ast
@@ -81,7 +81,7 @@ def test_nested_imports_are_detected() -> None:
 def test_imports_are_declared_dependencies() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
-    # pytest loads the plugin, and Ray is an extra. annotationlib is in the standard library since Python 3.14.
+    # pytest loads the plugin, and Ray is an extra. annotationlib comes with Python 3.14.
     known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest", "ray"}.union(
         *(IMPORTED_AS.get(name, {name}) for name in names)
     )

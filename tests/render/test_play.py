@@ -243,7 +243,7 @@ def test_server_validates_path_host_and_body() -> None:
     ("args", "fragment"),
     [
         ("play raft-split-votes", ""),
-        (f"replay {ROOT / 'traces/zoo/vote-twice.json'} --play", "#0/0.0.1.4.1.1"),
+        (f"replay {ROOT / 'seatrial/traces/zoo/vote-twice.json'} --play", "#0/0.0.1.4.1.1"),
     ],
 )
 def test_ctrl_c_stops_server_with_exit_code_zero(args: str, fragment: str) -> None:
