@@ -1,30 +1,17 @@
-"""Keep the released names of modules, classes and functions importable after they are moved or renamed.
+"""The import hook that applies the tables: it finds moved modules, and gives others their old names."""
 
-In ``tables/*.json``, ``modules`` maps each old module to its successor. ``names`` maps old names to new ones
-for each current module, with ``module:name`` for a name that has moved elsewhere.
-
-Renamed attributes and keyword arguments are listed at their definitions, with `seatrial._compat.renamed`. The
-top-level packages of the first release have their own table, in ``compat/seatrial_compat/aliases.py``.
-"""
-
-import json
 import sys
 from collections.abc import Sequence
 from functools import partial
 from importlib import import_module
 from importlib.machinery import ModuleSpec
-from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-MODULES: dict[str, str] = {}
-NAMES: dict[str, dict[str, str]] = {}
+from seatrial._compat.renamed import rename_members
+from seatrial._compat.table import MEMBERS, MODULES, NAMES, PATCHES, RULES
 
-for _path in sorted(Path(__file__).with_name("tables").glob("*.json")):
-    _table = json.loads(_path.read_bytes())
-    MODULES |= _table.get("modules", {})
-    for _module, _names in _table.get("names", {}).items():
-        NAMES.setdefault(_module, {}).update(_names)
+_EXTENDED = {*NAMES, *MEMBERS, *RULES, *PATCHES}
 
 
 def install() -> None:
@@ -40,7 +27,7 @@ class AliasFinder:
     ) -> ModuleSpec | None:
         if name in MODULES:
             return ModuleSpec(name, _MovedModuleLoader())  # type: ignore[arg-type]  # importlib.abc is slow to load
-        if name not in NAMES:
+        if name not in _EXTENDED:
             return None
         others = (finder for finder in sys.meta_path if type(finder).__module__ != __name__)
         spec = next(filter(None, (finder.find_spec(name, path, target) for finder in others)), None)
@@ -60,7 +47,7 @@ class _MovedModuleLoader:
 
 
 class _OldNamesLoader:
-    """Wraps a loader, and gives its module a ``__getattr__`` that resolves the old names."""
+    """Wraps a loader, and adds the old names to its module."""
 
     def __init__(self, loader: Any) -> None:
         self._loader = loader
@@ -69,12 +56,21 @@ class _OldNamesLoader:
         return getattr(self._loader, name)
 
     def exec_module(self, module: ModuleType) -> None:
-        aliased = vars(module)["__getattr__"] = partial(_resolve, module.__name__)
+        name = module.__name__
+        aliased = partial(_resolve, name)
+        if name in NAMES:
+            vars(module)["__getattr__"] = aliased
         self._loader.exec_module(module)
-        if (own := vars(module)["__getattr__"]) is not aliased:
-            vars(module)["__getattr__"] = lambda name: (aliased if name in NAMES[module.__name__] else own)(
-                name
-            )
+        if name in NAMES and (own := vars(module)["__getattr__"]) is not aliased:
+            vars(module)["__getattr__"] = lambda key: (aliased if key in NAMES[name] else own)(key)
+        for protocol, renames in RULES.get(name, {}).items():
+            from seatrial._compat.rules import rename_rules  # noqa: PLC0415  # keeps start-up quick
+
+            rename_rules(module, protocol, renames)
+        rename_members(module, MEMBERS.get(name, {}))
+        if name in PATCHES:
+            source, _, function = PATCHES[name].partition(":")
+            getattr(import_module(source), function)(module)
 
 
 def _resolve(module: str, name: str) -> Any:

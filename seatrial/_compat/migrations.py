@@ -5,6 +5,8 @@ translated when they are looked up, and today's actions are compared in their ea
 """
 
 import re
+import sys
+from pathlib import Path
 
 from seatrial.core.encoding import Json
 
@@ -20,6 +22,18 @@ MOVED_MODULES = {
     "model.raft.mutants.offices": "seatrial.model.raft.mutants.leases",
     "model.raft.readings": "seatrial.article.evidence.readings",
 }
+
+
+def current_reference(name: str) -> str:
+    """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
+    module, colon, attribute = name.partition(":")
+    if not colon or module not in MOVED_MODULES:
+        return name
+    is_users_own = module in sys.modules or (
+        Path(*module.split(".")).with_suffix(".py").is_file()
+        and not Path(module.partition(".")[0]).is_symlink()
+    )
+    return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
 
 
 def mentions_instance(text: str) -> bool:

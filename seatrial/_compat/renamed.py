@@ -2,9 +2,22 @@
 
 from collections.abc import Callable, Mapping
 from functools import wraps
+from types import ModuleType
 from typing import Any, TypeVar
 
 F = TypeVar("F", bound=Callable[..., Any])
+
+
+def rename_members(module: ModuleType, entries: Mapping[str, Mapping[str, str]]) -> None:
+    """Apply a module's entries in ``members``. Methods come first, so that aliases take old keywords."""
+    for path in sorted(entries, key=lambda path: "." not in path):
+        class_name, _, name = path.rpartition(".")
+        owner = getattr(module, class_name) if class_name else module
+        target, decorate = vars(owner)[name], renamed(**entries[path])
+        if isinstance(target, staticmethod | classmethod):
+            setattr(owner, name, type(target)(decorate(target.__func__)))
+        else:
+            setattr(owner, name, decorate(target))
 
 
 def renamed(**names: str) -> Callable[[F], F]:
@@ -22,13 +35,20 @@ def renamed(**names: str) -> Callable[[F], F]:
             super(target, cls).__init_subclass__(**keywords)  # type: ignore[arg-type]
             _add_aliases(cls, names)
 
-        _add_aliases(target, names)
+        for cls in _family(target):  # its module may have defined subclasses already
+            _add_aliases(cls, names)
         if "__attrs_attrs__" not in vars(target):  # records are frozen, and are read too often for this
             _follow_assignments(target, names)
         target.__init_subclass__ = classmethod(init_subclass)  # type: ignore[assignment, method-assign]
         return target
 
     return decorate
+
+
+def _family(cls: type) -> list[type]:
+    """Return a class and its descendants, each once, and bases first."""
+    found = {cls}.union(*map(_family, cls.__subclasses__()))
+    return sorted(found, key=lambda member: len(member.__mro__))
 
 
 def _add_aliases(cls: Any, names: Mapping[str, str]) -> None:

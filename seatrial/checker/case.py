@@ -10,7 +10,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty, allow_properties, with_properties
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.monitoring.deviation import RuleCalls
@@ -40,13 +39,6 @@ from seatrial.registry.local import LocalName
 from seatrial.support.text import say
 
 
-@renamed(
-    watch="rule_monitor",
-    apart="secondary",
-    at_first="without_secondary",
-    tally="rule_calls",
-    confirming="checking_determinism",
-)
 @frozen
 class Case:
     """A built model and the properties to check on it.
@@ -136,7 +128,6 @@ class Case:
         return None if self.rule_monitor is None else self.rule_monitor.rule_calls()
 
 
-@renamed(counts="count_calls")
 def make_case(
     scenario: Scenario | str,
     given: Mapping[str, object],

@@ -7,7 +7,6 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
@@ -43,7 +42,6 @@ VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the short search in `confirm_vacuity`."""
 
 
-@renamed(tell="on_progress", folder="open_checkpoint")
 def check(  # noqa: C901  # the phases of a check, in order
     scenario: Scenario | str,
     given: Mapping[str, object] | None = None,
@@ -290,7 +288,6 @@ def _is_fair(case: Case, violation: Violation) -> bool:
     return any(validate_lasso(case.system, part, violation.actions, violation.loop).status for part in parts)
 
 
-@renamed(tell="on_progress")
 def search_case(
     case: Case,
     limits: Limits = Limits(),

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 from attrs import asdict, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
@@ -25,7 +24,6 @@ class Deepening:
     random_runs: int
 
 
-@renamed(tally="rule_calls", idle="unexercised", at_first="primary_verdict", standing="property_statuses")
 @frozen
 class Report:
     """The outcome of a check, as returned by `seatrial.check`.
@@ -147,7 +145,6 @@ class Report:
             if prop.name in self.result.liveness
         }
 
-    @renamed(words="description")
     def kinds_missing(self, words: str) -> list[str]:
         """Return the action kinds that a fairness assumption mentions but this system lacks.
 

@@ -8,7 +8,6 @@ from typing import Any
 
 from attrs import Factory, field, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.process import Event, Local, Outcome
 from seatrial.core.property import instances_in
 from seatrial.core.rule import description_of
@@ -16,7 +15,6 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 
-@renamed(sentence="description", told="format_counterexample")
 @frozen
 class Lemma:
     """A formula that Z3 proves by showing that its negation is unsatisfiable.
@@ -34,7 +32,6 @@ class Lemma:
     """``proved``, or ``refuted`` where the point of the lemma is its counterexample."""
 
 
-@renamed(told="format_counterexample")
 def lemma(
     format_counterexample: Callable[[Mapping[str, Any]], str], *, cites: str, expected: str = "proved"
 ) -> Callable[[Callable[[], Any]], Lemma]:
@@ -64,7 +61,6 @@ class Row:
     searches: tuple[tuple[Scenario, Mapping[str, int | None], str, bool], ...] = ()
 
 
-@renamed(sentence="description")
 @frozen
 class Table:
     """A named table of verified rows."""
@@ -78,7 +74,6 @@ class Table:
 SurveyRow = Mapping[str, str | int | Fraction]
 
 
-@renamed(sentence="description")
 @frozen
 class Survey:
     """A table whose `rows` are computed from a probability. `plural` is the noun for its rows."""
@@ -103,7 +98,6 @@ def same(a: Formula, b: Formula) -> Formula:
     return ~(a ^ b)
 
 
-@renamed(sentence="description")
 @frozen
 class Conjunct:
     """A named formula over a state: an axiom, a conjunct of the invariant, or a conclusion."""
@@ -127,7 +121,6 @@ Updates = Mapping[str, Callable[..., Formula]]
 """The new definition of each relation that changes, by name."""
 
 
-@renamed(follows="consequences")
 @frozen
 class Transition:
     """The preconditions of a step, keyed by description, and its updates.
@@ -140,7 +133,6 @@ class Transition:
     consequences: Mapping[str, Formula] = field(factory=dict)
 
 
-@renamed(sentence="description", told="template", change="transition")
 @frozen
 class AbstractStep:
     """An action of the abstract model. `transition` takes a state and the `parameters`.
@@ -155,7 +147,6 @@ class AbstractStep:
     transition: Callable[..., Transition] = field(eq=False)
 
 
-@renamed(told="template")
 def step(template: str) -> Callable[[Callable[..., Transition]], AbstractStep]:
     """Turn a function of a state and some parameters into an `AbstractStep`."""
 
@@ -175,13 +166,6 @@ Constraints = Mapping[str, Formula]
 """Formulas that constrain a state, keyed by description."""
 
 
-@renamed(
-    things="domains",
-    group="domain_constraints",
-    claims="constraints",
-    told="format_state",
-    looks_real="is_realistic",
-)
 @frozen
 class Abstraction:
     """A refinement mapping from an executable model to the abstract model of a proof.
@@ -205,14 +189,6 @@ class Abstraction:
     is_realistic: Callable[[Any], Formula]
 
 
-@renamed(
-    sentence="description",
-    allows="fault_model",
-    lacks="limitations",
-    tie="conformance",
-    first="initial",
-    reading="abstraction",
-)
 @frozen
 class Induction:
     """A proof by inductive invariant, valid for runs of any length and systems of any size.

@@ -11,7 +11,6 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.property import Projection, PropertyKind
 from seatrial.core.rule import description_of
 
@@ -38,7 +37,6 @@ KINDS = deep_iterable(instance_of(str), instance_of(tuple))
 """Validates a tuple of action kind names."""
 
 
-@renamed(words="description")
 @frozen
 class Fairness:
     """A fairness assumption: the actions that a run cannot postpone forever.
@@ -62,7 +60,6 @@ class Fairness:
     per_action: bool = False
 
 
-@renamed(sentence="description", lack="unmet_goal", sees="projection")
 @frozen
 class LivenessProperty:
     """A liveness property over the local states of class `of`. See `eventually` and `leads_to`."""
@@ -87,7 +84,6 @@ class LivenessProperty:
 Decorator = Callable[[Goal], LivenessProperty]
 
 
-@renamed(sees="projection")
 def eventually(of: type, *, fairness: Fairness, cites: str, projection: Projection = None) -> Decorator:
     """Declare a goal that every fair run must reach.
 
@@ -110,7 +106,6 @@ def eventually(of: type, *, fairness: Fairness, cites: str, projection: Projecti
     return _decorator(TemporalOperator.EVENTUALLY, of, fairness=fairness, cites=cites, projection=projection)
 
 
-@renamed(sees="projection")
 def always_eventually(
     of: type, *, fairness: Fairness, cites: str, projection: Projection = None
 ) -> Decorator:
@@ -126,7 +121,6 @@ def always_eventually(
     )
 
 
-@renamed(sees="projection")
 def leads_to(
     of: type, trigger: Goal, *, fairness: Fairness, cites: str, projection: Projection = None
 ) -> Decorator:
@@ -147,7 +141,6 @@ def leads_to(
     )
 
 
-@renamed(sees="projection")
 def eventually_always(
     of: type, *, fairness: Fairness, cites: str, projection: Projection = None
 ) -> Decorator:

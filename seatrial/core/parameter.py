@@ -7,7 +7,6 @@ from typing import Any, TypeVar
 
 from attrs import field, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.errors import WrongUsage
 
 T = TypeVar("T")
@@ -28,15 +27,6 @@ RESERVED_NAMES = frozenset({
 """Command-line options. A parameter with one of these names is passed with ``--set``."""
 
 
-@renamed(
-    sentence="description",
-    least="minimum",
-    most="maximum",
-    none_is="none_means",
-    by_default="default_value",
-    checked="validate",
-    shown="display_value",
-)
 @frozen
 class Parameter:
     """An integer parameter of a scenario, which also becomes a command-line option.
@@ -159,7 +149,6 @@ class NameSet(Parameter):
         return (value or 0) < (1 << len(self.names(before))) - 1
 
 
-@renamed(whole="total")
 @frozen
 class Split(Parameter):
     """The sizes of the groups into which `total` items are divided, such as ``--split 3+2``.

@@ -12,7 +12,6 @@ from typing import Any, Protocol, TypeVar
 
 from attrs import field, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.rule import description_of
 
 PropertyResult = str | None
@@ -70,7 +69,6 @@ class Footprint(Protocol):
     def __call__(self, local: Any, /) -> Hashable: ...
 
 
-@renamed(sentence="description", sees="projection", itself="include_self")
 @frozen
 class Property:
     """A safety property or witness. See `always` for the fields."""
@@ -107,7 +105,6 @@ Projection = Callable[[Any], Hashable] | None
 """Reduces a local state to the part that a property needs, as a value of the same class."""
 
 
-@renamed(sees="projection", itself="include_self")
 def always(
     shape: Shape, of: type, *, cites: str, projection: Projection = None, include_self: bool = False
 ) -> Decorator:
@@ -147,7 +144,6 @@ def each_step(of: type, *, cites: str) -> Decorator:
     return _decorator(PropertyKind.STEP, Shape.STEP, of, cites)
 
 
-@renamed(sees="projection", itself="include_self")
 def sometimes(
     shape: Shape, of: type, *, cites: str = "", projection: Projection = None, include_self: bool = False
 ) -> Decorator:

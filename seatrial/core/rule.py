@@ -12,14 +12,12 @@ from typing import Any, TypeVar
 
 from attrs import frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.support.annotations import signature
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
 
 
-@renamed(sentence="description")
 @frozen
 class Rule:
     """The name, description and source citation of a rule."""
@@ -29,7 +27,6 @@ class Rule:
     cites: str
 
 
-@renamed(sentence="description")
 @frozen
 class Mutant:
     """A protocol class with an injected bug, and the name of the `rule` that it overrides.
@@ -73,10 +70,10 @@ def rule(*, cites: str) -> Callable[[F], F]:
 @cache
 def rules_of(protocol: type) -> Mapping[str, Rule]:
     """Return the rules of a protocol by name, in definition order."""
-    found = {}
+    found, listed = {}, set(dir(protocol))
     for ancestor in reversed(protocol.__mro__):
         for name, member in vars(ancestor).items():
-            if hasattr(member, "__rule__"):
+            if hasattr(member, "__rule__") and name in listed:
                 found[name] = member.__rule__
     return found
 
@@ -104,7 +101,8 @@ def _own_names(protocol: type, correct: type | None) -> tuple[str, ...]:
     """Return the names that a class defines itself, or that differ from a correct ancestor."""
     ancestors = (protocol,) if correct is None else protocol.__mro__
     added = (cls for cls in ancestors if correct is None or cls not in correct.__mro__)
-    return tuple(dict.fromkeys(name for cls in added for name in vars(cls)))
+    listed = set(dir(protocol))
+    return tuple(dict.fromkeys(name for cls in added for name in vars(cls) if name in listed))
 
 
 def mutant(name: str, *, cites: str) -> Callable[[C], C]:
@@ -190,7 +188,6 @@ def _check_arguments(protocol: type, rule: str) -> None:
         ) from None
 
 
-@renamed(thing="documented")
 def description_of(documented: object) -> str:
     """Return the first paragraph of an object's docstring on one line."""
     return " ".join((inspect.getdoc(documented) or "").split("\n\n")[0].split())

@@ -7,7 +7,7 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
-from seatrial._compat.renamed import renamed
+from seatrial._compat.stored_names import current_property
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
@@ -79,13 +79,6 @@ class Hosted:
     is_down: bool = False
 
 
-@renamed(
-    look="projection",
-    plainly="delivery",
-    account="explain_violation",
-    refusal="disabled_reason",
-    fate="message_status",
-)
 class Description:
     """Hooks that control how traces display a scenario's states and messages.
 
@@ -205,7 +198,6 @@ class Description:
         """Return the lines of a drawing in a fixed-width font. `run` has the local states after each step."""
         return ()
 
-    @renamed(stated="prop")
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
     ) -> str | None:
@@ -295,16 +287,6 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
 
-@renamed(
-    sentence="summary",
-    hunts="mutation_tests",
-    objection="check_parameters",
-    playing="play_parameters",
-    apart="independent_properties",
-    said="stored_payload",
-    statements="all_properties",
-    shown="display_values",
-)
 @frozen
 class Scenario:
     """A parameterized system with the properties that it must satisfy.
@@ -426,7 +408,8 @@ class Scenario:
         """
         name = name.replace("_", "-")
         exact = tuple(prop for prop in self.all_properties if prop.name.replace("_", "-") == name)
-        return exact or tuple(prop for prop in self.liveness if prop.family == name)
+        found = exact or tuple(prop for prop in self.liveness if prop.family == name)
+        return found if found or current_property(name) == name else self.named(current_property(name))
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         """Return the names in `never`, and those enabled by a parameter that the user has switched off."""

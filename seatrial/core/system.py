@@ -10,7 +10,6 @@ from typing import Any, TypeAlias
 
 from attrs import Factory, field, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
@@ -37,7 +36,6 @@ class Stutter:
     is_possible: Callable[[tuple[Any, ...]], bool]
 
 
-@renamed(sentence="description")
 @frozen(cache_hash=True)
 class Action:
     """An atomic step. It is enabled if all of its events are.
@@ -120,7 +118,6 @@ class PartResult:
     outcome: Outcome | None
 
 
-@renamed(sentence="description", about="for_message", patient="waits_for_urgent")
 @frozen
 class ActionKind:
     """A named group of actions, such as deliveries or crashes.
@@ -165,7 +162,6 @@ class ActionKind:
             raise ValueError(f"the kind {self.name!r} sets both static and for_message; split it in two")
 
 
-@renamed(normal="normalize", told="describe_difference")
 @frozen
 class Quotient:
     """An equivalence on states that factors out an unbounded counter, such as Raft terms.
@@ -178,7 +174,6 @@ class Quotient:
     describe_difference: Callable[[GlobalState, GlobalState], str]
 
 
-@renamed(met="interned", menu="action_table", world="global_state", refusal="disabled_reason")
 @frozen
 class System:
     """A transition system of processes that exchange messages.
@@ -305,7 +300,6 @@ class System:
         """Build a state from local states and messages. The messages may be in any order."""
         return GlobalState(local_states, tuple(sorted(messages, key=order_of)))
 
-    @renamed(world="state")
     def candidates(self, state: GlobalState) -> Iterator[Action]:
         """Yield the actions to try in a state, enabled or not: in the order of `kinds`, then any branches."""
         yield from self._listed(state)
@@ -323,7 +317,6 @@ class System:
                     if action is not None:
                         yield action
 
-    @renamed(world="state")
     def step(self, state: GlobalState, action: Action) -> tuple[GlobalState, ExceededBounds] | None:
         """Return the successor state and the bounds that it exceeds, or None if the action is disabled."""
         if action.message is not None and action.message not in state.messages:
@@ -371,7 +364,6 @@ class System:
         state = state if self.quotient is None else self.quotient.normalize(state)
         return tuple(dict.fromkeys(name for local in state.locals for name in exceeded(self.bounds, local)))
 
-    @renamed(world="state")
     def parts(self, state: GlobalState, action: Action) -> Iterator[PartResult]:
         """Yield the result of each part of an action, up to the first disabled one, without memoization."""
         after = dict(zip(self.processes, state.locals, strict=True))
@@ -384,7 +376,6 @@ class System:
                 return
             after[process], passed = outcome.local, outcome.passes
 
-    @renamed(world="state")
     def disabled_reason(self, state: GlobalState, action: Action) -> str | None:
         """Return why an action is disabled in a state, or None if it is enabled."""
         message = action.message
@@ -399,7 +390,6 @@ class System:
             return "it waits for an urgent action"
         return "it makes a choice now" if isinstance(self._apply(state, action), Branching) else None
 
-    @renamed(world="state")
     def actions(self, state: GlobalState) -> Iterator[tuple[Action, GlobalState, ExceededBounds]]:
         """Yield each enabled action, its successor state, and the bounds that it exceeds."""
         branches: list[Action] = []

@@ -11,7 +11,6 @@ from typing import Any, TypeVar, cast, overload
 from attrs import evolve, field, frozen
 
 from seatrial._compat.migrations import mentions_instance
-from seatrial._compat.renamed import renamed
 from seatrial.core import system as core
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
@@ -100,17 +99,14 @@ class Scenario:
     def statements(self, definitions: list[PropertyDefinition]) -> None:
         self.definitions = definitions
 
-    @renamed(says="function")
     def always(self, function: F = _OMITTED) -> F:
         """Add an invariant, which must hold in every reachable state."""
         return self._add(function, PropertyKind.ALWAYS)
 
-    @renamed(says="function")
     def each_step(self, function: F = _OMITTED) -> F:
         """Add a property of every step that changes a process: ``def f(before: Server, after: Server)``."""
         return self._add(function, PropertyKind.STEP)
 
-    @renamed(says="function")
     def sometimes(self, function: F = _OMITTED) -> F:
         """Add a reachability property (a witness). If no state satisfies it, the verdict is vacuous."""
         return self._add(function, PropertyKind.SOMETIMES)
@@ -119,19 +115,16 @@ class Scenario:
     def eventually(self, function: F, *, after: PropertyFunction | None = None) -> F: ...
     @overload
     def eventually(self, *, after: PropertyFunction | None = None) -> Callable[[F], F]: ...
-    @renamed(says="function")
     def eventually(self, function: Any = _OMITTED, *, after: PropertyFunction | None = None) -> Any:
         """Add a goal that every fair run must reach; with ``after=``, whenever that function is true."""
         return self._add(
             function, TemporalOperator.EVENTUALLY if after is None else TemporalOperator.LEADS_TO, after
         )
 
-    @renamed(says="function")
     def always_eventually(self, function: F = _OMITTED) -> F:
         """Add a goal that every fair run must reach infinitely often."""
         return self._add(function, TemporalOperator.ALWAYS_EVENTUALLY)
 
-    @renamed(says="function")
     def eventually_always(self, function: F = _OMITTED) -> F:
         """Add a goal that must hold from some point on in every fair run."""
         return self._add(function, TemporalOperator.EVENTUALLY_ALWAYS)

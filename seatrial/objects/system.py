@@ -10,7 +10,6 @@ from typing import Any, ClassVar
 import attrs
 from attrs import frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
@@ -456,7 +455,6 @@ class System:
 
     # Properties
 
-    @renamed(meet="linked", looks="reads")
     def thaw(
         self,
         states: Iterable[State],

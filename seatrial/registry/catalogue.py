@@ -1,12 +1,11 @@
 """Look up scenarios, properties, mutants, lemmas and tables by name, or as ``my_module:attribute``.
 
 A catalogue is a module that defines any of `SCENARIOS`, `LEMMAS`, `INDUCTIONS`, `TABLES`, `SURVEYS`,
-`CLAIMS`, `PHRASES` (translations), `REAL` (real implementations) and `RENAMED` (old property names). To load
-lazily, it may add `SCENARIOS_OF`, which maps the first word of scenario names to a function that returns
-them.
+`CLAIMS`, `PHRASES` (translations) and `REAL` (real implementations). To load lazily, it may add
+`SCENARIOS_OF`, which maps the first word of scenario names to a function that returns them.
 
 Third parties register a catalogue as an entry point. Scenarios in the group ``seatrial.catalogue`` appear in
-``seatrial list``; those in ``seatrial.guests`` are found only by name.
+``seatrial list``; those in ``seatrial.plugins`` are found only by name.
 """
 
 import re
@@ -23,8 +22,8 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from attrs import evolve
 
-from seatrial._compat.migrations import MOVED_MODULES
-from seatrial._compat.renamed import renamed
+from seatrial._compat.migrations import current_reference
+from seatrial._compat.stored_names import current_property, group_names
 from seatrial.core.errors import WrongUsage, closest_match, unknown_name
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
@@ -36,7 +35,7 @@ from seatrial.registry.modules import load_module as load_module  # noqa: PLC041
 if TYPE_CHECKING:
     from seatrial.core.lemma import Induction, Lemma, Survey, Table
 
-CATALOGUE_GROUP, PLUGIN_GROUP = "seatrial.catalogue", "seatrial.guests"
+CATALOGUE_GROUP, PLUGIN_GROUP = "seatrial.catalogue", "seatrial.plugins"
 
 BUILT_IN_CATALOGUE = COMPONENTS["models"]
 _BUILT_IN = {
@@ -64,7 +63,8 @@ N = TypeVar("N", bound=_Named)
 def _modules(group: str) -> tuple[ModuleType, ...]:
     from importlib.metadata import entry_points  # noqa: PLC0415  # slow to import
 
-    names = [*_BUILT_IN[group], *(point.value for point in entry_points(group=group))]
+    points = (point for name in group_names(group) for point in entry_points(group=name))
+    names = [*_BUILT_IN[group], *(point.value for point in points)]
     return tuple(map(import_module, dict.fromkeys(names)))
 
 
@@ -228,18 +228,6 @@ def reference_name(typed: str) -> str:
     return f"{load_module(source, typed).__name__}:{attribute}" if attribute and is_path(source) else typed
 
 
-def current_reference(name: str) -> str:
-    """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
-    module, colon, attribute = name.partition(":")
-    if not colon or module not in MOVED_MODULES:
-        return name
-    is_users_own = module in sys.modules or (
-        Path(*module.split(".")).with_suffix(".py").is_file()
-        and not Path(module.partition(".")[0]).is_symlink()
-    )
-    return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
-
-
 def find_listed(name: str) -> Mapping[str, Scenario]:
     """Return ``{name: scenario}`` for a listed scenario, or else ``{}``, importing as little as possible."""
     found = _lookup(name, import_module(BUILT_IN_CATALOGUE))
@@ -309,7 +297,6 @@ def real_implementations() -> Mapping[str, str]:
     }
 
 
-@renamed(code="suffix")
 def is_command(suffix: str) -> bool:
     """Return whether the part of a scenario name after ``@`` is a driver command."""
     return " " in suffix or "/" in suffix or "\\" in suffix
@@ -347,7 +334,6 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
     return found
 
 
-@renamed(thing="value")
 def scenario_of(value: Any) -> Any:
     """Compile a ``@scenario`` function. Any other value is returned unchanged."""
     return value.as_scenario() if _is_decorated(value) else value
@@ -360,7 +346,8 @@ def _is_decorated(value: object) -> bool:
 def find_lemma(name: str) -> "Lemma | Induction":
     """Look up a lemma or an inductive proof."""
     known: tuple[Lemma | Induction, ...] = (*lemmas(), *inductions())
-    return _find("lemma", name, known)
+    is_known = any(lemma.name == name for lemma in known)
+    return _find("lemma", name if is_known else current_property(name), known)
 
 
 def find_induction(name: str) -> "Induction":
@@ -393,20 +380,13 @@ def find_properties(scenario: Scenario, name: str) -> tuple[AnyProperty, ...]:
 
 
 def find_property(scenario: Scenario, name: str) -> AnyProperty:
-    """Look up a scenario's property by its current or former name."""
+    """Look up a scenario's property by name."""
     known = {prop.name: prop for prop in scenario.all_properties}
     if name not in known:
-        name = _renamed().get(name, name)
+        name = current_property(name, (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
     if name not in known:
         raise WrongUsage(f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}")
     return known[name]
-
-
-@cache
-def _renamed() -> Mapping[str, str]:
-    """Map former property names, which occur in old traces, to current ones."""
-    modules = (module for module in (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
-    return {old: new for module in modules for old, new in getattr(module, "RENAMED", {}).items()}
 
 
 def _property_hint(name: str, own_names: list[str]) -> str:

@@ -6,7 +6,6 @@ from math import inf
 
 from attrs import Factory, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.search.verdict import Violation
@@ -115,7 +114,6 @@ class MacroStepResult:
     interrupted: bool = False
 
 
-@renamed(asked="evaluated")
 @frozen
 class Simulation:
     """The result of a simulation.

@@ -9,7 +9,6 @@ breadth-first search guarantees the shortest run.
 from collections.abc import Hashable, Iterator, Sequence
 from contextlib import suppress
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.table import Move, Table
 from seatrial.checker.search.budget import Budget, LimitReached
@@ -25,7 +24,6 @@ MAX_SEARCH_STEPS = 20_000
 """The effort of each search for a shorter ending."""
 
 
-@renamed(stated="prop")
 def shrink(
     system: System, prop: Property, violation: Violation, others: Sequence[Property] = ()
 ) -> Violation:

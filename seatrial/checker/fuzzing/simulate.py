@@ -11,7 +11,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
@@ -72,7 +71,6 @@ class ShrinkResult:
         return self.stopped_by is None
 
 
-@renamed(calm="macro_searches", idle="unexercised", is_calm="found_by_macro_steps", seldom="default_weights")
 @frozen
 class SimulationReport:
     """The outcome of a simulation.
@@ -170,7 +168,6 @@ class SimulationReport:
         }
 
 
-@renamed(tell="on_progress", folder="open_checkpoint")
 def simulate(
     scenario: Scenario | str,
     given: Mapping[str, object],

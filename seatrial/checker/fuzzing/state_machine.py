@@ -15,7 +15,6 @@ from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.execution import Violated as Violated  # noqa: PLC0414  # released under this name
 from seatrial.checker.fuzzing.explorer import Explorer
@@ -194,7 +193,6 @@ def combined_weights(
     return implied | dict(weights)
 
 
-@renamed(ended="on_run_end")
 def make_state_machine(
     system: System,
     properties: Sequence[Property],

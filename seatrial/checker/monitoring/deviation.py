@@ -12,7 +12,6 @@ from typing import Any, Self, Union, get_args, get_origin, get_type_hints
 import attrs
 from attrs import frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.changes import changes
 from seatrial.core.encoding import Json, format_value
 from seatrial.support.text import Identifier, joined, say
@@ -41,7 +40,6 @@ class Deviation:
         return say("{} ({})", rule, format_fields(self.arguments)) if self.arguments else rule
 
 
-@renamed(asked="calls", otherwise="deviations")
 @frozen
 class RuleCalls:
     """The number of distinct calls to a mutated rule, and how many deviated from the correct rule."""

@@ -12,7 +12,6 @@ from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
@@ -42,7 +41,6 @@ SAMPLE_STATES = 10_000
 """The state limit for spaces that are known to be too large to exhaust."""
 
 
-@renamed(hunt="test", is_exhausted="is_exhaustible")
 @frozen
 class ZooEntry:
     """A mutation test and its scenario. `found_as` is the name that the scenario was looked up by."""
@@ -95,7 +93,6 @@ class ZooEntry:
         }
 
 
-@renamed(exhibit="entry", walked="simulation")
 @frozen
 class MutationResult:
     """The outcome of a mutation test: the search, any fallback simulation, and the control."""
@@ -203,7 +200,6 @@ def find_entry(name: str, scenario: str | None = None) -> ZooEntry:
     return known[name]
 
 
-@renamed(exhibit="entry", tell="on_progress")
 def run_mutation_test(
     entry: ZooEntry, limits: Limits = LIMITS, on_progress: ProgressCallback = ignore_progress
 ) -> MutationResult:

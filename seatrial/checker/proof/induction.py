@@ -14,7 +14,6 @@ from time import monotonic
 import z3
 from attrs import frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
@@ -48,7 +47,6 @@ class ObligationResult(Enum):
     UNKNOWN = "unknown"
 
 
-@renamed(questions="obligations", open="unproved", left="unproved_results")
 @frozen
 class InductionResult:
     """The result of an inductive proof: the number of obligations, and those left unproved."""

@@ -13,7 +13,6 @@ from typing import Any
 import z3
 from attrs import Factory, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import Lemma
 
@@ -38,7 +37,6 @@ class ProofOutcome(Enum):
     """Z3 gave up or timed out."""
 
 
-@renamed(told="explanation")
 @frozen
 class Proof:
     """The result of checking a lemma.

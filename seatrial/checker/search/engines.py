@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.search import reference
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
@@ -21,7 +20,6 @@ if TYPE_CHECKING:
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
 
-@renamed(folder="checkpoint", anew="build_model")
 @frozen
 class Engine:
     """A search engine and its options.
@@ -50,7 +48,6 @@ class Engine:
         if self.cluster is not None and self.workers != 1:
             raise WrongUsage("--cluster uses all free cores of the cluster. Remove --workers.")
 
-    @renamed(tell="on_progress")
     def search(
         self,
         system: System,

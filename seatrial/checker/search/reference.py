@@ -10,7 +10,6 @@ from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
-from seatrial._compat.renamed import renamed
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normalizer
@@ -36,7 +35,6 @@ Predecessors = dict[GlobalState, tuple[GlobalState, Action] | None]
 """Maps each visited state to its predecessor and the action taken; the initial state maps to None."""
 
 
-@renamed(tell="on_progress")
 def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one piece
     system: System,
     properties: Sequence[Property],

@@ -5,7 +5,6 @@ from enum import Enum
 
 from attrs import Factory, frozen
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 
@@ -86,7 +85,6 @@ def ignore_progress(_: Progress) -> None:
     """Discard a progress report."""
 
 
-@renamed(finding="message")
 @frozen
 class Violation:
     """A violated property and its counterexample.
@@ -107,7 +105,6 @@ class Violation:
     returns: str | None = None
 
 
-@renamed(stands_for="unreduced_states", uncalled="untriggered", asked="evaluated", promises="liveness")
 @frozen
 class Result:
     """The verdict and statistics of a search.

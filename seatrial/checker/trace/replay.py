@@ -8,7 +8,6 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.migrations import former_wording, to_format_v1
-from seatrial._compat.renamed import renamed
 from seatrial.checker.added import AddedProperty, allow_properties, recorded_property, with_properties
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
@@ -44,7 +43,6 @@ class NotPossible(WrongUsage):
     """
 
 
-@renamed(is_sight="is_reachability")
 @frozen
 class Replay:
     """The result of `replay`.

@@ -15,7 +15,6 @@ from typing import Any
 
 import attrs
 
-from seatrial._compat.renamed import renamed
 from seatrial.core.network import order_of
 from seatrial.core.process import replace
 from seatrial.core.system import GlobalState, Quotient
@@ -26,7 +25,6 @@ TERM_FIELDS = frozenset({"term", "current_term", "last_log_term", "prev_log_term
 """Names of the fields that hold a term, in any class."""
 
 
-@renamed(world="state")
 def normalize(state: GlobalState) -> GlobalState:
     """Return the representative of all states that differ from this one only by a renaming of terms."""
     local_states = tuple(

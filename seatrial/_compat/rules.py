@@ -1,0 +1,221 @@
+"""Keep the old names of renamed rules working, including overrides: ignoring one would be a false pass.
+
+The model calls a rule by its new name, as a plain method. So whichever class defines a rule under one name
+is given the other name too, when the class is created or the attribute is assigned. Both names then resolve
+to the same class in every method resolution order, also through ``super()``. Only a metaclass sees
+assignments to a class, so a protocol with renamed rules is replaced by a copy that has one.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from functools import wraps
+from inspect import signature
+from types import CodeType, FunctionType, ModuleType
+from typing import Any, Protocol
+
+_ProtocolMeta: Any = type(Protocol)
+
+
+class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private, and has no stub
+    """The metaclass of a protocol with renamed rules.
+
+    It derives from the metaclass of `typing.Protocol` and `abc.ABC`, so that such classes remain usable as
+    mixins, but it behaves like `type`.
+    """
+
+    __renamed_rules__: Mapping[str, str]
+    """New names by old name, for the rules that this class has."""
+
+    __instancecheck__ = type.__instancecheck__
+    __subclasscheck__ = type.__subclasscheck__
+
+    def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any], **keywords: Any) -> Any:
+        is_abstract = any(hasattr(base, "_abc_impl") for base in bases)
+        return (super().__new__ if is_abstract else type.__new__)(cls, name, bases, namespace, **keywords)
+
+    def __init__(cls, *arguments: Any, **keywords: Any) -> None:
+        super().__init__(*arguments, **keywords)
+        type.__setattr__(cls, "__renamed_rules__", _renamed_rules(cls))
+        _pair_names(cls)
+        if any(not isinstance(base, RenamedRules) and not _is_ours(base) for base in cls.__mro__[:-1]):
+            _watch_mixins(cls)
+
+    def __setattr__(cls, name: str, value: object) -> None:
+        for spelling in _spellings(cls, name):
+            type.__setattr__(cls, spelling, value)
+
+    def __delattr__(cls, name: str) -> None:
+        for spelling in _spellings(cls, name):
+            type.__delattr__(cls, spelling)
+
+    def __dir__(cls) -> list[str]:
+        """Omit the old names, so that `seatrial.core.rule` sees each rule once."""
+        return [name for name in type.__dir__(cls) if name not in cls.__renamed_rules__]
+
+
+def rename_rules(module: ModuleType, name: str, renames: Mapping[str, str]) -> None:
+    """Give old names to the rules of a module's class, and of all its subclasses."""
+    root = getattr(module, name)
+    table = {**getattr(root, "__rule_table__", {}), **renames}
+    copies: dict[type, type] = {}
+    for key, value in list(vars(module).items()):  # in definition order, so bases come first
+        if isinstance(value, type) and root in value.__mro__:
+            if value not in copies:
+                bases = tuple(copies.get(base, base) for base in value.__bases__)
+                copies[value] = _copy(value, bases, {"__rule_table__": table} if value is root else {})
+            setattr(module, key, copies[value])
+
+
+def _copy(cls: type, bases: tuple[type, ...], additions: Mapping[str, object]) -> type:
+    """Return a copy of a class with the metaclass, as attrs copies a class to add slots."""
+    generated = {"__dict__", "__weakref__", *vars(cls).get("__slots__", ())}
+    namespace = {key: value for key, value in vars(cls).items() if key not in generated}
+    copy: type = RenamedRules(
+        cls.__name__, bases, {**namespace, **additions, "__qualname__": cls.__qualname__}
+    )
+    for function in _functions(namespace):
+        if "__class__" in function.__code__.co_freevars:  # the cell that super() reads
+            cell = (function.__closure__ or ())[function.__code__.co_freevars.index("__class__")]
+            if cell.cell_contents is cls:
+                cell.cell_contents = copy
+    return copy
+
+
+def _is_ours(cls: type) -> bool:
+    """Return whether a class is part of seatrial. Those that it creates at run time copy a user's module."""
+    return cls.__module__.startswith("seatrial.")
+
+
+def _renamed_rules(cls: Any) -> dict[str, str]:
+    """Select the entries for the rules that a class inherits. Those of other variants are free names."""
+    owners = [vars(base) for base in cls.__mro__ if _is_ours(base) or "__rule_table__" in vars(base)]
+    defined = set[str]().union(*owners)
+    tables = (owner.get("__rule_table__", {}) for owner in owners)
+    return {old: new for table in tables for old, new in table.items() if new in defined}
+
+
+def _spellings(cls: RenamedRules, name: str) -> tuple[str, ...]:
+    renames = cls.__renamed_rules__
+    return next((pair for pair in renames.items() if name in pair), (name,))
+
+
+def _pair_names(protocol: RenamedRules) -> None:
+    """Give both names to each class of a protocol that has one of them."""
+    renames = protocol.__renamed_rules__
+    for cls in protocol.__mro__[:-1]:
+        own = vars(cls)
+        unpaired = {old: new for old, new in renames.items() if not _is_paired(own, old, new)}
+        if unpaired and not _is_ours(cls):
+            _refuse_helpers(cls, protocol, unpaired)
+        for old, new in unpaired.items():
+            given, missing = (old, new) if old in own else (new, old)
+            is_watched = isinstance(cls, RenamedRules) or isinstance(own[given], property)
+            type.__setattr__(cls, missing, own[given] if is_watched else _forwarder(cls, given, missing))
+
+
+def _is_paired(own: Mapping[str, Any], old: str, new: str) -> bool:
+    if old in own and new in own:
+        return own[old] is own[new] or _is_forwarder(own[old]) or _is_forwarder(own[new])
+    return old not in own and new not in own
+
+
+def _is_forwarder(member: object) -> bool:
+    return isinstance(member, FunctionType) and member.__code__ is _FORWARDER
+
+
+def _forwarder(mixin: Any, given: str, missing: str) -> Callable[..., Any]:
+    """Return a method that calls a mixin's other name. It looks that up, as it may be reassigned."""
+
+    def forward(self: object, /, *args: Any, **kwargs: Any) -> Any:
+        if given not in vars(mixin):
+            return getattr(super(mixin, self), missing)(*args, **kwargs)
+        method = vars(mixin)[given]
+        bound = method.__get__(self, type(self)) if hasattr(type(method), "__get__") else method
+        return bound(*args, **kwargs)
+
+    original = vars(mixin).get(given)
+    return wraps(original)(forward) if isinstance(original, FunctionType) else forward
+
+
+_FORWARDER = _forwarder(object, "", "").__code__
+
+
+def _watch_mixins(protocol: Any) -> None:
+    """Pair the names again for each instance, in case a mixin has gained a rule since."""
+    create = protocol.__new__
+    if getattr(create, "watches_mixins", False):
+        return
+
+    def new(cls: Any, /, *args: Any, **kwargs: Any) -> Any:
+        size = sum(len(vars(base)) for base in cls.__mro__)  # models create instances often
+        if size != vars(cls).get("__paired_size__"):
+            type.__setattr__(cls, "__paired_size__", None)
+            _pair_names(cls)
+            type.__setattr__(cls, "__paired_size__", sum(len(vars(base)) for base in cls.__mro__))
+        return create(cls) if create is object.__new__ else create(cls, *args, **kwargs)
+
+    vars(new)["watches_mixins"] = True
+    protocol.__new__ = staticmethod(new)
+
+
+def _refuse_helpers(cls: type, protocol: RenamedRules, unpaired: Mapping[str, str]) -> None:
+    """Raise TypeError if a user's class has a member of its own under the new name of a rule.
+
+    Such a member does not fit the rule; or the class calls it, and either uses old names or names its
+    parameters differently.
+    """
+    own = vars(cls)
+    for old, new in unpaired.items():
+        if new not in own:
+            continue
+        owner = next(base for base in reversed(protocol.__mro__) if new in vars(base) and base is not cls)
+        expected, actual = _parameters(vars(owner)[new]), _parameters(own[new])
+        others = _functions({name: member for name, member in own.items() if name != new})
+        used = {name for function in others for name in _names_in(function.__code__)}
+        has_old_names = not protocol.__renamed_rules__.keys().isdisjoint({*used, *unpaired.keys() & own})
+        if old in own or not _fits(own[new], vars(owner)[new]):
+            is_helper = True
+        else:
+            is_helper = new in used and (has_old_names or actual != expected)
+        if is_helper:
+            raise TypeError(
+                f"{cls.__name__}.{new} would override the rule {old}, which is now called {new}. If it is "
+                f"your own, rename it; to override the rule, define {new}({', '.join(['self', *expected])}) "
+                "and use no old names in the class"
+            )
+
+
+def _parameters(method: Any) -> list[str]:
+    function = getattr(method, "__func__", method)
+    names = list(signature(function).parameters) if isinstance(function, FunctionType) else []
+    return names if isinstance(method, staticmethod) else names[1:]
+
+
+def _fits(method: Any, rule: Any) -> bool:
+    """Return whether a member of a class can take the arguments of a rule."""
+    function = getattr(method, "__func__", method)
+    if not isinstance(rule, FunctionType):
+        return True
+    if not isinstance(function, FunctionType):
+        return callable(method) or type(method).__name__ == "partialmethod"
+    parameters = list(signature(rule).parameters.values())[isinstance(method, staticmethod) :]
+    keywords = {parameter.name: None for parameter in parameters if parameter.kind is parameter.KEYWORD_ONLY}
+    try:
+        signature(function).bind(*[None] * (len(parameters) - len(keywords)), **keywords)
+    except TypeError:
+        return False
+    return True
+
+
+def _functions(namespace: Mapping[str, Any]) -> Iterator[FunctionType]:
+    for member in namespace.values():
+        function = member.fget if isinstance(member, property) else getattr(member, "__func__", member)
+        while isinstance(function, FunctionType):
+            yield function
+            function = getattr(function, "__wrapped__", None)
+
+
+def _names_in(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _names_in(constant)
