@@ -34,9 +34,7 @@ ZOO = "zoo"
     metavar="DIR",
     help="Read traces from DIR. [default: ./traces if it exists, else the built-in traces]",
 )
-@click.option(
-    "--hunt", "regenerate", is_flag=True, help="Run every mutation test first and save its counterexample."
-)
+@click.option("--regenerate", is_flag=True, help="Run every mutation test first and save its counterexample.")
 @click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
 @trace_modules
 @trace_drivers

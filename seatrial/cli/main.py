@@ -11,11 +11,11 @@ from importlib import import_module
 
 import click
 
+from seatrial._compat.cli import FORMER_COMMANDS, accept_former_names, hidden_copy
+from seatrial.cli.exit_codes import INCOMPLETE, INTERRUPTED, WRONG_USAGE, final_exit_code
 from seatrial.cli.help import ExamplesContext, write_sections
 from seatrial.cli.streams import brief_warnings, configure_streams, print_error
 from seatrial.core.errors import WrongUsage, unknown_name
-
-WRONG_USAGE, INCOMPLETE, INTERRUPTED = 2, 20, 130
 
 COMMANDS: Mapping[str, tuple[str, str]] = {
     "new": (".new:new", "Create a starter model and its tests."),
@@ -53,17 +53,19 @@ class Commands(click.Group):
     context_class = ExamplesContext
 
     def list_commands(self, ctx: click.Context) -> list[str]:  # noqa: ARG002  # click's own signature
-        return list(_commands())
+        return list({**_commands(), **FORMER_COMMANDS})
 
-    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command:  # noqa: ARG002  # as above
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command:
         known = COMMANDS if cmd_name in COMMANDS else _commands()
+        if cmd_name not in known and cmd_name in FORMER_COMMANDS:
+            return hidden_copy(self.get_command(ctx, FORMER_COMMANDS[cmd_name]))
         if cmd_name not in known:
             raise unknown_name("command", cmd_name, known, "seatrial --help")
         reference, _ = known[cmd_name]
         module, _, name = reference.partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
         command.context_class = ExamplesContext
-        return command
+        return accept_former_names(cmd_name, command)
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # as above
         rows = {name: (name, summary) for name, (_, summary) in _commands().items()}
@@ -92,6 +94,9 @@ def seatrial() -> None:
 
     Run `seatrial COMMAND --help` for a command's options and examples.
     """
+
+
+seatrial.result_callback()(final_exit_code)
 
 
 def main(arguments: Sequence[str] | None = None) -> None:

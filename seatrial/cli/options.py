@@ -94,7 +94,9 @@ MEMORY = ParsedType("SIZE", _number(parse_mebibytes), "a number of MiB > 0, or a
 WORKERS = ParsedType("N|auto", _workers, "an integer from 1 to 64, or auto")
 WEIGHT = ParsedType("KIND=X", _weight, f"KIND=X, with X from 0 to {MAX_WEIGHT:,}")
 PROBABILITY = ParsedType("P", _probability, "a number from 0 to 1, such as 0.99 or 99/100")
-LATE = click.IntRange(min=0, max=8)
+DELAYS = click.IntRange(min=0, max=8)
+"""Each delayed message multiplies the states of a macro-step search, so larger values are impractical."""
+
 SEED = click.IntRange(min=0, max=2**63 - 1)
 FORMATS = click.Choice(["text", "json"], case_sensitive=False)
 ALL_FORMATS = click.Choice(["text", "json", *TRACE_FORMATS], case_sensitive=False)
@@ -293,7 +295,7 @@ class ScenarioCommand(click.Command):
             if not parameter.option.startswith("--set ")
         ]
         *options, help_option = super().get_params(ctx)
-        # --verbose is not reserved, because a scenario could have a parameter of that name before it existed.
+        # Not every option is reserved: a scenario could have a parameter of that name before it existed.
         taken = {option.opts[0] for option in scenario_options}
         options = [option for option in options if taken.isdisjoint(option.opts)]
         return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]

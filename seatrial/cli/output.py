@@ -9,7 +9,7 @@ import click
 
 from seatrial.checker.trace.file import Trace
 from seatrial.cli.errors import describe_user_error
-from seatrial.cli.main import WRONG_USAGE
+from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
 from seatrial.cli.screen import dump, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -65,7 +65,7 @@ def publish(
         document: The trace in the requested format, if the caller has already rendered it.
 
     Returns:
-        0, or 2 if writing failed. Commands that have a verdict exit with the verdict's code instead.
+        0, or 2 if writing failed. A command may return its verdict's code instead: see `final_exit_code`.
     """
     if trace is not None or (isinstance(report, dict) and "verdict" in report):
         form = format_of(form, output)
@@ -136,7 +136,7 @@ def save(path: Path, text: str) -> bool:
     try:
         write_text(path, text)
     except WrongUsage as error:
-        print_error(str(error))
+        report_lost_output(str(error))
         return False
     return True
 

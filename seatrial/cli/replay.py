@@ -117,10 +117,10 @@ def _describe(replayed: Replay) -> str:
         return f"{replayed.finding}: {steps} replayed, and no safety property is violated"
     if replayed.finding is not None:
         after = plural(replayed.seen_after or 0, "step")
-        still = "still undetermined" if replayed.undetermined else "still there"
-        return f"{still} after {after}: {replayed.finding}"
+        outcome = "still undetermined" if replayed.undetermined else "reproduced"
+        return f"{outcome} after {after}: {replayed.finding}"
     conjunction = "and" if replayed.why_gone is None else "but"
-    return f"gone: every step is possible, {conjunction} {_stale_reason(replayed)}"
+    return f"no longer reproduces: every step is possible, {conjunction} {_stale_reason(replayed)}"
 
 
 def _stale_reason(replayed: Replay) -> str:

@@ -10,6 +10,7 @@ from io import TextIOWrapper
 from time import monotonic
 
 from seatrial.checker.search.verdict import Progress
+from seatrial.cli.exit_codes import report_lost_output
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
 from seatrial.support.platform import resident_bytes
@@ -33,7 +34,7 @@ def print_result(text: str, *, is_document: bool = False) -> bool:
         # Python flushes again at exit. A second failure would print an error and change the exit code.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         if not isinstance(error, BrokenPipeError):  # a closed pipe, as with ``| head``, is not a failure
-            print_error(f"standard output cannot be written: {error.strerror}")
+            report_lost_output(f"standard output cannot be written: {error.strerror}")
             return False
     return True
 

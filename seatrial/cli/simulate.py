@@ -10,7 +10,7 @@ from seatrial.cli.checkpoint import checkpoint_options
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
-    LATE,
+    DELAYS,
     MEMORY,
     RUNS,
     SECONDS,
@@ -25,7 +25,7 @@ from seatrial.cli.options import (
 from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.screen import format_simulation_progress, progress_line
 
-STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
+STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
 
 @click.command(cls=LimitedCommand)
@@ -36,11 +36,11 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
     "--strategy",
     type=click.Choice(STRATEGIES, case_sensitive=False),
     help="How to choose actions. failures: macro steps under partitions, crashes and delays, as in pytest. "
-    "kinds, uniform, swarm: plain random walks. calm: only the macro-step search. [default: failures]",
+    "kinds, uniform, swarm: plain random walks. macro-steps: only the macro-step search. [default: failures]",
 )
 @click.option(
-    "--late",
-    type=LATE,
+    "--max-delays",
+    type=DELAYS,
     metavar="N",
     help="After the runs, search over macro steps with up to N delayed messages. [default: no search with "
     "the strategy failures, otherwise 1]",
@@ -72,7 +72,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     steps: int,
     seed: int,
     strategy: str | None,
-    late: int | None,
+    max_delays: int | None,
     recovery_steps: int | None,
     weights: tuple[tuple[str, float], ...],
     time_limit: float | None,
@@ -104,8 +104,9 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     require_text(form, output, verbose=verbose)
 
     strategy = strategy or _stored_strategy() or "failures"
-    late = 1 if late is None and strategy != "failures" else late
-    search_only = strategy == "calm"
+    if max_delays is None and strategy != "failures":
+        max_delays = 1
+    search_only = strategy == "macro-steps"
     sampling = Strategy.KINDS if search_only else Strategy(strategy)
     plan = Plan(
         0 if search_only else runs,
@@ -114,7 +115,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
         sampling,
         dict(weights),
         time_limit,
-        late,
+        max_delays,
         recovery_steps or 0,
     )
     with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):

@@ -74,7 +74,7 @@ def write_module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[s
 @pytest.mark.slow
 def test_list_prints_one_line_per_item(run: Run) -> None:
     listing = run("list", "--format", "json").json
-    *sections, _hint = run("list").out.split("\n\n")
+    *sections, _hint = run("list", "--all").out.split("\n\n")
     names = [line.split()[0] for section in sections for line in section.splitlines()[1:]]
     kinds = ("scenarios", "properties", "liveness", "mutants", "lemmas", "tables")
     items = {(kind, item["name"]) for kind in kinds for item in listing[kind]}
@@ -252,7 +252,8 @@ def test_option_names_are_reserved() -> None:
         for option in (*parameter.opts, *parameter.secondary_opts)
         if option.startswith("--")
     }
-    assert option_names - {"verbose"} == RESERVED_NAMES  # a parameter of that name takes precedence
+    newer = {"verbose", "max-delays"}  # a parameter with one of these names takes precedence
+    assert option_names - newer == RESERVED_NAMES
     assert not RESERVED_NAMES & {
         parameter.name for scenario in catalogue.scenarios() for parameter in scenario.parameters
     }
@@ -521,21 +522,21 @@ def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
 needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="requires /dev/full")
 
 
-@pytest.mark.slow_except("prove majorities-intersect-0-majorities-intersect", "list raft-2-Scenarios")
+@pytest.mark.slow_except("prove majorities-intersect-2-majorities-intersect", "list raft-2-Scenarios")
 @needs_full_disk
 @pytest.mark.parametrize(
     ("args", "code", "expected"),
     [
-        ("check dining:scenario --engine reference", 0, "dining:scenario: HOLDS."),
+        ("check dining:scenario --engine reference", 2, "dining:scenario: HOLDS."),
         ("check raft --mutant quorum-half --engine reference", 12, "raft with the mutant quorum-half: VIOL"),
         (f"replay {ROOT}/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: still there"),
-        ("prove majorities-intersect", 0, "majorities-intersect"),
+        ("prove majorities-intersect", 2, "majorities-intersect"),
         ("list raft", 2, "Scenarios"),
         (f"show {ROOT}/traces/zoo/create-over.json --format html", 2, "Counterexample: "),
     ],
 )
 def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int, expected: str) -> None:
-    """The exit code is still the verdict's, or 2 for a command without a verdict."""
+    """The exit code is still the verdict's, but never 0."""
     result = run(*args.split(), "-o", "/dev/full")
     assert (result.code, result.err) == (
         code,
@@ -550,7 +551,7 @@ def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int
     ("args", "code"), [(("check", "raft", "--mutant", "quorum-half", *REFERENCE), 12), (("list",), 2)]
 )
 def test_stdout_on_full_disk(args: tuple[str, ...], code: int) -> None:
-    """The exit code is still the verdict's, or 2 for a command without a verdict."""
+    """The exit code is still the verdict's, but never 0."""
     with Path("/dev/full").open("w", encoding="utf-8") as full:
         result = subprocess.run(
             [sys.executable, "-m", "seatrial", *args],

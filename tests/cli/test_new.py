@@ -87,7 +87,8 @@ def test_invalid_name_is_rejected_without_writing(capsys: Capsys, name: str, lik
 
 @pytest.mark.slow
 def test_examples_appear_in_help_and_list(capsys: Capsys) -> None:
-    help_text, listing = run_in_process(capsys, "new", "--help").out, run_in_process(capsys, "list").out
+    help_text = run_in_process(capsys, "new", "--help").out
+    listing = run_in_process(capsys, "list", "--all").out
     for name in examples():
         assert f"\n  {name} " in help_text
         assert name in listing

@@ -717,7 +717,7 @@ def test_gallery_filters(tab: Tab) -> None:
     page.get_by_label("Source").select_option(index=1)
     page.get_by_label("Search").fill("etcd# disk")
     assert ["ack-before-fsync"] == page.locator(".pieces h3:visible").all_inner_texts()
-    assert (page.locator("#found").inner_text(), page.locator(".room:visible").count()) == ("1", 1)
+    assert (page.locator("#found").inner_text(), page.locator(".topic:visible").count()) == ("1", 1)
     page.get_by_label("Search").fill("")
     assert page.locator(".pieces h3:visible").count() > 1
 

@@ -97,7 +97,7 @@ def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) 
     assert written["vote-twice.html"] == f"{pages.site()['vote-twice.html']}\n", "output is deterministic"
     assert {*written} == {"index.html", "vote-twice.html"}
     links = {link["href"] for link in ParsedPage(pages.site()["index.html"]).all("a")}
-    assert links == {*pages.site(), "#rooms"} - {"index.html"}
+    assert links == {*pages.site(), "#traces"} - {"index.html"}
     assert "index.html" in [link["href"] for link in ParsedPage(written["vote-twice.html"]).all("a")]
 
 
@@ -128,7 +128,7 @@ def test_index_lists_mutants() -> None:
         label = f"{trace.property} {translated(trace.property, 'zh-TW')}"
         assert f"{label} · {plural(len(trace.actions), 'step')}" in index.text
         assert trace.finding[1:] in index.text, "the first letter may be capitalized"
-    sections = re.findall(r'<h2 id="room-\d+">(?:<span [^>]*>)?([^<]+)', page)
+    sections = re.findall(r'<h2 id="topic-\d+">(?:<span [^>]*>)?([^<]+)', page)
     assert ("Bugs in granting and counting Raft votes", "Claims") == (sections[0], sections[-2])
     assert "quorum-half" in page.partition("</article>")[0]
     assert not re.search(r'(src|style)="|url\(|@import', page)
@@ -182,7 +182,7 @@ def test_other_traces_are_grouped_by_directory_after_mutants(tmp_path: Path) -> 
     (tmp_path / "what-is-claimed").mkdir()
     shutil.copy(TRACES / "zoo" / "vote-twice.json", tmp_path)
     shutil.copy(TRACES / "claims" / "heartbeats.json", tmp_path / "what-is-claimed")
-    _, last = re.findall(r'<h2 id="room-\d+">.*?</section>', build_gallery(tmp_path)["index.html"], re.DOTALL)
+    _, last = re.findall(r'<h2 id="topic-\d+">.*?</section>', build_gallery(tmp_path)["index.html"], re.DOTALL)
     assert "What is claimed" in last
     assert 'href="heartbeats.html"' in last
 
@@ -334,7 +334,7 @@ def test_invalid_input_and_output_directories_are_rejected(run: Run, tmp_path: P
     missing = tmp_path / "nowhere" / "site"
     for args in (
         ("gallery", missing, "--traces", TRACES),
-        ("gallery", "site", "--traces", missing, "--hunt"),
+        ("gallery", "site", "--traces", missing, "--regenerate"),
     ):
         assert_usage_error(run(*args), f"{missing} (the directory {missing.parent} does not exist)")
     assert not missing.parent.exists()

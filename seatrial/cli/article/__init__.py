@@ -13,8 +13,8 @@ COMMANDS = {
         "seatrial.cli.article.election:election",
         "Simulate Raft elections and measure the time without a leader.",
     ),
-    "practice": (
-        "seatrial.cli.article.practice:practice",
+    "sizing": (
+        "seatrial.cli.article.sizing:sizing",
         "Compare availability and cost for 1 to 9 control-plane nodes.",
     ),
 }

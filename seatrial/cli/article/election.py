@@ -43,7 +43,7 @@ def _variation(text: str) -> tuple[int, int] | None:
     return Fraction(text).as_integer_ratio() if 0 <= Fraction(text) <= 1 else None
 
 
-VARIATION = ParsedType("PART", _variation, "a fraction from 0 to 1, such as 1/2")
+VARIATION = ParsedType("FRACTION", _variation, "a fraction from 0 to 1, such as 1/2")
 SPREAD = ParsedType(
     "MS", lambda text: _span(f"150-{150 + Fraction(text)}"), f"milliseconds from 0 to {MAX_MS - 150:,}"
 )
@@ -58,7 +58,7 @@ SERVERS = ParsedType("N", int, "an integer from 3 to 7")
 
 @click.command()
 @click.option(
-    "--what",
+    "--study",
     "study_name",
     type=click.Choice(list(STUDIES), case_sensitive=False),
     default="crash",
@@ -76,7 +76,9 @@ SERVERS = ParsedType("N", int, "an integer from 3 to 7")
     ),
 )
 @click.option("--spread", type=SPREAD, multiple=True, help="Shorthand for --timeouts from 150 to 150 + MS.")
-@click.option("--apart", type=TIME, help="Offset between successive servers' timeouts. [default: 0]")
+@click.option(
+    "--stagger", "apart", type=TIME, help="Offset between successive servers' timeouts. [default: 0]"
+)
 @click.option("--broadcast", type=TIME, help="Mean time until all peers respond to a request. [default: 15]")
 @click.option(
     "--request",
@@ -85,10 +87,17 @@ SERVERS = ParsedType("N", int, "an integer from 3 to 7")
     help="Mean transit time of a request. [default: a sixth of --broadcast; 3 for heartbeats]",
 )
 @click.option(
-    "--vary", type=VARIATION, help="Vary transit times by up to this fraction of their mean. [default: 1/3]"
+    "--jitter",
+    "vary",
+    type=VARIATION,
+    help="Vary transit times by up to this fraction of their mean. [default: 1/3]",
 )
 @click.option(
-    "--every", type=TIME, multiple=True, help="Heartbeat interval. Repeatable. [default: 75, 100 and 140]"
+    "--heartbeat-interval",
+    "every",
+    type=TIME,
+    multiple=True,
+    help="Heartbeat interval. Repeatable. [default: 75, 100 and 140]",
 )
 @click.option(
     "--logs",
@@ -114,15 +123,16 @@ def election(  # noqa: PLR0917  # click passes every option by name
 ) -> int:
     """Simulate Raft elections and measure the time without a leader after a crash.
 
-    With --what heartbeats, measure how often a follower starts an election although the leader is alive.
+    With --study heartbeats, measure how often a follower starts an election although the leader is alive.
     The same seed always produces identical output.
     """
     settings = {name: value for name, value in options.items() if value not in {None, ()}}
     for study, names in STUDY_OPTIONS.items():
         for name in names:
             if study != study_name and {**settings, "plot": plot}.get(name) is not None:
+                option = next(param.opts[-1] for param in election.params if param.name == name)
                 raise WrongUsage(
-                    f"--{name} does not apply to --what {study_name}. Remove it, or use --what {study}."
+                    f"{option} does not apply to --study {study_name}. Remove it, or use --study {study}."
                 )
     if "spread" in settings:
         settings["timeouts"] = (*settings.get("timeouts", ()), *settings.pop("spread"))

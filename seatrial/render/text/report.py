@@ -24,6 +24,9 @@ NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 
 NO_PROPERTY = say("The scenario has no properties, so this only shows that no exception is raised.")
 
+QUESTIONS = {"is it the model?": say("does it match the model?")}
+"""The wording of questions whose key in JSON is too terse to print."""
+
 MAX_RULE_LIST_WIDTH = 75
 """Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count.
 
@@ -32,7 +35,7 @@ With its label, a list of this length fills one line.
 
 NEGLIGIBLE_PROBABILITY = 1e-6
 """A fingerprint collision that is less likely than this does not qualify a verdict, so only ``--verbose``
-shows it. The probability grows with the square of the number of states, and is 2e-12 for 200,000."""
+shows it. The probability grows roughly with the square of the number of states, and is 2e-12 for 200,000."""
 
 
 def render_report(
@@ -62,7 +65,7 @@ def _report_lines(
     name = Identifier(case.name)
     subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
     yield from wrap(say("{}: {}", subject, _verdict(report)), "", "  ")
-    answers = [say("{} {}", question, answer) for question, answer in report.answers().items()]
+    answers = [say("{} {}", QUESTIONS.get(key, key), answer) for key, answer in report.answers().items()]
     remarks = case.remarks()
     for line in (*filter(None, [joined("  ", answers)]), *remarks):
         yield from wrap(line, "  ")

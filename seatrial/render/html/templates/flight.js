@@ -7,7 +7,7 @@ const animateMessages = (model, number) => {
   const offset = (box, other) => ({ x: other.x + other.width / 2 - box.x - box.width / 2, y: other.y + other.height / 2 - box.y - box.height / 2 });
   const origin = { x: 0, y: 0 };
   const before = new Set(messageElements().map((item) => item.dataset.message));
-  const { message, fate } = model.actions[number];
+  const { message, fate: delivery } = model.actions[number];
   const old = message === undefined ? null : document.querySelector(`[data-message="${message}"]`);
   const box = old?.getBoundingClientRect();
   return () => {
@@ -15,7 +15,7 @@ const animateMessages = (model, number) => {
       const from = cardBounds(model.messages[item.dataset.message][0]);
       if (from) animate(item, offset(item.getBoundingClientRect(), from), origin);
     });
-    const to = box && fate === "received" && cardBounds(model.messages[message][1]);
+    const to = box && delivery === "received" && cardBounds(model.messages[message][1]);
     if (!to) return;
     old.classList.add("ghost");
     Object.assign(old.style, { left: `${box.x}px`, top: `${box.y}px` });

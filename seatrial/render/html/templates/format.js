@@ -16,13 +16,13 @@ const createFormatter = (phrases, texts) => {
   };
 
   const describeAction = (model, number) => {
-    const { description, message, fate } = model.actions[number];
+    const { description, message, fate: delivery } = model.actions[number];
     if (message === undefined) return textAt(description);
     const [from, to, label] = model.messages[message];
     const [source, destination] = [processName(model, from), processName(model, to)];
-    if (fate === "received") return gettext("{} receives “{}” from {}", destination, textAt(label), source);
-    if (fate === "lost") return gettext("“{}” from {} to {} is lost", textAt(label), source, destination);
-    if (fate === "duplicated") return gettext("{} receives a copy of “{}” from {}", destination, textAt(label), source);
+    if (delivery === "received") return gettext("{} receives “{}” from {}", destination, textAt(label), source);
+    if (delivery === "lost") return gettext("“{}” from {} to {} is lost", textAt(label), source, destination);
+    if (delivery === "duplicated") return gettext("{} receives a copy of “{}” from {}", destination, textAt(label), source);
     return textAt(description);
   };
 

@@ -10,7 +10,7 @@
   });
   const applyFilters = () => {
     entries.forEach((entry) => { entry.hidden = !matches(entry); });
-    document.querySelectorAll("section.room").forEach((section) => { section.hidden = !section.querySelector(".pieces > li:not([hidden])"); });
+    document.querySelectorAll("section.topic").forEach((section) => { section.hidden = !section.querySelector(".pieces > li:not([hidden])"); });
     document.getElementById("found").textContent = entries.filter((entry) => !entry.hidden).length;
   };
   filters.forEach((filter) => filter.addEventListener("input", applyFilters));

@@ -38,18 +38,18 @@ const createTimeline = ({ gettext, textAt, describeAction }, jump) => {
     };
     path.forEach((item, at) => {
       if (!item.parent) return;
-      const { message, fate, at: card } = model.actions[item.action];
+      const { message, fate: delivery, at: card } = model.actions[item.action];
       const ends = message === undefined ? [] : endpoints(message);
       if (message !== undefined && isDrawn(ends)) {
         const [from, to] = ends.map(y);
         const start = Math.max(sentAt(message, at), 0);
-        const part = fate === "lost" ? 0.6 : 1;
-        parts.push(line(`flight ${fate}`, x(start), from, x(start) + (x(at) - x(start)) * part, from + (to - from) * part));
+        const part = delivery === "lost" ? 0.6 : 1;
+        parts.push(line(`flight ${delivery}`, x(start), from, x(start) + (x(at) - x(start)) * part, from + (to - from) * part));
       }
       const changed = item.state.locals.flatMap((_, process) => (model.hasChanged(process, item) ? changedCards(item, process) : []));
       const { cut, healed } = network.change(item.parent.state, item.state);
       parts.push(...cut.flatMap((link) => renderLinkChange(link, at, true)), ...healed.flatMap((link) => renderLinkChange(link, at, false)));
-      const actor = fate === "lost" || cut.length || healed.length ? null : message === undefined ? card : ends[1];
+      const actor = delivery === "lost" || cut.length || healed.length ? null : message === undefined ? card : ends[1];
       const crashes = (lane) => network.isDown(item.state, lane) && !network.isDown(item.parent.state, lane);
       lanes.filter((lane) => lane === actor || changed.includes(lane))
         .forEach((lane) => parts.push(crashes(lane) ? createCross(x(at), y(lane), 0.35) : createShape("circle", { class: item.deviation ? "wrong" : "dot", cx: x(at), cy: y(lane), r: 0.28 })));

@@ -1,4 +1,4 @@
-"""The ``practice`` command, which compares control-plane sizes by availability, cost and latency."""
+"""The ``sizing`` command, which compares control-plane sizes by availability, cost and latency."""
 
 from fractions import Fraction
 from pathlib import Path
@@ -33,7 +33,7 @@ from seatrial.core.errors import WrongUsage
 @plot_option
 @language_option
 @report_options(FORMATS)
-def practice(
+def sizing(
     *,
     up: Fraction,
     trials: int,
