@@ -33,6 +33,7 @@ from seatrial.model.kubernetes.spec import (
 from seatrial.model.kubernetes.store import etcd
 from seatrial.model.kubernetes.store.state import Store, store_of
 from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.variants import with_variant
 
 HANDLERS: Mapping[type[ProcessState], Handlers] = {
     Store: etcd.HANDLERS,
@@ -99,8 +100,8 @@ def _pods_requested(client: User) -> int:
 
 def make_rules(spec: Spec, protocol: type[Kubernetes]) -> Kubernetes:
     """Instantiate a protocol class for a cluster."""
-    rules = protocol(tuple(_identities(spec)), spec.replicas, spec.addresses)
-    return replace(rules, shares_leases=spec.shares_leases, as_released=spec.as_released)
+    rules = with_variant(protocol, spec.variant)(tuple(_identities(spec)), spec.replicas, spec.addresses)
+    return replace(rules, shares_leases=spec.shares_leases)
 
 
 def _identities(spec: Spec) -> Iterator[Identity]:

@@ -6,7 +6,7 @@ The first paragraph of a rule's docstring appears in reports. Some parameters ex
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, TypeVar
 
 from attrs import field, frozen
 
@@ -14,10 +14,12 @@ from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.rule import rule
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.grants import GRANTS, LEASE_OF, kind_of
-from seatrial.model.kubernetes.api.objects import Address, Identity, Lease, Node, NodeName, Pod, Role
+from seatrial.model.kubernetes.api.objects import Address, BarePod, Identity, Lease, Node, NodeName, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ended, Heartbeat, Report, Request, Update
 from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 from seatrial.model.raft.quorum import majority
+
+F = TypeVar("F", bound=Callable[..., Any])
 
 DOCS = "Kubernetes documentation"
 NODE_LIFECYCLE = "kubernetes/kubernetes, node_lifecycle_controller.go"
@@ -38,7 +40,6 @@ class Kubernetes:
         replicas: The ReplicaSet's desired number of pods.
         addresses: The number of pod addresses per node.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
-        as_released: Whether the components behave as in release 0.1.0, without its later corrections.
 
     Example:
         Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::
@@ -52,7 +53,6 @@ class Kubernetes:
     replicas: int = 1
     addresses: int = 2
     shares_leases: bool = field(default=False, kw_only=True)
-    as_released: bool = field(default=False, kw_only=True)
 
     # etcd
 
@@ -338,6 +338,14 @@ class Kubernetes:
         return pool[0] if pool else None
 
     # Helpers
+
+    def reconciler_for(self, role: Role, default: F) -> F:
+        """Return the reconcile function of a role. A variant overrides this to replace a whole controller."""
+        return default
+
+    def needs_pod_status(self, pods: Iterable[Pod]) -> bool:
+        """Return whether the ReplicaSet controller reads the status of pods. It does only to scale down."""
+        return sum(not pod.deleting and not isinstance(pod, BarePod) for pod in pods) > self.replicas
 
     @staticmethod
     def revision_of(item: Item | None) -> int:

@@ -8,6 +8,7 @@ from seatrial.model.kubernetes import faults
 from seatrial.model.kubernetes.api.objects import Identity, NodeName, Role, Value
 from seatrial.model.kubernetes.api.requests import Request
 from seatrial.model.kubernetes.faults import FAULTS
+from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.topology import Kind, Topology, single
 
 USER = ProcessId("user")
@@ -102,8 +103,8 @@ class Spec:
         budgets: The bounds on writes and faults.
         partitions_kubelets: Whether kubelets can be partitioned even if the cluster has proxies.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
-        as_released: Whether the components behave as in release 0.1.0, without its later corrections.
         bare_pods: The names of the pods that `KUBECTL` creates, in order.
+        variant: A subclass of the rules whose methods take precedence, even over a mutant's.
 
     Example:
         ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``
@@ -137,8 +138,8 @@ class Spec:
     budgets: Budgets = Budgets()
     partitions_kubelets: bool = False
     shares_leases: bool = False
-    as_released: bool = False
     bare_pods: tuple[str, ...] = ()
+    variant: type[Kubernetes] | None = field(default=None, kw_only=True)
 
     @property
     def entrances(self) -> tuple[str, ...]:

@@ -24,6 +24,7 @@ from seatrial.model.kubernetes.api.objects import (
 from seatrial.model.kubernetes.api.requests import Create, Delete, Report
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker, kubelet_on
 from seatrial.model.kubernetes.topology import Topology, external, single, stacked
+from seatrial.model.kubernetes.variants import StandbyAfterLeaseLoss
 
 W1, W2, W3 = NodeName("w1"), NodeName("w2"), NodeName("w3")
 
@@ -135,7 +136,7 @@ def schedulers(values: Values) -> Spec:
 
 def two_leaders(values: Values) -> Spec:
     """Like `schedulers`, but a deposed leader stands by without exiting, as in the benchmarks' TLA+ model."""
-    return evolve(schedulers(values), as_released=True)
+    return evolve(schedulers(values), variant=StandbyAfterLeaseLoss)
 
 
 def lost_lease(values: Values) -> Spec:

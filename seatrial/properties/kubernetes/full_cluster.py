@@ -3,8 +3,6 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from attrs import field, frozen
-
 from seatrial.core.faults import ENVIRONMENT, Environment
 from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.process import Message
@@ -23,10 +21,10 @@ from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes import access, components, pods, store, traffic
 from seatrial.properties.kubernetes import reachability as witnesses
+from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
-from seatrial.properties.kubernetes.scope import scope
 from seatrial.properties.kubernetes.wording import with_host_names
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
@@ -125,16 +123,6 @@ class FullClusterDescription(KubernetesDescription):
         return RAFT_DESCRIPTION if isinstance(local, Server | Environment) else KUBERNETES_DESCRIPTION
 
 
-@frozen
-class FullClusterScenario(Scenario):
-    """A whole cluster. `spec` returns it for some parameter values."""
-
-    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
-
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        return [*scope(self.spec(parameters), self.liveness)]
-
-
 def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
     """A Service's two pods run on two of three workers, while a user creates and reads objects."""
     nodes = (W1, W2, W3)
@@ -186,7 +174,7 @@ def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes
             spec(values), terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
         )
 
-    scenario: Scenario = FullClusterScenario(
+    scenario: Scenario = ClusterScenario(
         name=name,
         summary=summary,
         parameters=(

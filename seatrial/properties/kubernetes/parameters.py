@@ -14,9 +14,9 @@ from seatrial.model.kubernetes.mutants import apiserver, control, node, store
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
+from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.clusters import topology_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
-from seatrial.properties.kubernetes.released import ClusterScenario
 
 MUTANTS: Mapping[str, Mutant] = {
     mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control)

@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.api.data import Item
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Leadership, Lease, ProcessState, Role
 from seatrial.model.kubernetes.api.requests import Ask, Listing, Request, Update
-from seatrial.model.kubernetes.control_plane import controllers, released, scheduler
+from seatrial.model.kubernetes.control_plane import controllers, scheduler
 from seatrial.model.kubernetes.control_plane.decision import Reconciler, Remembered, View
 from seatrial.model.kubernetes.control_plane.observer import unjustified
 from seatrial.model.kubernetes.events import BeginList, Crash, Restart
@@ -77,11 +77,11 @@ def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outco
     outgoing: tuple[Request, ...] = ()
     if component.elects:
         memory, outgoing = _campaign(rules, component, memory, listing.items)
-        if component.leads and not memory.leads and not rules.as_released and rules.exits_without_lease():
+        if component.leads and not memory.leads and rules.exits_without_lease():
             return Outcome(replace(component, memory=Memory(leads=False)))
     if memory.leads:
-        reconcilers = RECONCILERS | released.RECONCILERS if rules.as_released else RECONCILERS
-        remembered, requests = reconcilers[component.role](rules, view)
+        reconcile = rules.reconciler_for(component.role, RECONCILERS[component.role])
+        remembered, requests = reconcile(rules, view)
         memory, outgoing = replace(memory, remembered=remembered), outgoing + requests
     flagged = component.unjustified.union(unjustified(component.id, view, previous_lease, outgoing))
     via = event.message.source

@@ -46,13 +46,9 @@ def listing_for(
         for item in data.items
         if (visible := _project(role, node, item.value)) is not None
     )
-    if role is Role.REPLICA_SET and rules is not None and not rules.as_released:
-        items = _with_status(items, data) if _has_surplus(rules, data) else items
+    if role is Role.REPLICA_SET and rules is not None and rules.needs_pod_status(data.values(Pod)):
+        items = _with_status(items, data)
     return Listing(items, session, is_cached, revision)
-
-
-def _has_surplus(rules: Kubernetes, data: Data) -> bool:
-    return sum(not pod.deleting and not isinstance(pod, BarePod) for pod in data.values(Pod)) > rules.replicas
 
 
 def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:

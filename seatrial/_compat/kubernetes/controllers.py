@@ -1,14 +1,30 @@
-"""The controllers of release 0.1.0, on which its traces open. See `Spec.as_released`.
+"""The controllers of release 0.1.0, on which its traces open.
 
 They know no zones, treat the two taints as one, and do not wait for deletions. Never correct them.
 """
+
+from collections.abc import Iterable
+from typing import cast
 
 from seatrial.model.kubernetes.api.data import values_in
 from seatrial.model.kubernetes.api.objects import Lease, Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Create, Delete, Request, Taint
 from seatrial.model.kubernetes.control_plane.controllers import taint_and_evict
 from seatrial.model.kubernetes.control_plane.decision import Decision, Expected, Reconciler, View
-from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.rules import F, Kubernetes
+from seatrial.model.kubernetes.variants import StandbyAfterLeaseLoss
+
+
+class ReleasedControllers(StandbyAfterLeaseLoss):
+    """The variant that ``as_released=True`` selects."""
+
+    __slots__ = ()
+
+    def reconciler_for(self, role: Role, default: F) -> F:
+        return cast("F", RECONCILERS.get(role, default))
+
+    def needs_pod_status(self, pods: Iterable[Pod]) -> bool:  # noqa: ARG002  # an override
+        return False
 
 
 def _replica_set(rules: Kubernetes, view: View) -> Decision:

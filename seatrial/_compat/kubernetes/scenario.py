@@ -5,6 +5,7 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
+from seatrial._compat.kubernetes.controllers import ReleasedControllers
 from seatrial._compat.migrations import to_format_v1
 from seatrial.core.encoding import Json, encode
 from seatrial.core.scenario import Scenario
@@ -12,31 +13,25 @@ from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.spec import Spec
-from seatrial.properties.kubernetes.scope import scope
+from seatrial.properties.kubernetes import cluster_scenario
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 
 
 @frozen
-class ClusterScenario(Scenario):
-    """A Kubernetes scenario that can also build its cluster with `Spec.as_released`.
+class ClusterScenario(cluster_scenario.ClusterScenario):
+    """A Kubernetes scenario that can also build its cluster with the released controllers.
 
     Attributes:
-        spec: Returns the cluster for some parameter values.
         is_corrected: Whether the cluster has a component that behaved differently in release 0.1.
     """
 
-    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
     is_corrected: bool = field(default=True, eq=False, kw_only=True)
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
         spec = self.spec(values)
         differs = spec.elects or not CORRECTED_ROLES.isdisjoint(spec.components)
-        return evolve(self, is_corrected=differs and not spec.as_released)
-
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness)]
+        return evolve(self, is_corrected=differs and spec.variant is None)
 
     def with_released_states(self) -> Scenario:
         return evolve(self, build=self._build_released) if self.is_corrected else self
@@ -60,7 +55,7 @@ class ClusterScenario(Scenario):
         return evolve(self, build=build) if self.is_corrected else self
 
     def _build_released(self, values: Mapping[str, Any], protocol: type | None = None) -> System:
-        return cluster(evolve(self.spec(values), as_released=True), protocol or Kubernetes)
+        return cluster(evolve(self.spec(values), variant=ReleasedControllers), protocol or Kubernetes)
 
 
 def _can_run(system: System, actions: Sequence[Json]) -> bool:

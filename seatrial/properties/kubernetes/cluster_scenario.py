@@ -1,0 +1,20 @@
+"""The class of the scenarios that are built from a `Spec`."""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from attrs import field, frozen
+
+from seatrial.core.scenario import Scenario
+from seatrial.model.kubernetes.spec import Spec
+from seatrial.properties.kubernetes.scope import scope
+
+
+@frozen
+class ClusterScenario(Scenario):
+    """A Kubernetes scenario. `spec` returns its cluster for some parameter values."""
+
+    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
+
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness)]
