@@ -29,7 +29,7 @@ TIME_LIMITED = (
     "check raft --servers 5 --requests 1000",
     "check raft --deepen",
     "simulate runaway:slow",
-    "simulate raft --servers 5 --terms 3 --entries 2 --in-flight none --strategy calm",
+    "simulate raft --servers 5 --terms 3 --entries 2 --in-flight none --strategy macro-steps",
 )
 REFUSED = ("check runaway:counters --count 100000", "check raft --requests 100000")
 MEMORY_LIMITED = ("check runaway:counters", "check runaway:counters --count 1000", "check runaway:liveness")

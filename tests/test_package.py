@@ -120,7 +120,7 @@ def test_user_model_with_installed_wheel(user_directory: Path) -> None:
 
     replayed = run(user_directory, "seatrial", "replay", str(trace), "--import", "model")
     assert 12 == replayed.returncode, replayed.stderr
-    assert "still there after 3 steps: the counter is three" in replayed.stdout
+    assert "reproduced after 3 steps: the counter is three" in replayed.stdout
 
 
 def test_the_wheel_has_the_templates(user_directory: Path) -> None:

@@ -21,7 +21,7 @@ SOME = {
     "check raft --symmetry --workers 2 --max-memory 4096 --time-limit 3600": (0, "HOLDS"),
     "check raft --mutant quorum-half -o trace.json": (12, "VIOLATED"),
     "show trace.json": (0, "election-safety"),
-    "replay trace.json": (12, "still there"),
+    "replay trace.json": (12, "reproduced"),
     "cite trace.json": (0, "ST-"),
     "check raft --checkpoint run --max-states 100": (20, "INCOMPLETE"),
     "status run": (0, "raft"),

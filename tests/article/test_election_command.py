@@ -220,7 +220,7 @@ def test_plot_is_drawn(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> No
         (("--plot", "x"), "invalid --plot: x (the file name must end in .svg)"),
         (("--broadcast", ""), "invalid --broadcast: ; use milliseconds"),
         (("--servers", "five"), "invalid --servers: five; use an integer from 3 to 7"),
-        (("--apart", "-1"), "invalid --apart: -1; use milliseconds"),
+        (("--stagger", "-1"), "invalid --stagger: -1; use milliseconds"),
         (("--mutant", "vote-thrice"), "there is no mutant 'vote-thrice'"),
         (("--mutant", "no-authoriser"), "NoAuthoriser does not apply to election. Use a subclass of"),
     ],
@@ -236,9 +236,7 @@ def test_api_rejects_invalid_settings() -> None:
         run_study(elections.STUDY, {"servers": 9}, 1)
 
 
-@pytest.mark.parametrize(
-    "args", [("election", "--trials", 2, "--timeouts", "150-300"), ("practice",)], ids=str
-)
+@pytest.mark.parametrize("args", [("election", "--trials", 2, "--timeouts", "150-300"), ("sizing",)], ids=str)
 @pytest.mark.slow
 def test_chinese_output(capsys: pytest.CaptureFixture[str], args: tuple[Any, ...]) -> None:
     """No English prose remains, lines fit, and none starts with closing punctuation."""
@@ -250,7 +248,7 @@ def test_chinese_output(capsys: pytest.CaptureFixture[str], args: tuple[Any, ...
     assert [] == [line for line in prose if line.lstrip()[:1] in set("，。；：）")]
 
 
-@pytest.mark.parametrize("command", ["election", "practice"])
+@pytest.mark.parametrize("command", ["election", "sizing"])
 def test_trace_formats_are_not_offered(capsys: pytest.CaptureFixture[str], command: str) -> None:
     assert_usage_error(
         run_in_process(capsys, command, "--format", "html"), "'html' is not one of 'text', 'json'"

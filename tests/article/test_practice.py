@@ -124,7 +124,7 @@ def test_writes_wait_longer_in_larger_groups() -> None:
 
 @pytest.mark.slow
 def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[str]) -> None:
-    result = run_in_process(capsys, "practice", "--host-availability", "0.999")
+    result = run_in_process(capsys, "sizing", "--host-availability", "0.999")
     assert result.code == 0
     assert "Each host is up with probability 999/1000." in result.out
     lines = [line.split() for line in result.out.splitlines()]
@@ -135,7 +135,7 @@ def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[st
 
 def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
     """Each fraction appears both as a number and as an exact string."""
-    report = run_in_process(capsys, "practice", "--format", "json").json
+    report = run_in_process(capsys, "sizing", "--format", "json").json
     three = report["groups"][2]
     assert Fraction(three["downtime_hours_exact"]) == 8760 * Fraction(298, 10**6)
     assert three["downtime_hours"] == 2.61048
@@ -160,4 +160,4 @@ def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
 def test_invalid_options_are_rejected(
     capsys: pytest.CaptureFixture[str], args: tuple[str, ...], message: str
 ) -> None:
-    assert_usage_error(run_in_process(capsys, "practice", *args), message)
+    assert_usage_error(run_in_process(capsys, "sizing", *args), message)

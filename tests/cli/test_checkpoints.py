@@ -213,7 +213,7 @@ def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
 
     The first command stops inside a tree of runs, whose snapshots the later runs start from.
     """
-    args = ("simulate", "raft", "--strategy", strategy, "--late", 0, "--format", "json")
+    args = ("simulate", "raft", "--strategy", strategy, "--max-delays", 0, "--format", "json")
     assert run(*args, "--runs", 70, "--checkpoint", tmp_path / "run").code == 20
     resumed = run(*args, "--runs", 170, "--resume", tmp_path / "run").json
     assert {**run(*args, "--runs", 170).json, "seconds": 0} == {**resumed, "seconds": 0}

@@ -529,7 +529,7 @@ needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="req
     [
         ("check dining:scenario --engine reference", 2, "dining:scenario: HOLDS."),
         ("check raft --mutant quorum-half --engine reference", 12, "raft with the mutant quorum-half: VIOL"),
-        (f"replay {ROOT}/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: still there"),
+        (f"replay {ROOT}/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced"),
         ("prove majorities-intersect", 2, "majorities-intersect"),
         ("list raft", 2, "Scenarios"),
         (f"show {ROOT}/traces/zoo/create-over.json --format html", 2, "Counterexample: "),
@@ -934,7 +934,7 @@ def test_violation_in_initial_state(run: Run, write_module: Callable[[str, str],
     result = run(command, "too_hungry:hungry", "-o", "trace.json")
     assert (result.code, result.err) == (12, "")
     assert "Counterexample: p1 is hungry." in result.out
-    assert "still there after 0 steps: p1 is hungry." in run("replay", "trace.json").out
+    assert "reproduced after 0 steps: p1 is hungry." in run("replay", "trace.json").out
 
 
 @pytest.mark.parametrize(
@@ -1002,7 +1002,7 @@ def test_replay_reproduces_violation(run: Run, report: Path) -> None:
     trace_id = json.loads(report.read_text(encoding="utf-8"))["trace"]["id"]
     result = run("replay", report)
     assert (result.code, result.err) == (12, "")
-    assert f"{trace_id}: still there after 2 steps: n1 and n2 were both elected in term 1.\n" == result.out
+    assert f"{trace_id}: reproduced after 2 steps: n1 and n2 were both elected in term 1.\n" == result.out
     as_json = run("replay", report, "--format", "json")
     assert (12, {"id": trace_id, "violated": True, "finding": "n1 and n2 were both elected in term 1"}) == (
         as_json.code,
@@ -1015,7 +1015,7 @@ def test_replay_reproduces_deadlock(run: Run, tmp_path: Path) -> None:
     run("check", "dining:scenario", "--mutant", "dining:LeftFirst", "--deadlock", "-o", file, *REFERENCE)
     result = run("replay", file)
     assert result.code == 11
-    assert result.out.endswith(": still there after 2 steps: no action is enabled.\n")
+    assert result.out.endswith(": reproduced after 2 steps: no action is enabled.\n")
 
 
 def test_show(run: Run, report: Path) -> None:

@@ -105,7 +105,7 @@ def test_list_wraps_on_a_narrow_terminal(run: Run, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(rendered, "terminal_width", lambda: 100)
     result = run("zoo", "--scenario", "raft-prevote")
     assert (
-        "\n  prevote-raises-term\n      the rule term_while_asking, in raft-prevote; violates" in result.out
+        "\n  prevote-raises-term\n      the rule pre_candidate_term, in raft-prevote; violates" in result.out
     )
     assert max(map(len, result.out.splitlines())) <= 100
 

@@ -169,7 +169,7 @@ def trace_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.mark.slow
 def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
     result = run_in_process(capsys, "replay", trace_path, "--import", "seatrial.examples.lease_lock")
-    assert (12, True) == (result.code, "still there after 11 steps" in result.out)
+    assert (12, True) == (result.code, "reproduced after 11 steps" in result.out)
 
 
 @pytest.mark.slow_except(

@@ -22,7 +22,7 @@ COMMANDS = {
     "workers": "check raft --servers 2 --workers 2 --symmetry",
     "checkpoint": "check raft --servers 2 --checkpoint checkpoint",
     "liveness": "check raft-partial",
-    "simulate": "simulate raft --servers 2 --runs 10 --steps 30 --late 1",
+    "simulate": "simulate raft --servers 2 --runs 10 --steps 30 --max-delays 1",
     "play": "play raft --servers 2 --requests 0 -o page.html",
 }
 

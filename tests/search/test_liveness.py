@@ -261,7 +261,7 @@ def test_text_report_of_a_lasso(run: Run, tmp_path: Path) -> None:
     replayed = run("replay", file)
     trace = json.loads(file.read_text(encoding="utf-8"))["trace"]
     assert replayed.code == 13
-    assert replayed.out == f"{trace['id']}: still there after 3 steps: {trace['finding']}.\n"
+    assert replayed.out == f"{trace['id']}: reproduced after 3 steps: {trace['finding']}.\n"
 
 
 def test_text_report_of_an_undetermined_property(run: Run, tmp_path: Path) -> None:

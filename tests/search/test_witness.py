@@ -34,7 +34,7 @@ def test_the_shortest_run_is_shown(run: Run, tmp_path: Path) -> None:
     assert len(load(file).actions) == 3
     replayed = run("replay", file)
     assert (replayed.code, replayed.err) == (0, "")
-    assert replayed.out.endswith(": still there after 3 steps: n1 leads term 1.\n")
+    assert replayed.out.endswith(": reproduced after 3 steps: n1 leads term 1.\n")
     assert run("replay", file, "--format", "json").json["reached"] is True
     assert "Reached: " in run("show", file).out
 

@@ -240,7 +240,7 @@ def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_
     file = write(tmp_path, {**content, "loop": 2, "id": trace_id(*parts)})
     result = run("replay", file)
     assert (0, "") == (result.code, result.err)
-    assert "gone: every step is possible, but it is not fair" in result.out
+    assert "no longer reproduces: every step is possible, but it is not fair" in result.out
     assert_usage_error(run("cite", file), "cannot be cited: with the current model, it is not fair")
 
 

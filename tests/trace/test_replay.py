@@ -130,7 +130,7 @@ def test_fixed_violation_exits_with_zero(run: Run, file: Path) -> None:
     correct = edited_trace(violating, mutant=None)
     write(file, correct)
     result = run("replay", file)
-    message = f"{correct['id']}: gone: every step is possible, and election-safety holds.\n"
+    message = f"{correct['id']}: no longer reproduces: every step is possible, and election-safety holds.\n"
     assert (result.code, result.out, result.err) == (0, message, "")
     assert run("replay", file, "--format", "json").json == {
         "id": correct["id"],
@@ -160,7 +160,8 @@ def test_fixed_deadlock(run: Run, file: Path) -> None:
     result = run("replay", file)
     assert (result.code, result.out) == (
         0,
-        f"{id_of(load_json(file))}: gone: every step is possible, and there is no deadlock.\n",
+        f"{id_of(load_json(file))}: no longer reproduces: "
+        "every step is possible, and there is no deadlock.\n",
     )
 
 
@@ -177,7 +178,7 @@ def test_violation_before_the_last_step_counts(run: Run, file: Path) -> None:
     )
     result = run("replay", file)
     assert result.code == 12
-    assert result.out.endswith(": still there after 2 steps: p2 snatched f1 from p1.\n")
+    assert result.out.endswith(": reproduced after 2 steps: p2 snatched f1 from p1.\n")
 
 
 def test_violation_in_the_initial_state(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -201,7 +202,7 @@ def test_violation_in_the_initial_state(run: Run, tmp_path: Path, monkeypatch: p
     replayed = run("replay", file)
     assert (replayed.code, replayed.out.partition(": ")[2]) == (
         12,
-        "still there after 0 steps: there is f1.\n",
+        "reproduced after 0 steps: there is f1.\n",
     )
 
 

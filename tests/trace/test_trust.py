@@ -90,7 +90,7 @@ def test_a_driver_runs_once_the_user_names_it(run):
     assert_usage_error(run("show", "t.json"), f"add --driver {shlex.quote(driver)}")
     assert_usage_error(run("show", "t.json", "--driver", "another command"))
     hint = shlex.split(result.out.rpartition("to replay its trace: seatrial ")[2])
-    assert "still there" in run(*hint).out
+    assert "reproduced" in run(*hint).out
     assert replay("t.json", driver=driver).finding
     assert f"driver={driver!r}" in run("show", "t.json", "--driver", driver, "--format", "pytest").out
 

@@ -22,7 +22,7 @@ UP = Fraction(99, 100)
 
 
 def practice_table(name: str) -> ValueTable:
-    """Return a table of ``seatrial practice``."""
+    """Return a table of ``seatrial sizing``."""
     table = EXACT_TABLES[name]
     return ValueTable(table.description, table.columns, lambda _: table.rows(UP))
 

@@ -1,4 +1,4 @@
-"""The charts that ``--plot`` draws for ``election``, ``practice`` and ``claims``."""
+"""The charts that ``--plot`` draws for ``election``, ``sizing`` and ``claims``."""
 
 from collections.abc import Callable, Iterable
 from fractions import Fraction

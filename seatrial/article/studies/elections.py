@@ -203,7 +203,7 @@ STUDY = Study(
         (
             "As in §5.6 of the paper, the broadcast time is the mean time until all peers have "
             "responded to a request. Request and response times vary uniformly by up to a third of "
-            "their mean; --vary changes that fraction. Messages to a crashed server are lost."
+            "their mean; --jitter changes that fraction. Messages to a crashed server are lost."
         ),
     ),
     departures=(

@@ -31,12 +31,12 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     time of a message). Times are in microseconds.
     """
     if len(settings["timeouts"]) != 1:
-        raise ValueError("--what heartbeats takes one range of timeouts. Give --timeouts only once.")
+        raise ValueError("--study heartbeats takes one range of timeouts. Give --timeouts only once.")
     (timeouts,), transit = settings["timeouts"], settings["request"]
     for interval in settings["every"]:
         if not transit < interval < timeouts[0]:
             raise ValueError(
-                f"invalid --every: {interval / MS:g}. Choose an interval longer than --request "
+                f"invalid --heartbeat-interval: {interval / MS:g}. Choose an interval longer than --request "
                 f"({transit / MS:g} ms) and shorter than the shortest timeout ({timeouts[0] / MS:g} ms)."
             )
     group = led_group(settings["servers"], protocol, logs_differ=False)

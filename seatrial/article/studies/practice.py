@@ -250,4 +250,4 @@ EXACT_TABLES = {
         },
     ),
 }
-"""The tables that ``seatrial practice`` prints, by JSON key."""
+"""The tables that ``seatrial sizing`` prints, by JSON key."""

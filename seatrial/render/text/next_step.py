@@ -11,7 +11,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.render.language import ENGLISH
-from seatrial.render.text.lines import paragraph
+from seatrial.render.lines import paragraph
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
