@@ -46,35 +46,35 @@ from seatrial.properties.raft.scenarios import RAFT
 class StandsInTheSameTerm(Raft):
     """A candidate does not increment its term after the first election."""
 
-    def term_to_stand_in(self, current_term: int) -> int:
+    def campaign_term(self, current_term: int) -> int:
         return max(current_term, 1)
 
 
 class OwnVoteNotRecorded(Raft):
     """A candidate counts its own vote, and can still give it to another."""
 
-    def vote_of_candidate(self, candidate: ServerId) -> ServerId | None:
+    def self_vote(self, candidate: ServerId) -> ServerId | None:
         return None
 
 
 class EarlierVotesKept(Raft):
     """The votes of an earlier election count in the next one."""
 
-    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:
-        return self.with_vote(votes, candidate)
+    def initial_votes(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:
+        return self.record_vote(votes, candidate)
 
 
 class IndexAndTermSwapped(Raft):
     """A candidate swaps the index and term of its last entry in RequestVote."""
 
-    def log_told(self, log: Log) -> tuple[int, int]:
+    def last_entry_id(self, log: Log) -> tuple[int, int]:
         return term_at(log, last_index(log)) or 0, last_index(log)
 
 
 class NextIndexTold(Raft):
     """A candidate reports its next log index instead of its last."""
 
-    def log_told(self, log: Log) -> tuple[int, int]:
+    def last_entry_id(self, log: Log) -> tuple[int, int]:
         return last_index(log) + 1, term_at(log, last_index(log)) or 0
 
 
@@ -120,7 +120,7 @@ class AndBeforeOr(Raft):
 class VoteNotRecorded(Raft):
     """A server does not record the vote that it grants."""
 
-    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
+    def vote_after_grant(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         return voted_for
 
 
@@ -155,7 +155,7 @@ class NoOpOfNoTerm(Raft):
 class CandidateTakesRequests(Raft):
     """A candidate accepts client requests as if it were the leader."""
 
-    def takes_requests(self, role: Role) -> bool:
+    def accepts_requests(self, role: Role) -> bool:
         return role is not Role.FOLLOWER
 
 
@@ -183,7 +183,7 @@ class LastEntriesSent(Raft):
 class MatchToldAsCommitted(Raft):
     """The leader reports a follower's match index as the commit index."""
 
-    def commit_index_told(self, commit_index: int, match_index: int) -> int:
+    def commit_index_to_send(self, commit_index: int, match_index: int) -> int:
         return max(commit_index, match_index)
 
 
@@ -197,21 +197,21 @@ class OldAcknowledgementCounted(Raft):
 class SuccessMeansAllSent(Raft):
     """The leader treats any success response as acknowledging the entries it would send now."""
 
-    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
+    def acknowledged_index(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         return sent_up_to if response.success else None
 
 
 class AcknowledgementsCounted(Raft):
     """Each acknowledgement increments the match index."""
 
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:
+    def match_index_after_ack(self, match_index: int, acknowledged: int) -> int:
         return match_index + 1
 
 
 class NoLowerLimit(Raft):
     """After a rejection, the leader decrements the next index without a lower bound."""
 
-    def next_index_after_refusal(self, next_index: int, match_index: int) -> int:
+    def next_index_after_rejection(self, next_index: int, match_index: int) -> int:
         return next_index - 1
 
 
@@ -242,14 +242,14 @@ class WholeLogCommitted(Raft):
 class MissingEntryAccepted(Raft):
     """A follower rejects a conflicting previous entry but accepts a missing one."""
 
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
+    def match_term(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return term_at(log, prev_log_index) in {prev_log_term, None}
 
 
 class LastTermCompared(Raft):
     """A follower compares prevLogTerm with the term of its last entry."""
 
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
+    def match_term(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return prev_log_index == 0 or term_at(log, last_index(log)) == prev_log_term
 
 
@@ -284,14 +284,14 @@ class OneEntryAcknowledged(Raft):
 class LastEntryNotFlushed(Raft):
     """The last entry is not on disk when it is acknowledged."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return evolve(durable, log=durable.log[:-1])
 
 
 class TermReadFromLog(Raft):
     """After a crash, the current term is that of the last entry."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return evolve(durable, current_term=term_at(durable.log, last_index(durable.log)) or 0)
 
 

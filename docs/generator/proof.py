@@ -27,7 +27,7 @@ STORY = (
         "A server votes once per term",
         "Time is divided into terms, and a server's term never decreases. In each term it votes for at most "
         "one candidate, first come, first served.",
-        ("terms-are-left-for-good", "one-vote"),
+        ("terms-are-monotonic", "one-vote"),
         "vote",
         "{m} voted for nobody else in term {t}",
     ),
@@ -51,7 +51,7 @@ STORY = (
         "A follower accepts only entries that extend a matching log",
         "The leader sends new entries with the index and term of the preceding one. A follower without that "
         "entry rejects them. Two logs that share an entry are therefore identical up to it.",
-        ("logs-are-their-leaders", "log-matching"),
+        ("log-matches-entry-leader", "log-matching"),
         "append",
         "both entries have the same term",
     ),
@@ -59,7 +59,7 @@ STORY = (
         "A follower deletes only conflicting entries",
         "A delayed message may carry fewer entries than the follower already has. The follower therefore "
         "truncates its log only on a conflict, so the leader can rely on its earlier acknowledgements.",
-        ("acknowledged-logs-match", "acknowledged-is-kept"),
+        ("acknowledged-logs-match", "acknowledged-entry-is-kept"),
         "append",
         "at {k}, {m} has no entry or one of another term",
     ),
@@ -75,7 +75,7 @@ STORY = (
         "An entry is committed when a majority has it",
         "Every later leader needs a vote from that majority. The voter has the entry, and rejects a "
         "candidate whose log is behind its own.",
-        ("committed-by-counting", "the-lost-was-not-committed"),
+        ("committed-by-counting", "lost-entry-is-uncommitted"),
         "commit",
         "a quorum acknowledged the entry at {i}",
     ),
@@ -84,7 +84,7 @@ STORY = (
         "An entry of an earlier term can be on a majority and still be overwritten by a leader whose last "
         "entry has a later term (Figure 8 of the paper). That cannot happen to an entry of the current "
         "term, and committing it also commits all preceding entries.",
-        ("committed-by-counting", "what-is-not-lost-all-leaders-have"),
+        ("committed-by-counting", "later-leaders-keep-entry"),
         "commit",
         "the entry at {i} is of term {t}",
     ),
@@ -93,7 +93,7 @@ STORY = (
         "Every later leader has the entry, so no server applies a different one at its index. A follower "
         "learns the commit index from the leader, and applies only entries that it knows to match the "
         "leader's log.",
-        ("the-applied-is-never-replaced", "leader-completeness", "state-machine-safety"),
+        ("applied-prefix-matches-leader", "leader-completeness", "state-machine-safety"),
         "apply",
         "the log of {n} matches the leader's up to {i}",
     ),

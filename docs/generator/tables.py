@@ -24,7 +24,7 @@ from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.new_leader import NoOp, Prompt
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.properties.catalogue import SCENARIOS_OF
@@ -42,7 +42,7 @@ BUG_REPORT = re.compile(r"#\d|outage|NSDI|Students' Guide")
 
 VARIANTS: tuple[type[Raft], ...] = (
     NoOp,
-    Prompt,
+    ImmediateHeartbeat,
     CheckQuorum,
     PreVote,
     Membership,

@@ -1,7 +1,7 @@
 """Differential testing: compare each transition of a real Raft node with the model's.
 
 Known differences between etcd and the paper are rules in `seatrial.model.raft.variants.etcd`. Any other
-difference violates the `as_the_model` property.
+difference violates the `matches_model` property.
 
 Details that the paper leaves open are not compared: nextIndex (only an estimate), when a leader sends
 entries, and heartbeats (a separate message type in etcd).
@@ -27,7 +27,7 @@ Observation = dict[str, object]
 
 
 @always(Shape.ONE, RealServer, cites="")
-def as_the_model(server: RealServer) -> PropertyResult:
+def matches_model(server: RealServer) -> PropertyResult:
     """Every transition of a real server matches the model."""
     return (
         say("{} does not do what the model does: {}", server.id, server.differs_) if server.differs_ else None
@@ -51,7 +51,7 @@ def difference_from_model(
         return not_possible(event)
     real, model = comparable_answers(event, sends, expected.sends)
     real, model = comparable_state(after) | real, comparable_state(expected.local) | model
-    if rules.leader_remembered(before.id) is None:  # this variant does not track the leader
+    if rules.known_leader(before.id) is None:  # this variant does not track the leader
         real.pop("leader", None)
     return describe_difference(real, model)
 

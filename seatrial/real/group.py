@@ -223,7 +223,7 @@ def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any]
     """
     members = server.members_
     if isinstance(event, ChangeRequest) and isinstance(rules, Membership):
-        may_change = rules.is_in_one_phase(members) and rules.may_become(members, event.target)
+        may_change = rules.is_outside_joint(members) and rules.is_valid_change(members, event.target)
         return encode_request(event, members) if may_change else None
     return encode_request(event, members)
 

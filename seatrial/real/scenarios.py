@@ -24,7 +24,7 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.properties.raft.parameters import make_bounds, make_membership_bounds, with_defaults
 from seatrial.properties.raft.reachability import configuration_changed
 from seatrial.real.build import JANUARY_2015, etcd
-from seatrial.real.comparison import as_the_model
+from seatrial.real.comparison import matches_model
 from seatrial.real.driver import DriverClient, split_command
 from seatrial.real.forwarding import FORWARDING, ReadDescription, with_forwarding
 from seatrial.real.group import real_group, with_first_leader
@@ -139,7 +139,7 @@ RULES: dict[str, type[Raft]] = {
 In membership scenarios, the rules only restrict which changes can be requested.
 """
 
-ONE_TERM = ("leader-replaced", "leader-unseated")
+ONE_TERM = ("leader-replaced", "leader-deposed")
 """Witnesses that are unreachable with PreVote's default of one term, which keeps that search small."""
 
 
@@ -264,8 +264,8 @@ def _with_driver(
         summary=scenario.summary,
         parameters=(*parameters, *operations),
         build=build,
-        properties=(*properties, no_panic, *(() if has_membership else (as_the_model,))),
-        independent_properties={} if has_membership else {as_the_model.name: "is it the model?"},
+        properties=(*properties, no_panic, *(() if has_membership else (matches_model,))),
+        independent_properties={} if has_membership else {matches_model.name: "is it the model?"},
         protocol=None if has_membership else rules,
         check_parameters=scenario.check_parameters,
         description=scenario.description,

@@ -29,7 +29,7 @@ from seatrial.model.raft.messages import RequestVote
 from seatrial.model.raft.mutants import commitment, votes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Role, Server, ServerId, Volatile
-from seatrial.model.raft.variants.new_leader import Prompt
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.support.text import say
 
@@ -118,10 +118,10 @@ def test_searches_are_cached(monkeypatch: pytest.MonkeyPatch) -> None:
 # Verdicts depend on the model
 
 
-class NobodyStands(Prompt):
+class NeverCampaigns(ImmediateHeartbeat):
     """A server does not become a candidate when it times out."""
 
-    def may_stand(self, server: ServerId, role: Role) -> bool:
+    def may_campaign(self, server: ServerId, role: Role) -> bool:
         return False
 
 
@@ -171,7 +171,7 @@ deep = pytest.mark.deep
         pytest.param("backup-rebuilds", store.RestoreUnderApiservers, "false", marks=deep),
         pytest.param("backup-rebuilds", store.RestoreUnderKubelets, "false", marks=deep),
         pytest.param("backup-rebuilds", store.RestoreKeepsLaterWrites, "unsettled", marks=deep),
-        pytest.param("reelection", NobodyStands, "false", marks=deep),
+        pytest.param("reelection", NeverCampaigns, "false", marks=deep),
         pytest.param("majority-leads", AllMustVote, "unsettled", marks=deep),
         pytest.param("majority-leads", votes.NoStepdownOnHigherTerm, "false", marks=deep),
         pytest.param("leader-logs-first", votes.NoLogCheckInVote, "false", marks=deep),

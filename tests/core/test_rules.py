@@ -15,11 +15,16 @@ from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_g
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.new_leader import NoOp, Prompt, PromptChange, PromptPreVote
+from seatrial.model.raft.variants.new_leader import (
+    ImmediateHeartbeat,
+    ImmediateHeartbeatChange,
+    ImmediateHeartbeatPreVote,
+    NoOp,
+)
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft.safety import election_safety
 
-PROTOCOLS = [Raft, NoOp, Prompt, CheckQuorum, PreVote, Membership, SingleChange, JointConsensus]
+PROTOCOLS = [Raft, NoOp, ImmediateHeartbeat, CheckQuorum, PreVote, Membership, SingleChange, JointConsensus]
 MUTANTS = [info.protocol for info in mutants_in(votes, logs, commitment, disks, leases, membership)]
 RULES = [
     (protocol, spec)
@@ -103,7 +108,7 @@ def test_rule_descriptions_are_unique() -> None:
     assert len(descriptions) == len(set(descriptions))
 
 
-@pytest.mark.slow_except("Prompt")
+@pytest.mark.slow_except("ImmediateHeartbeat")
 @pytest.mark.parametrize("protocol", [protocol for protocol in PROTOCOLS if protocol is not Membership])
 def test_every_rule_is_called(protocol: type[Raft]) -> None:
     """A search of a small group calls every rule, so mutating any of them can have an effect."""
@@ -136,10 +141,11 @@ def test_mutants_are_discovered() -> None:
 
 @each_mutant
 def test_mutant_overrides_one_rule(protocol: type[Raft]) -> None:
-    methods = [name for name, member in vars(protocol).items() if inspect.isfunction(member)]
+    # By the function's name, because a renamed rule is in the class under its old name too.
+    methods = list({member.__name__ for member in vars(protocol).values() if inspect.isfunction(member)})
     assert [protocol.__mutant__.rule] == methods
     (base,) = protocol.__bases__
-    assert base in (*PROTOCOLS, PromptPreVote, PromptChange)
+    assert base in (*PROTOCOLS, ImmediateHeartbeatPreVote, ImmediateHeartbeatChange)
     assert methods[0] in rules_of(base)
 
 

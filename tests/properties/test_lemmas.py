@@ -44,7 +44,7 @@ def failing() -> set[str]:
     "even-member-adds-nothing",
     "even-group-survives-one-loss",
     "even-member-lowers-availability",
-    "joint-majority-meets-both",
+    "joint-majority-intersects-both",
     "three-stacked-bear-a-death",
     "as-many-of-each-cost-twice",
 )
@@ -77,7 +77,7 @@ def test_names_are_unique() -> None:
             "from {n1, n2, n3} to {n1, n2, n4}, {n1, n3} and {n2, n4} are disjoint",
         ),
         (
-            "majority-of-union-meets-old",
+            "majority-of-union-intersects-old",
             "from {n1} to {n1, n2, n3}, {n2, n3} and {n1} are disjoint",
         ),
     ],
@@ -109,7 +109,7 @@ def test_refuted_lemma_gives_smallest_counterexample(name: str, counterexample: 
         ),
         (
             lambda members: members // 2 + 2,
-            "majority-is-least",
+            "majority-is-smallest-quorum",
             "of 1 member, two sets of 1 always intersect, and the quorum is 2",
         ),
     ],

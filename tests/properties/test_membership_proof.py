@@ -25,7 +25,7 @@ ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 @pytest.mark.slow
 def test_initiation_and_commit_before_change() -> None:
-    """The invariant holds initially, and every step preserves `changes-rest-on-a-commit`."""
+    """The invariant holds initially, and every step preserves `change-follows-commit`."""
     state = SymbolicState(PROOF)
     assumptions = {
         conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
@@ -33,7 +33,7 @@ def test_initiation_and_commit_before_change() -> None:
     obligations = [
         obligation
         for obligation in proof_obligations(PROOF, state)
-        if obligation.after == FIRST or obligation.name == "changes-rest-on-a-commit"
+        if obligation.after == FIRST or obligation.name == "change-follows-commit"
     ]
     assert [] == [
         obligation.name
@@ -83,4 +83,4 @@ def test_known_bug_does_not_refine_the_proof() -> None:
     result = analyze_run(PROOF, replay(ZOO / "reconfig-before-own-term-commit.json"))
     assert (8, "the entry at 1 is of term 2") == (result.step_number, str(result.deviation))
     assert result.counterexample is not None
-    assert result.counterexample.conjunct.name == "changes-rest-on-a-commit"
+    assert result.counterexample.conjunct.name == "change-follows-commit"

@@ -135,7 +135,7 @@ def test_every_rule_has_a_mutant(rule: Rule) -> None:
 def test_parameters_are_the_bounds() -> None:
     """Every numeric bound is a scenario parameter. Each scenario fixes the other bounds."""
     names = {parameter.name.replace("-", "_") for parameter in RAFT.parameters}
-    fixed = {"timing", "severed", "frail", "heartbeats"}
+    fixed = {"timing", "severed", "cuttable", "heartbeats"}
     assert names == {field.name for field in fields(RaftBounds)} - fixed
 
 

@@ -36,7 +36,7 @@ def test_dropping_only_the_outgoing_voters_is_safe() -> None:
     """A joint configuration in a snapshot is committed, so the new voters may already decide alone."""
 
     class DropsOutgoing(JointSnapshots):
-        def snapshot_restored(self, snapshot: Snapshot, log: Log) -> Snapshot:
+        def restore_snapshot(self, snapshot: Snapshot, log: Log) -> Snapshot:
             configuration = snapshot.configuration and evolve(snapshot.configuration, outgoing=frozenset())
             return evolve(snapshot, configuration=configuration)
 

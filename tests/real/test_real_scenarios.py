@@ -118,7 +118,7 @@ def test_vacuous_search_is_not_reported_as_safe() -> None:
 class VotesUnderLeader(Etcd):
     """A server that knows the leader of its term may vote, as in the paper."""
 
-    may_choose = Raft.may_choose
+    may_vote_given_leader = Raft.may_vote_given_leader
 
 
 class AnswersOldTerms(Etcd):
@@ -130,13 +130,13 @@ class AnswersOldTerms(Etcd):
 class ForgetsCommits(Etcd):
     """A server begins with commit index 0, as in the paper."""
 
-    commit_index_saved = Raft.commit_index_saved
+    persisted_commit_index = Raft.persisted_commit_index
 
 
 class ComparesAgain(Etcd):
     """A follower also compares entries that it knows to be committed, as in the paper."""
 
-    is_settled = Raft.is_settled
+    skips_consistency_check = Raft.skips_consistency_check
 
 
 @pytest.mark.parametrize(
@@ -152,9 +152,9 @@ class ComparesAgain(Etcd):
 def test_known_differences_from_the_paper_are_detected(
     paper_variant: type, parameters: dict[str, int], steps: int
 ) -> None:
-    trace = check_real("raft@etcd", paper_variant, "as-the-model", **parameters).trace
+    trace = check_real("raft@etcd", paper_variant, "matches-model", **parameters).trace
     assert trace is not None
-    assert ("as-the-model", steps) == (trace.property, len(trace.actions))
+    assert ("matches-model", steps) == (trace.property, len(trace.actions))
 
 
 @pytest.mark.slow
@@ -162,10 +162,10 @@ def test_nonconforming_code_can_be_safe() -> None:
     """A difference from the model is reported, but the search continues to check the other properties."""
     report = check_real("raft@etcd", AnswersOldTerms, never=ONE_VALUE, servers=2)
     assert {"is it safe?": "yes", "is it the model?": "no"} == report.answers()
-    assert ("violated", ("as-the-model",)) == (report.verdict, report.result.violated)
+    assert ("violated", ("matches-model",)) == (report.verdict, report.result.violated)
     assert report.trace is not None
-    assert "as-the-model" == report.trace.property
-    assert {"as-the-model"} == {
+    assert "matches-model" == report.trace.property
+    assert {"matches-model"} == {
         name for name, status in report.property_statuses().items() if status != "holds"
     }
 
@@ -201,7 +201,7 @@ def test_servers_of_january_2015_forget_their_vote() -> None:
     """etcd#2461: a server votes again after a crash, which elects two leaders in one term."""
     parameters = {"crashes": 1, "requests": 0, "in-flight": 6}
     report = check_real("raft@etcd-v0.5.0-alpha.5", **parameters)
-    assert ("one-vote-per-term", "as-the-model") == report.result.violated
+    assert ("one-vote-per-term", "matches-model") == report.result.violated
     assert {"is it safe?": "no", "is it the model?": "no"} == report.answers()
     trace = check_real("raft@etcd-v0.5.0-alpha.5", None, "election-safety", **parameters).trace
     assert trace is not None
@@ -312,8 +312,8 @@ def test_simulation() -> None:
     mutant = f"{AnswersOldTerms.__module__}:AnswersOldTerms"
     report = simulate("raft@etcd", {"in-flight": 4}, Plan(runs=20, steps=50), mutant=mutant)
     assert report.trace is not None
-    assert ("as-the-model", 4) == (report.trace.property, len(report.trace.actions))
-    assert "as-the-model" not in report.simulation.witnesses
+    assert ("matches-model", 4) == (report.trace.property, len(report.trace.actions))
+    assert "matches-model" not in report.simulation.witnesses
 
 
 def test_library_panic(tmp_path: Path) -> None:

@@ -140,9 +140,9 @@ MUTANTS = [
     (SNAPSHOTS, LAGGING_FOLLOWER, "compaction_index", lambda *_: 0, "Compact is not possible"),
     (SNAPSHOTS, LAGGING_FOLLOWER, "needs_snapshot", lambda *_: False, "snapshots sent is"),
     (SNAPSHOTS, NEW_SNAPSHOT, "is_stale_snapshot", lambda *_: True, "log is"),
-    (SNAPSHOTS, NEW_SNAPSHOT, "commit_index_with", lambda _, __, commit: commit, "commit index is"),
+    (SNAPSHOTS, NEW_SNAPSHOT, "commit_index_after_snapshot", lambda _, __, commit: commit, "commit index is"),
     (SNAPSHOTS, MATCHING_SNAPSHOT, "saves_snapshot", Snapshots.saves_snapshot, "snapshot is"),
-    (TRANSFER, HANDOVER, "obeys_timeout_now", lambda *_: False, "term is"),
+    (TRANSFER, HANDOVER, "accepts_timeout_now", lambda *_: False, "term is"),
     (TRANSFER, HANDOVER, "skips_pre_vote", lambda _: False, "role is"),
     (TRANSFER, HANDOVER, "overrides_lease", lambda _: False, "vote is"),
     (TRANSFER, LAGGING_TARGET, "is_caught_up", lambda *_: True, "TimeoutNow"),
@@ -150,13 +150,13 @@ MUTANTS = [
     (TRANSFER, LAGGING_TARGET, "quorum_check_ends_transfer", lambda _: False, "transferee is"),
     (READS, FORWARDED_READ, "confirms_leader", lambda *_: True, "ReadIndexResponse"),
     (READS, FORWARDED_READ, "read_context", lambda _, command, __: command.client, "heartbeats is"),
-    (READS, FORWARDED_READ, "merges_pending_copies", lambda _: True, "unconfirmed reads is"),
-    (READS, POSTPONED_READ, "knows_commit_index", lambda *_: True, "unconfirmed reads is"),
+    (READS, FORWARDED_READ, "deduplicates_pending_reads", lambda _: True, "unconfirmed reads is"),
+    (READS, POSTPONED_READ, "may_serve_reads", lambda *_: True, "unconfirmed reads is"),
     (READS, POSTPONED_READ, "keeps_postponed_reads", lambda _: False, "unconfirmed reads is"),
-    (READS, RELAYED_READ, "relays_read", lambda _: False, "answer is"),
-    (READS, ANSWER_TO_CANDIDATE, "takes_read_index", lambda *_: True, "confirmed reads is"),
+    (READS, RELAYED_READ, "forwards_read", lambda _: False, "answer is"),
+    (READS, ANSWER_TO_CANDIDATE, "accepts_read_index", lambda *_: True, "confirmed reads is"),
     (OLD_READS, FORWARDED_READ, "read_context", EtcdReads.read_context, "heartbeats is"),
-    (OLD_READS, FORWARDED_READ, "merges_pending_copies", lambda _: False, "unconfirmed reads is"),
+    (OLD_READS, FORWARDED_READ, "deduplicates_pending_reads", lambda _: False, "unconfirmed reads is"),
     (OLD_READS, FIVE_SERVERS, "counts_for_earlier_reads", lambda _: True, "unconfirmed reads is"),
 ]
 
@@ -179,14 +179,14 @@ def test_the_library_matches_each_rule_and_not_its_mutant(
 class NeverSettled(Etcd):
     """A follower compares committed entries again, as in the paper."""
 
-    is_settled = Raft.is_settled
+    skips_consistency_check = Raft.skips_consistency_check
 
 
 def test_a_variant_is_added_to_other_rules() -> None:
     """A variant's rules go before etcd's, and a mutant's before both."""
     assert EtcdTransfer.ignores is combine(EtcdPreVote, EtcdTransfer).ignores
     assert issubclass(combine(EtcdPreVote, EtcdTransfer), EtcdPreVote)
-    assert Raft.is_settled is combine(NeverSettled, EtcdSnapshots).is_settled
+    assert Raft.skips_consistency_check is combine(NeverSettled, EtcdSnapshots).skips_consistency_check
 
 
 @pytest.mark.slow

@@ -165,7 +165,7 @@ USER_MUTANT = """
 from seatrial.model.raft.rules import Raft
 
 class VoteNotRecorded(Raft):
-    def vote_recorded(self, voted_for, candidate):
+    def vote_after_grant(self, voted_for, candidate):
         return voted_for
 """
 

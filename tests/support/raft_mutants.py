@@ -22,7 +22,7 @@ class HalfVoteQuorum(Raft):
 class NeverStepsDown(Raft):
     """A leader stays leader after adopting a newer term."""
 
-    def role_in_adopted_term(self, role: Role) -> Role:
+    def role_after_term_update(self, role: Role) -> Role:
         return role
 
 
@@ -43,21 +43,21 @@ class VotesForAnyLog(Raft):
 class LosesLog(Raft):
     """Log entries are acknowledged before they are persisted."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return evolve(durable, log=())
 
 
 class LosesVote(Raft):
     """The vote is not persisted."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return evolve(durable, voted_for=None)
 
 
 class LosesTerm(Raft):
     """The term is not persisted."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return evolve(durable, current_term=0)
 
 
@@ -113,14 +113,14 @@ class VotesTwice(Raft):
 class FreesVoteUnderLeader(Raft):
     """A server that recognises a leader forgets its vote, in the same term."""
 
-    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:
+    def vote_after_leader_contact(self, voted_for: ServerId | None) -> ServerId | None:
         return None
 
 
 class CampaignsWithoutNewTerm(Raft):
     """A server starts an election without incrementing its term."""
 
-    def term_to_stand_in(self, current_term: int) -> int:
+    def campaign_term(self, current_term: int) -> int:
         return max(current_term, 1)
 
 
@@ -143,5 +143,5 @@ class LeaderCommitIndexRegresses(Raft):
 class MatchIndexRegresses(Raft):
     """A leader overwrites the match index with the latest acknowledgement, even a stale one."""
 
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:
+    def match_index_after_ack(self, match_index: int, acknowledged: int) -> int:
         return acknowledged

@@ -48,7 +48,7 @@ def test_uncalled_rules() -> None:
         assert report.case.coverage is not None
         uncalled = report.case.coverage.never_called()
         assert uncalled == tuple(name for name, count in call_counts(**parameters).items() if not count)
-        assert bool(parameters) is not ({"survives_crash", "after_restart"} <= {*uncalled})
+        assert bool(parameters) is not ({"persisted_state", "after_restart"} <= {*uncalled})
 
 
 ME = ProcessId("me")

@@ -273,11 +273,11 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
             "returned False and then True for the same arguments (called with voted_for ",
         ),
         (
-            "def survives_crash(self, durable): return evolve(durable, current_term=random.getrandbits(9))",
+            "def persisted_state(self, durable): return evolve(durable, current_term=random.getrandbits(9))",
             "for the same arguments (called with durable current_term",
         ),
         (
-            "def term_to_stand_in(self, current_term, calls=[]): calls.append(1); return len(calls)",
+            "def campaign_term(self, current_term, calls=[]): calls.append(1); return len(calls)",
             "returned 1 and then 2 for the same arguments (called with current_term 0);",
         ),
         (
@@ -285,7 +285,7 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
             "returned False and then True",
         ),
         (
-            "def survives_crash(self, durable): durable.__setstate__({'current_term': 0}); return durable",
+            "def persisted_state(self, durable): durable.__setstate__({'current_term': 0}); return durable",
             "changed its arguments, Durable(current_term=1, ",
         ),
     ],
@@ -317,16 +317,16 @@ def test_unreproducible_violation_is_rejected(run: Run, write_mutant: WriteMutan
         ("vote_is_free(self, voted_for, candidate): return 'maybe'", "returned 'maybe' (expected bool)"),
         ("vote_is_free(self, voted_for, candidate): pass", "returned None (expected bool)"),
         ("vote_quorum(self): return True", "returned True (expected int)"),
-        ("log_told(self, log): return (0, 0, 0)", "returned (0, 0, 0) (expected tuple[int, int])"),
+        ("last_entry_id(self, log): return (0, 0, 0)", "returned (0, 0, 0) (expected tuple[int, int])"),
         (
-            "asked_for_votes(self, candidate): return list(self.servers)",
+            "vote_request_targets(self, candidate): return list(self.servers)",
             "returned ['n1', 'n2', 'n3'] (expected tuple[ServerId, ...]) (called with candidate",
         ),
-        ("asked_for_votes(self, candidate): return (1, 2)", "(1, 2) (expected tuple[ServerId, ...])"),
-        ("vote_of_candidate(self, candidate): return 7", "returned 7 (expected ServerId | None)"),
-        ("role_in_adopted_term(self, role): return 'follower'", "returned 'follower' (expected Role)"),
+        ("vote_request_targets(self, candidate): return (1, 2)", "(1, 2) (expected tuple[ServerId, ...])"),
+        ("self_vote(self, candidate): return 7", "returned 7 (expected ServerId | None)"),
+        ("role_after_term_update(self, role): return 'follower'", "returned 'follower' (expected Role)"),
         (
-            "survives_crash(self, durable): return evolve(durable, current_term=None)",
+            "persisted_state(self, durable): return evolve(durable, current_term=None)",
             "returned a Durable with current_term None (expected int)",
         ),
         ("vote_quorum(self): raise SystemExit(0)", "raised SystemExit; remove the call to exit"),
@@ -391,7 +391,7 @@ def test_zoo_suggests_check_for_a_user_defined_mutant(run: Run) -> None:
 
 # Messages to unknown processes
 
-SENDS_TO_N4 = "def asked_for_votes(self, candidate): return 'n1', 'n2', 'n3', 'n4'"
+SENDS_TO_N4 = "def vote_request_targets(self, candidate): return 'n1', 'n2', 'n3', 'n4'"
 UNKNOWN_N4 = "to n4, an unknown process; use one of n1, n2, n3, "
 
 
@@ -400,7 +400,7 @@ def test_unknown_destination_in_every_engine(run: Run, write_mutant: WriteMutant
     """The error names the rule, the mutant and the destination."""
     name, (command, *options) = write_mutant(SENDS_TO_N4), command_line.split()
     result = run(command, "raft", "--mutant", name, *options)
-    assert_usage_error(result, f"with asked_for_votes of the mutant {name}, ", UNKNOWN_N4)
+    assert_usage_error(result, f"with vote_request_targets of the mutant {name}, ", UNKNOWN_N4)
 
 
 def test_unknown_destination_in_kubernetes(run: Run, write_mutant: WriteMutant) -> None:
@@ -424,7 +424,7 @@ def test_unknown_destination_when_replaying_an_edited_mutant(run: Run, write_mut
     assert run("check", "raft", "--mutant", name, "--in-flight", 3, "-o", "trace.json").code == 12
     write_mutant(SENDS_TO_N4)
     result = run("replay", "trace.json", "--import", "own_module")
-    assert_usage_error(result, "asked_for_votes of the mutant", UNKNOWN_N4)
+    assert_usage_error(result, "vote_request_targets of the mutant", UNKNOWN_N4)
 
 
 def test_unknown_destination_without_a_mutant() -> None:

@@ -40,10 +40,10 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
 
 
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
-    name = write_mutant("def survives_crash(self, durable): return Durable()")
+    name = write_mutant("def persisted_state(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)
     message = (
-        "the mutated rule survives_crash was never called in the visited states, "
+        "the mutated rule persisted_state was never called in the visited states, "
         "so the mutation had no effect"
     )
     assert message in output_of(result)
@@ -51,14 +51,14 @@ def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None
 
 def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> None:
     """The report shows the first deviation."""
-    name = write_mutant("def role_in_adopted_term(self, role): return role")
+    name = write_mutant("def role_after_term_update(self, role): return role")
     arguments = ("check", "raft", "--mutant", name, "--property", "one-vote-per-term", "--requests", 0)
     result = run(*arguments)
     assert result.code == 0
     assert (
         "with 2 different sets of arguments, and differed from the correct rule 1 time, "
         "but no checked property is violated "
-        "first difference: the mutated rule role_in_adopted_term (role leader) "
+        "first difference: the mutated rule role_after_term_update (role leader) "
         "returned leader; the correct rule returns follower larger bounds"
     ) in output_of(result)
     expected: dict[str, Any] = {

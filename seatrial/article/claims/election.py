@@ -9,7 +9,7 @@ from seatrial.model.raft.mutants import votes
 from seatrial.properties.lemmas import quorum as quorum_lemmas
 from seatrial.properties.raft import liveness, reachability, safety, steps
 from seatrial.properties.raft.liveness_scenarios import FOLLOWERS, PARTIAL, PARTIAL_PREVOTE, PROGRESS, SPLIT_VOTES
-from seatrial.properties.raft.pre_vote import leader_unseated
+from seatrial.properties.raft.pre_vote import leader_deposed
 
 # Search bounds: elections only, the same with more messages in flight, and elections with one log entry.
 VOTES = {"terms": 2, "entries": 0, "requests": 0}
@@ -137,9 +137,9 @@ HEARTBEATS = Claim(
     as_corrected=(
         some_run(LED, group.nobody_stands_beside_a_leader),
         always(LED, group.a_leader_gives_way),
-        some_run(LED, leader_unseated),
-        some_run(TIMELY, leader_unseated, cuts=1),
-        never(TIMELY_PREVOTE, leader_unseated, cuts=1),
+        some_run(LED, leader_deposed),
+        some_run(TIMELY, leader_deposed, cuts=1),
+        never(TIMELY_PREVOTE, leader_deposed, cuts=1),
     ),
     about=(subjects.PARTITION & subjects.ELECTION,),
     also_about=(subjects.PARTITION & subjects.QUORUM_CHECK,),

@@ -51,7 +51,7 @@ HA_NO_SINGLE_POINT = Claim(
         always(TOPOLOGY, liveness.the_pod_runs, control_planes=3, dead=1),
     ),
     as_corrected=(
-        topology_lemmas.two_stacked_bear_nothing,
+        topology_lemmas.two_stacked_tolerate_no_failure,
         never(TOPOLOGY, reachability.pod_runs, control_planes=2, dead=1),
         availability.even_groups_are_less_available,
         never(DOOR, access.request_allowed, alive=0),

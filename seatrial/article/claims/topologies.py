@@ -50,7 +50,7 @@ EXTERNAL_THREE_THREE = Claim(
     ),
     as_corrected=(
         lemmas.external_takes_two_and_three,
-        topology_lemmas.two_and_three_bear_any_death,
+        topology_lemmas.two_and_three_tolerate_one_failure,
         topology_lemmas.third_control_plane_adds_nothing,
         some_run(TOPOLOGY, reachability.pod_runs, control_planes=2, members=3, dead=4),
     ),
@@ -68,5 +68,5 @@ EXTERNAL_DOUBLE_COST = Claim(
     ),
     as_said=(lemmas.external_costs_twice,),
     under_condition=(lemmas.as_many_of_each_cost_twice,),
-    as_corrected=(topology_lemmas.external_costs_half_as_much_again,),
+    as_corrected=(topology_lemmas.minimum_hosts_per_topology,),
 )

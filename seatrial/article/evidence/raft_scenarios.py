@@ -17,7 +17,7 @@ from seatrial.model.raft.mutants.disks import AckBeforeFsync
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.timing import Timing
-from seatrial.model.raft.variants.new_leader import PromptPreVote
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatPreVote
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft.liveness_scenarios import PROGRESS
 from seatrial.properties.raft.parameters import (
@@ -29,7 +29,7 @@ from seatrial.properties.raft.parameters import (
     validate_setup,
     with_defaults,
 )
-from seatrial.properties.raft.pre_vote import leader_unseated
+from seatrial.properties.raft.pre_vote import leader_deposed
 from seatrial.properties.raft.scenarios import PROPERTIES, RAFT, RETURN, rejoin_builder
 
 ARTICLE_PROPERTIES: tuple[Property, ...] = properties_in(article_properties)
@@ -58,8 +58,8 @@ CONNECTED_PREVOTE = evolve(
         "A connected group with PreVote and CheckQuorum: a server that gets no response does not become a "
         "candidate."
     ),
-    build=raft_builder(PromptPreVote, timing=Timing.BROADCAST),
-    protocol=PromptPreVote,
+    build=raft_builder(ImmediateHeartbeatPreVote, timing=Timing.BROADCAST),
+    protocol=ImmediateHeartbeatPreVote,
 )
 
 
@@ -78,7 +78,7 @@ LED = evolve(
     summary="A group that starts with a leader. Timers may expire at any time.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=0, requests=0, losses=1, in_flight=2),
     build=_with_initial_leader(Raft),
-    properties=(*GROUP.properties, leader_unseated),
+    properties=(*GROUP.properties, leader_deposed),
 )
 
 LED_IN_LEASE = evolve(

@@ -32,7 +32,7 @@ class HostNetwork:
 class WipedDisk(Raft):
     """A member restarts under its old name with an empty disk."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return Durable()
 
 

@@ -222,13 +222,13 @@ RETURNING_MEMBER = Question(
         line(
             "While isolated, it kept starting elections. When it returns with a higher term, the leader steps down.",
             "The returning member is not the cause: it never makes a leader step down.",
-            some_run(RETURN, pre_vote.leader_unseated),
+            some_run(RETURN, pre_vote.leader_deposed),
             about=[subjects.PARTITION & subjects.ELECTION & subjects.RECONNECTION],
         ),
         line(
             "PreVote prevents this.",
             "PreVote does not prevent it.",
-            never(RETURN_PREVOTE, pre_vote.leader_unseated),
+            never(RETURN_PREVOTE, pre_vote.leader_deposed),
             about=[subjects.PARTITION & subjects.ELECTION & subjects.RECONNECTION],
         ),
     ),

@@ -19,7 +19,7 @@ from seatrial.properties.raft import reachability as raft
 from seatrial.properties.raft.liveness_scenarios import PARTIAL, PARTIAL_PREVOTE
 from seatrial.properties.raft.operations import PARTITIONED, PARTITIONED_CHECK_QUORUM
 
-committed, eventually_committed = raft.entry_committed, liveness.what_a_leader_takes_is_committed
+committed, eventually_committed = raft.entry_committed, liveness.leader_commits_its_entries
 
 TWO_DATACENTRES = Question(
     "two-datacentres",
@@ -53,7 +53,7 @@ TWO_DATACENTRES = Question(
         line(
             "An old leader on the side with two accepts writes for about one election timeout, acknowledges none, and steps down (CheckQuorum).",
             "An old leader on the side with two remains leader.",
-            some_run(PARTITIONED_CHECK_QUORUM, raft.leader_gives_up, split="2+3", clients=1),
+            some_run(PARTITIONED_CHECK_QUORUM, raft.leader_steps_down, split="2+3", clients=1),
             never(PARTITIONED_CHECK_QUORUM, committed, split="2+3", clients=1),
             about=[subjects.PARTITION & subjects.WRITE & subjects.QUORUM_CHECK],
         ),
@@ -184,7 +184,7 @@ TWO_FAILURES = Question(
         line(
             "You need {} apiservers and {} etcd members, or {} hosts that run both.",
             "Under these rules, {} apiservers and {} members, or {} hosts that run both, do not tolerate every pair of failures.",
-            topology.external_costs_half_as_much_again,
+            topology.minimum_hosts_per_topology,
             *(always(TOPOLOGY, kubernetes.the_pod_runs, control_planes=3, members=5, dead=dead) for dead in ("cp1,cp2", "cp1,db1", "db1,db2")),
             arguments=_sizes_for_two_failures,
             about=[subjects.APISERVER_DOWN & subjects.MEMBER_DOWN & subjects.WRITE],

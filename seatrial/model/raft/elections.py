@@ -18,25 +18,25 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:
     volatile = server.volatile
-    if volatile is None or not rules.may_stand(server.id, volatile.role):
+    if volatile is None or not rules.may_campaign(server.id, volatile.role):
         return None
-    return ON_TIMEOUT[rules.role_to_stand_as()](rules, server)
+    return ON_TIMEOUT[rules.campaign_role()](rules, server)
 
 
 def start_election(rules: Raft, server: Server) -> Outcome:
     """Start an election: increment the term, vote for self and send RequestVote."""
     durable = server.durable
-    term = rules.term_to_stand_in(durable.current_term)
-    durable = replace(durable, current_term=term, voted_for=rules.vote_of_candidate(server.id))
+    term = rules.campaign_term(durable.current_term)
+    durable = replace(durable, current_term=term, voted_for=rules.self_vote(server.id))
     server = replace(server, durable=durable, volatile=_candidate_state(rules, server, Role.CANDIDATE))
-    return _request_votes(rules, server, RequestVote(term, *rules.log_told(durable.log)))
+    return _request_votes(rules, server, RequestVote(term, *rules.last_entry_id(durable.log)))
 
 
 def start_pre_vote(rules: PreVote, server: Server) -> Outcome:
     """Become a pre-candidate and request pre-votes."""
     durable = server.durable
-    request = RequestPreVote(rules.term_to_stand_in(durable.current_term), *rules.log_told(durable.log))
-    durable = replace(durable, current_term=rules.term_while_asking(durable.current_term))
+    request = RequestPreVote(rules.campaign_term(durable.current_term), *rules.last_entry_id(durable.log))
+    durable = replace(durable, current_term=rules.pre_candidate_term(durable.current_term))
     volatile = _candidate_state(rules, server, Role.PRE_CANDIDATE)
     return _request_votes(rules, replace(server, durable=durable, volatile=volatile), request)
 
@@ -44,8 +44,8 @@ def start_pre_vote(rules: PreVote, server: Server) -> Outcome:
 def become_leader(rules: Raft, server: Server) -> Outcome:
     """Become leader of the current term and initialize nextIndex and matchIndex."""
     durable, volatile = server.durable, server.running()
-    indexes = rules.first_next_index(durable.log), rules.first_match_index(durable.log)
-    progress = frozenset(Progress(peer, *indexes) for peer in rules.followed_up(server.id))
+    indexes = rules.initial_next_index(durable.log), rules.initial_match_index(durable.log)
+    progress = frozenset(Progress(peer, *indexes) for peer in rules.replication_targets(server.id))
     log = durable.log + rules.entries_on_election(durable.current_term)
     elected = (*server.history.elected, durable.current_term)
     leader = replace(
@@ -60,10 +60,10 @@ def become_leader(rules: Raft, server: Server) -> Outcome:
 
 def on_request_vote(rules: Raft, server: Server, candidate: ServerId, request: RequestVote) -> Outcome:
     durable, volatile = server.durable, server.running()
-    can_vote = rules.may_choose(durable.voted_for, volatile.leader or volatile.silent_leader_)
+    can_vote = rules.may_vote_given_leader(durable.voted_for, volatile.leader or volatile.silent_leader_)
     granted = rules.may_vote(server.id) and can_vote and rules.grants_vote(request, candidate, durable)
     if granted:
-        durable = replace(durable, voted_for=rules.vote_recorded(durable.voted_for, candidate))
+        durable = replace(durable, voted_for=rules.vote_after_grant(durable.voted_for, candidate))
     response = RequestVoteResponse(durable.current_term, granted)
     return Outcome(replace(server, durable=durable), (Message(server.id, candidate, response),))
 
@@ -79,12 +79,12 @@ def on_request_vote_response(
 def count_vote(rules: Raft, server: Server, voter: ServerId, *, granted: bool) -> Outcome:
     """Count a vote, and check whether the election is decided."""
     volatile = server.running()
-    if not rules.is_first_answer(voter, volatile.votes_refused if granted else volatile.votes_granted):
+    if not rules.is_first_response(voter, volatile.votes_refused if granted else volatile.votes_granted):
         return Outcome(server)
     if granted:
-        volatile = replace(volatile, votes_granted=rules.with_vote(volatile.votes_granted, voter))
+        volatile = replace(volatile, votes_granted=rules.record_vote(volatile.votes_granted, voter))
     else:
-        volatile = replace(volatile, votes_refused=rules.with_vote(volatile.votes_refused, voter))
+        volatile = replace(volatile, votes_refused=rules.record_vote(volatile.votes_refused, voter))
     return _resolve_election(rules, replace(server, volatile=volatile))
 
 
@@ -93,8 +93,8 @@ def adopt_newer_term(rules: Raft, server: Server, term: int) -> Server:
     durable, volatile = server.durable, server.running()
     if not rules.is_newer_term(term, durable.current_term):
         return server
-    voted_for = rules.vote_in_adopted_term(durable.voted_for)
-    role = rules.role_in_adopted_term(volatile.role)
+    voted_for = rules.vote_after_term_update(durable.voted_for)
+    role = rules.role_after_term_update(volatile.role)
     return replace(
         server,
         durable=Durable(current_term=term, voted_for=voted_for, log=durable.log),
@@ -115,13 +115,13 @@ def _resolve_election(rules: Raft, server: Server) -> Outcome:
 
 def _candidate_state(rules: Raft, server: Server, role: Role) -> Volatile:
     volatile = server.running()
-    votes = rules.votes_to_begin_with(server.id, volatile.votes_granted)
+    votes = rules.initial_votes(server.id, volatile.votes_granted)
     return Volatile(role=role, commit_index=volatile.commit_index, votes_granted=votes)
 
 
 def _request_votes(rules: Raft, server: Server, request: RequestVote | RequestPreVote) -> Outcome:
     outcome = _resolve_election(rules, server)
-    requests = tuple(Message(server.id, peer, request) for peer in rules.asked_for_votes(server.id))
+    requests = tuple(Message(server.id, peer, request) for peer in rules.vote_request_targets(server.id))
     return Outcome(outcome.local, requests + outcome.sends)
 
 
@@ -139,7 +139,7 @@ def on_leader_timeout(rules: CheckQuorum, server: Server, event: LeaderTimeout) 
 def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) -> Outcome | None:
     if not server.leads():
         return None
-    if rules.leads_on(server.id, event.heard):
+    if rules.quorum_active(server.id, event.heard):
         return Outcome(server)
     return Outcome(replace(server, volatile=server.running().as_role(Role.FOLLOWER)))
 
@@ -148,10 +148,10 @@ def on_request_pre_vote(
     rules: PreVote, server: Server, candidate: ServerId, request: RequestPreVote
 ) -> Outcome:
     durable, history = server.durable, server.history
-    if not rules.answers_pre_vote(request, durable.current_term):
+    if not rules.responds_to_pre_vote(request, durable.current_term):
         return Outcome(server)
     leader = server.running().leader or server.running().silent_leader_
-    can_vote = request.term > durable.current_term or rules.may_choose(durable.voted_for, leader)
+    can_vote = request.term > durable.current_term or rules.may_vote_given_leader(durable.voted_for, leader)
     granted = rules.may_vote(server.id) and can_vote and rules.grants_pre_vote(request, candidate, durable)
     if granted:
         voted_for = rules.vote_after_pre_vote(durable.voted_for, candidate)
@@ -159,7 +159,7 @@ def on_request_pre_vote(
         if server.leads():
             terms = (*history.pre_votes_as_leader, durable.current_term)
             server = replace(server, history=replace(history, pre_votes_as_leader=terms))
-    term = rules.term_of_answer(request.term, durable.current_term, granted=granted)
+    term = rules.pre_vote_response_term(request.term, durable.current_term, granted=granted)
     response = PreVoteResponse(term, granted)
     return Outcome(server, (Message(server.id, candidate, response),))
 

@@ -39,12 +39,12 @@ class EtcdReads(ReadIndex, Etcd):
     """ReadIndex as in etcd's Raft library, from v3.7 on."""
 
     @rule(cites="etcd-io/raft (stepFollower: MsgReadIndex)")
-    def relays_read(self) -> bool:
+    def forwards_read(self) -> bool:
         """A follower that receives a forwarded read forwards it again, if it knows a leader."""
         return True
 
     @rule(cites="etcd-io/raft (stepFollower: MsgReadIndexResp)")
-    def takes_read_index(self, role: Role) -> bool:
+    def accepts_read_index(self, role: Role) -> bool:
         """Only a follower accepts a read index from another server."""
         return role is Role.FOLLOWER
 
@@ -54,7 +54,7 @@ class EtcdReads(ReadIndex, Etcd):
         return True
 
     @rule(cites="etcd-io/raft (read_only.go: addRequest)")
-    def merges_pending_copies(self) -> bool:
+    def deduplicates_pending_reads(self) -> bool:
         """A leader queues every copy of a read."""
         return False
 
@@ -74,7 +74,7 @@ class EtcdReadsByContext(EtcdReads):
         return f"{command.client}.{command.serial}"
 
     @rule(cites="etcd-io/raft v3.6 (read_only.go: addRequest)")
-    def merges_pending_copies(self) -> bool:
+    def deduplicates_pending_reads(self) -> bool:
         """A leader does not queue a copy of a read that is still in its queue."""
         return True
 

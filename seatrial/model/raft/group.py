@@ -43,7 +43,7 @@ class RaftBounds:
         copies: Maximum copies of one message, or None for no limit. With 1 the network is a set.
         timing: When timeouts can fire.
         severed: Links that are permanently down.
-        frail: Links that can be cut during a run, or None for all links.
+        cuttable: Links that can be cut during a run, or None for all links.
         heartbeats: Whether a leader can send an empty AppendEntries to a peer that lacks entries.
     """
 
@@ -62,7 +62,7 @@ class RaftBounds:
 
     timing: Timing = Timing.ANY
     severed: tuple[Link, ...] = ()
-    frail: tuple[Link, ...] | None = None
+    cuttable: tuple[Link, ...] | None = None
     heartbeats: bool = False
 
     @down.validator
@@ -86,7 +86,7 @@ def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
     servers = servers_of(bounds)
     severed = frozenset(bounds.severed)
     links = tuple(frozenset(pair) for pair in combinations(servers, 2))
-    cuttable = () if not bounds.cuts else links if bounds.frail is None else bounds.frail
+    cuttable = () if not bounds.cuts else links if bounds.cuttable is None else bounds.cuttable
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == ENVIRONMENT:
@@ -102,7 +102,7 @@ def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
         initial_locals=(*up, *down, Environment()),
         react=react,
         kinds=tuple(_kinds(servers, bounds, timeouts, cuttable)),
-        symmetries=() if severed or bounds.frail else (servers,),
+        symmetries=() if severed or bounds.cuttable else (servers,),
         trusts_symmetry=True,
         network=Network(bag=bounds.copies != 1, capacity=bounds.in_flight, copies=bounds.copies),
         bounds=(

@@ -54,15 +54,17 @@ from seatrial.model.raft.state import Server, ServerId
 def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
     """Handle an event under the server's current configuration. Return None if the event is disabled."""
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
-    return HANDLERS[type(event)](rules.in_force(server.durable.log, commit_index), server, event)
+    return HANDLERS[type(event)](
+        rules.with_active_configuration(server.durable.log, commit_index), server, event
+    )
 
 
 def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:
     if server.volatile is None:
         return None
-    saved = rules.commit_index_saved(server.volatile.commit_index)
+    saved = rules.persisted_commit_index(server.volatile.commit_index)
     durable = replace(server.durable, commit_index_=saved)
-    return Outcome(replace(server, durable=rules.survives_crash(durable), volatile=None))
+    return Outcome(replace(server, durable=rules.persisted_state(durable), volatile=None))
 
 
 def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:
@@ -82,7 +84,7 @@ def on_receive(rules: Raft, server: Server, event: Receive) -> Outcome | None:
     volatile, current_term = server.volatile, server.durable.current_term
     if rules.ignores(payload, volatile.role, volatile.leader, current_term):
         return Outcome(server)
-    server = adopt_newer_term(rules, server, rules.term_told(payload))
+    server = adopt_newer_term(rules, server, rules.message_term(payload))
     sender = ServerId(event.message.source)
     return RECEIVERS[type(payload)](rules, server, sender, payload)
 

@@ -28,10 +28,10 @@ def with_entry(system: System, leader: ServerId) -> System:
     return start_from(system, replicate(system, state, leader, _peers(system, leader)))
 
 
-def with_crashed(system: System, dead: Iterable[ServerId]) -> System:
+def with_crashed(system: System, servers: Iterable[ServerId]) -> System:
     """Crash the given servers."""
     state = system.initial()
-    for server in dead:
+    for server in servers:
         state = _crash(system, state, server)
     return start_from(system, state)
 

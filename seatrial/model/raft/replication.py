@@ -19,7 +19,7 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outcome | None:
     durable, volatile = server.durable, server.volatile
-    if volatile is None or not rules.takes_requests(volatile.role):
+    if volatile is None or not rules.accepts_requests(volatile.role):
         return None
     entry = Entry(durable.current_term, event.value)
     log = rules.log_after_request(durable.log, entry)
@@ -40,12 +40,12 @@ def on_send_heartbeat(rules: Raft, server: Server, event: SendHeartbeat) -> Outc
 
 def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: AppendEntries) -> Outcome:
     if not rules.accepts_leader(append.term, server.durable.current_term):
-        return respond(server, leader, success=not rules.refuses_old_leader())
+        return respond(server, leader, success=not rules.rejects_stale_leader())
     server = follow_leader(rules, server, leader)
     durable, volatile = server.durable, server.running()
-    if rules.is_settled(append.prev_log_index, volatile.commit_index):
+    if rules.skips_consistency_check(append.prev_log_index, volatile.commit_index):
         return respond(server, leader, success=True, match_index=volatile.commit_index)
-    if not rules.log_has(durable.log, append.prev_log_index, append.prev_log_term):
+    if not rules.match_term(durable.log, append.prev_log_index, append.prev_log_term):
         return respond(server, leader, success=False)
     log = rules.log_after_append(durable.log, append.prev_log_index, append.entries)
     commit_index = rules.follower_commit_index(
@@ -61,9 +61,9 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
 def follow_leader(rules: Raft, server: Server, leader: ServerId) -> Server:
     """Recognize the sender of entries or of a snapshot as the leader of the current term."""
     durable, volatile = server.durable, server.running()
-    role = rules.role_under_leader(volatile.role)
-    volatile = replace(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
-    durable = replace(durable, voted_for=rules.vote_under_leader(durable.voted_for))
+    role = rules.role_after_leader_contact(volatile.role)
+    volatile = replace(volatile.as_role(role), leader=rules.known_leader(leader), silent_leader_=None)
+    durable = replace(durable, voted_for=rules.vote_after_leader_contact(durable.voted_for))
     return replace(server, durable=durable, volatile=volatile)
 
 
@@ -77,12 +77,12 @@ def on_append_entries_response(
     if before is None:
         return Outcome(server)
     sent_up_to = before.next_index - 1 + len(rules.entries_to_send(log, before.next_index))
-    acknowledged = rules.index_acknowledged(response, sent_up_to)
+    acknowledged = rules.acknowledged_index(response, sent_up_to)
     if acknowledged is not None:
-        match_index = rules.match_index_after(before.match_index, acknowledged)
-        after = Progress(follower, rules.next_index_after(match_index), match_index)
+        match_index = rules.match_index_after_ack(before.match_index, acknowledged)
+        after = Progress(follower, rules.next_index_after_ack(match_index), match_index)
     else:
-        next_index = rules.next_index_after_refusal(before.next_index, before.match_index)
+        next_index = rules.next_index_after_rejection(before.next_index, before.match_index)
         after = Progress(follower, next_index, before.match_index)
     if after != before:
         volatile = replace(volatile, progress=volatile.progress - {before} | {after})
@@ -91,20 +91,20 @@ def on_append_entries_response(
 
 def _send(rules: Raft, server: Server, progress: Progress, entries: tuple[Entry, ...]) -> Outcome:
     durable = server.durable
-    prev_log_index, prev_log_term = rules.entry_before(durable.log, progress.next_index)
+    prev_log_index, prev_log_term = rules.prev_entry_id(durable.log, progress.next_index)
     payload = AppendEntries(
         term=durable.current_term,
         prev_log_index=prev_log_index,
         prev_log_term=prev_log_term,
         entries=entries,
-        leader_commit=rules.commit_index_told(server.running().commit_index, progress.match_index),
+        leader_commit=rules.commit_index_to_send(server.running().commit_index, progress.match_index),
     )
     return Outcome(server, (Message(server.id, progress.peer, payload),))
 
 
 def initial_heartbeats(rules: Raft, server: Server) -> tuple[Message, ...]:
     """Return the heartbeats that a leader sends in the step in which it is elected."""
-    peers = filter(None, map(server.progress_of, rules.announced_to(server.id)))
+    peers = filter(None, map(server.progress_of, rules.initial_heartbeat_targets(server.id)))
     return tuple(message for progress in peers for message in _send(rules, server, progress, ()).sends)
 
 
@@ -145,17 +145,17 @@ def respond(server: Server, leader: ServerId, *, success: bool, match_index: int
 
 def on_change_request(rules: Membership, server: Server, event: ChangeRequest) -> Outcome | None:
     durable, volatile = server.durable, server.volatile
-    if volatile is None or not rules.takes_requests(volatile.role):
+    if volatile is None or not rules.accepts_requests(volatile.role):
         return None
     commit_index = volatile.commit_index
     if not (
-        rules.has_settled(durable.log, commit_index)
+        rules.is_configuration_committed(durable.log, commit_index)
         and rules.has_committed_in_term(durable.log, commit_index, durable.current_term)
-        and rules.is_in_one_phase(rules.current)
-        and rules.may_become(rules.current, event.target)
+        and rules.is_outside_joint(rules.current)
+        and rules.is_valid_change(rules.current, event.target)
     ):
         return None
-    return _append_configuration(rules, server, rules.first_step(rules.current, event.target))
+    return _append_configuration(rules, server, rules.next_configuration(rules.current, event.target))
 
 
 def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> Outcome | None:
@@ -163,16 +163,18 @@ def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> 
         return None
     if not rules.may_leave_joint(server.durable.log, server.running().commit_index):
         return None
-    return _append_configuration(rules, server, rules.second_step(rules.current))
+    return _append_configuration(rules, server, rules.leave_joint(rules.current))
 
 
 def _append_configuration(rules: Membership, server: Server, configuration: Configuration) -> Outcome:
     """Append a configuration, which takes effect immediately, and start tracking its members."""
     durable, volatile = server.durable, server.running()
     log = rules.log_after_request(durable.log, Entry(durable.current_term, configuration))
-    rules = rules.in_force(log, volatile.commit_index)
+    rules = rules.with_active_configuration(log, volatile.commit_index)
     tracked = {progress.peer: progress for progress in volatile.progress}
-    new = Progress(server.id, rules.first_next_index(durable.log), rules.first_match_index(durable.log))
-    progress = frozenset(tracked.get(peer, replace(new, peer=peer)) for peer in rules.followed_up(server.id))
+    new = Progress(server.id, rules.initial_next_index(durable.log), rules.initial_match_index(durable.log))
+    progress = frozenset(
+        tracked.get(peer, replace(new, peer=peer)) for peer in rules.replication_targets(server.id)
+    )
     server = replace(server, durable=replace(durable, log=log), volatile=replace(volatile, progress=progress))
     return Outcome(advance_commit(rules, server))

@@ -47,54 +47,54 @@ class Raft:
     # Cluster membership
 
     @rule(cites="Raft paper §5, §6")
-    def in_force(self, log: Log, commit_index: int) -> Self:
+    def with_active_configuration(self, log: Log, commit_index: int) -> Self:
         """The cluster configuration is fixed, whatever the log contains."""
         return self
 
     @rule(cites="Raft paper §5.2, Figure 2 (candidates)")
-    def asked_for_votes(self, candidate: ServerId) -> tuple[ServerId, ...]:
+    def vote_request_targets(self, candidate: ServerId) -> tuple[ServerId, ...]:
         """A candidate sends RequestVote to all other servers."""
         return tuple(peer for peer in self.servers if peer != candidate)
 
     @rule(cites="Raft paper §5.3, Figure 2 (leaders)")
-    def followed_up(self, leader: ServerId) -> tuple[ServerId, ...]:
+    def replication_targets(self, leader: ServerId) -> tuple[ServerId, ...]:
         """A leader replicates its log to all other servers."""
         return tuple(peer for peer in self.servers if peer != leader)
 
-    @rule(cites="Raft paper, Figure 2 (leaders: upon election); for its immediate heartbeats, see `Prompt`")
-    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:
+    @rule(cites="Raft paper, Figure 2 (leaders: upon election); see also `ImmediateHeartbeat`")
+    def initial_heartbeat_targets(self, leader: ServerId) -> tuple[ServerId, ...]:
         """A new leader sends its first AppendEntries in later steps, not upon election."""
         return ()
 
     # Terms
 
     @rule(cites="Raft paper §5.2")
-    def may_stand(self, server: ServerId, role: Role) -> bool:
+    def may_campaign(self, server: ServerId, role: Role) -> bool:
         """Any member except the leader starts an election when its election timeout elapses."""
         return server in self.servers and role is not Role.LEADER
 
     @rule(cites="Raft paper §5.2, Figure 2 (followers)")
-    def role_to_stand_as(self) -> Role:
+    def campaign_role(self) -> Role:
         """To begin an election, a follower converts to candidate."""
         return Role.CANDIDATE
 
     @rule(cites="Raft paper §5.2")
-    def term_to_stand_in(self, current_term: int) -> int:
+    def campaign_term(self, current_term: int) -> int:
         """To begin an election, a follower increments its current term."""
         return current_term + 1
 
     @rule(cites="Raft paper §5.2, Figure 2 (candidates)")
-    def vote_of_candidate(self, candidate: ServerId) -> ServerId | None:
+    def self_vote(self, candidate: ServerId) -> ServerId | None:
         """A candidate votes for itself."""
         return candidate
 
     @rule(cites="Raft paper §5.2, Figure 2 (candidates)")
-    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:
+    def initial_votes(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:
         """A candidate starts with only its own vote, and discards votes from earlier elections."""
-        return self.with_vote(frozenset(), candidate)
+        return self.record_vote(frozenset(), candidate)
 
     @rule(cites="Raft paper §5.4.1, Figure 2 (RequestVote)")
-    def log_told(self, log: Log) -> tuple[int, int]:
+    def last_entry_id(self, log: Log) -> tuple[int, int]:
         """RequestVote carries the index and term of the candidate's last log entry."""
         return last_index(log), term_at(log, last_index(log)) or 0
 
@@ -104,7 +104,7 @@ class Raft:
         return False
 
     @rule(cites="Raft paper §5.1")
-    def term_told(self, payload: Payload) -> int:
+    def message_term(self, payload: Payload) -> int:
         """A server compares the term of every message with its own."""
         return payload.term
 
@@ -114,12 +114,12 @@ class Raft:
         return term > current_term
 
     @rule(cites="Raft paper, Figure 2 (state: votedFor)")
-    def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:
+    def vote_after_term_update(self, voted_for: ServerId | None) -> ServerId | None:
         """A server that adopts a newer term has not voted in it."""
         return None
 
     @rule(cites="Raft paper §5.1, Figure 2 (all servers)")
-    def role_in_adopted_term(self, role: Role) -> Role:
+    def role_after_term_update(self, role: Role) -> Role:
         """A server that discovers a larger term becomes a follower."""
         return Role.FOLLOWER
 
@@ -147,7 +147,7 @@ class Raft:
         return True
 
     @rule(cites="Raft paper §5.2; etcd differs: see `Etcd`")
-    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
+    def may_vote_given_leader(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
         """A server that has not voted may do so, even if it knows the leader of its term."""
         return True
 
@@ -161,7 +161,7 @@ class Raft:
         )
 
     @rule(cites="Raft paper §5.2, Figure 2 (state: votedFor)")
-    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
+    def vote_after_grant(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         """A server that grants its vote records the candidate."""
         return candidate
 
@@ -171,12 +171,12 @@ class Raft:
         return role is Role.CANDIDATE and response.term == current_term
 
     @rule(cites="Raft paper §5.2")
-    def with_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
+    def record_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
         """Each server's vote counts once, even if its response is duplicated."""
         return votes | {voter}
 
     @rule(cites="Raft paper §5.2; etcd-io/raft (tracker: RecordVote)")
-    def is_first_answer(self, voter: ServerId, otherwise: frozenset[ServerId]) -> bool:
+    def is_first_response(self, voter: ServerId, otherwise: frozenset[ServerId]) -> bool:
         """Only a server's first response in an election counts.
 
         `otherwise` holds the servers that have already given the opposite response.
@@ -205,17 +205,17 @@ class Raft:
     # The leader's side of replication
 
     @rule(cites="Raft paper §5.3, Figure 2 (leaders)")
-    def first_next_index(self, log: Log) -> int:
+    def initial_next_index(self, log: Log) -> int:
         """A new leader initializes nextIndex to its last log index plus one."""
         return last_index(log) + 1
 
     @rule(cites="Raft paper, Figure 2 (state: matchIndex, initialized to 0)")
-    def first_match_index(self, log: Log) -> int:
+    def initial_match_index(self, log: Log) -> int:
         """A new leader initializes matchIndex to 0."""
         return 0
 
     @rule(cites="Raft paper §5.3, §8")
-    def takes_requests(self, role: Role) -> bool:
+    def accepts_requests(self, role: Role) -> bool:
         """Only a leader accepts client requests."""
         return role is Role.LEADER
 
@@ -230,12 +230,12 @@ class Raft:
         return log[next_index - 1 : next_index - 1 + self.batch]
 
     @rule(cites="Raft paper §5.3, Figure 2 (AppendEntries)")
-    def entry_before(self, log: Log, next_index: int) -> tuple[int, int]:
+    def prev_entry_id(self, log: Log, next_index: int) -> tuple[int, int]:
         """A leader sends the index and the term of the entry that precedes the new ones."""
         return next_index - 1, term_at(log, next_index - 1) or 0
 
     @rule(cites="Raft paper §5.3, Figure 2 (AppendEntries)")
-    def commit_index_told(self, commit_index: int, match_index: int) -> int:
+    def commit_index_to_send(self, commit_index: int, match_index: int) -> int:
         """AppendEntries carries the leader's commit index, regardless of the follower's log."""
         return commit_index
 
@@ -245,22 +245,22 @@ class Raft:
         return role is Role.LEADER and response.term == current_term
 
     @rule(cites="Raft paper §5.3, Figure 2 (leaders)")
-    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
+    def acknowledged_index(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         """Only a successful response acknowledges entries, up to the index it carries."""
         return response.match_index if response.success else None
 
     @rule(cites="Raft paper, Figure 2 (state: matchIndex, increases monotonically)")
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:
+    def match_index_after_ack(self, match_index: int, acknowledged: int) -> int:
         """A late acknowledgement never lowers the match index."""
         return max(match_index, acknowledged)
 
     @rule(cites="Raft paper, Figure 2 (leaders)")
-    def next_index_after(self, match_index: int) -> int:
+    def next_index_after_ack(self, match_index: int) -> int:
         """After an acknowledgement, the leader continues after the last matching entry."""
         return match_index + 1
 
     @rule(cites="Raft paper §5.3; the lower limit, for delayed or duplicated responses, follows etcd")
-    def next_index_after_refusal(self, next_index: int, match_index: int) -> int:
+    def next_index_after_rejection(self, next_index: int, match_index: int) -> int:
         """After a rejection, the leader decrements nextIndex, but keeps it above matchIndex."""
         return max(next_index - 1, match_index + 1)
 
@@ -306,32 +306,32 @@ class Raft:
         return term >= current_term
 
     @rule(cites="Raft paper §5.1, Figure 2 (AppendEntries 1); etcd differs: see `EtcdPreVote`")
-    def refuses_old_leader(self) -> bool:
+    def rejects_stale_leader(self) -> bool:
         """The response to a stale leader is a rejection that carries the newer term."""
         return True
 
     @rule(cites="Raft paper §5.2, Figure 2 (candidates)")
-    def role_under_leader(self, role: Role) -> Role:
+    def role_after_leader_contact(self, role: Role) -> Role:
         """A candidate that discovers the leader of its term converts to follower."""
         return Role.FOLLOWER
 
     @rule(cites="Raft paper §5.2")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:
+    def known_leader(self, leader: ServerId) -> ServerId | None:
         """Basic Raft does not record the current leader."""
         return None
 
     @rule(cites="Raft paper §5.2, Figure 2 (state: votedFor)")
-    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:
+    def vote_after_leader_contact(self, voted_for: ServerId | None) -> ServerId | None:
         """A server that recognises the leader of its term keeps its vote."""
         return voted_for
 
     @rule(cites="Raft paper §5.3; etcd differs: see `Etcd`")
-    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
+    def skips_consistency_check(self, prev_log_index: int, commit_index: int) -> bool:
         """A follower never skips the consistency check, even for committed entries."""
         return False
 
     @rule(cites="Raft paper §5.3, Figure 2 (AppendEntries 2)")
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
+    def match_term(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         """A follower rejects entries unless its log has prevLogTerm at prevLogIndex."""
         return term_at(log, prev_log_index) == prev_log_term
 
@@ -357,12 +357,12 @@ class Raft:
     # Crashes
 
     @rule(cites="Raft paper §5.1, Figure 2 (state: updated on stable storage before responding to RPCs)")
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         """The current term, the vote and the log are persisted before the server responds."""
         return durable
 
     @rule(cites="Raft paper, Figure 2 (state: commitIndex, volatile); etcd persists it: see `Etcd`")
-    def commit_index_saved(self, commit_index: int) -> int:
+    def persisted_commit_index(self, commit_index: int) -> int:
         """The commit index is volatile and resets to 0 after a crash."""
         return 0
 

@@ -71,14 +71,14 @@ TIMEOUT_DESCRIPTIONS = {
 class TimedActions:
     """Generates the timeout actions of all `servers`, including non-members.
 
-    `severed` links are permanently down, and `frail` links can be cut during a run.
+    `severed` links are permanently down, and `cuttable` links can be cut during a run.
     """
 
     servers: tuple[ServerId, ...]
     rules: Raft
     timing: Timing
     severed: frozenset[Link]
-    frail: frozenset[Link]
+    cuttable: frozenset[Link]
 
     def kinds(self) -> Iterator[ActionKind]:
         """Yield election timeouts and, with CheckQuorum, lease expiries and quorum checks."""
@@ -108,7 +108,7 @@ class TimedActions:
         return Action("time-out", parts, description="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
-        template = TIMEOUT_DESCRIPTIONS[self.rules.role_to_stand_as()]
+        template = TIMEOUT_DESCRIPTIONS[self.rules.campaign_role()]
         for peer_guards, link_guard, label in self._guards(server):
             parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
             yield Action("time-out", parts, description=say(template, label))
@@ -148,7 +148,7 @@ class TimedActions:
         if not self._is_timed:
             yield linked, (), server
             return
-        cuttable = tuple(peer for peer in linked if frozenset((server, peer)) in self.frail)
+        cuttable = tuple(peer for peer in linked if frozenset((server, peer)) in self.cuttable)
         for cut in subsets(cuttable):
             links = frozenset(frozenset((server, peer)) for peer in cut)
             link_guard = ((ENVIRONMENT, AreCut(server, links)),) if cuttable else ()

@@ -65,7 +65,7 @@ def one_replaced_keeps_intersection() -> Any:
 
 
 @lemma(_explain, cites="Raft paper §6")
-def joint_majority_meets_both() -> Any:
+def joint_majority_intersects_both() -> Any:
     """A set with majorities of both configurations intersects every old and every new majority."""
     return Implies(
         And(WELL_FORMED, _contains_majority("A", "old"), _contains_majority("A", "new")),
@@ -74,7 +74,7 @@ def joint_majority_meets_both() -> Any:
 
 
 @lemma(_explain, cites="Raft paper §6; CCF, NSDI 2025", expected="refuted")
-def majority_of_union_meets_old() -> Any:
+def majority_of_union_intersects_old() -> Any:
     """A majority of the union of both configurations intersects every old majority."""
     in_union = And(CHANGE.size_outside("A", "old", "new") == 0)
     majority_of_union = quorum.is_quorum(CHANGE.size("A"), COMMON + ADDED + REMOVED)

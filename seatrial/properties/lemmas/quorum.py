@@ -76,7 +76,7 @@ def majorities_intersect() -> Any:
     ),
     cites="Raft paper §5.2",
 )
-def majority_is_least() -> Any:
+def majority_is_smallest_quorum() -> Any:
     """A majority is the smallest size at which any two sets of members intersect."""
     return Implies(And(n >= 1, s >= 0, s <= n), _always_intersect(s, n) == quorum.is_quorum(s, n))
 
@@ -167,7 +167,7 @@ def _describe_followers(model: Counterexample) -> str:
 
 
 @lemma(_describe_followers, cites="Raft paper §5.3")
-def followers_only_stops_three() -> Any:
+def followers_only_needs_all_three() -> Any:
     """If N // 2 + 1 *followers* had to confirm, three members could commit only with all three up."""
     return Implies(And(n == 3, f >= 0, f < n), _followers_suffice(n, f) == (f == 0))
 

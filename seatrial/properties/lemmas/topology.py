@@ -70,7 +70,7 @@ def external_tolerates() -> Any:
     lambda _: f"of 3 members the quorum is {quorum.majority(3)}: so 2 + 3 tolerate no failure, or two",
     cites=f"{DOCS}; kubernetes/website#33033, #42691",
 )
-def two_and_three_bear_any_death() -> Any:
+def two_and_three_tolerate_one_failure() -> Any:
     """Two control-plane nodes with three etcd members tolerate any one host failure, but not any two."""
     return And(external_survives(2, 3, 1), Not(external_survives(2, 3, 2)))
 
@@ -82,7 +82,7 @@ def third_control_plane_adds_nothing() -> Any:
 
 
 @lemma(_explain_external, cites=DOCS)
-def external_costs_half_as_much_again() -> Any:
+def minimum_hosts_per_topology() -> Any:
     """Tolerating f failures takes 2f + 1 stacked nodes, or f + 1 control-plane and 2f + 1 etcd hosts."""
     enough = And(m >= f + 1, n >= 2 * f + 1)
     stacked_minimum = And(
@@ -97,7 +97,7 @@ def external_costs_half_as_much_again() -> Any:
     lambda _: f"of 1 host the quorum is {quorum.majority(1)}, and of 2 it is {quorum.majority(2)}",
     cites="etcd FAQ, What is failure tolerance?",
 )
-def two_stacked_bear_nothing() -> Any:
+def two_stacked_tolerate_no_failure() -> Any:
     """Two stacked hosts tolerate no failure, and neither does one."""
     return And(Not(stacked_survives(2, 1)), Not(stacked_survives(1, 1)), stacked_survives(2, 0))
 

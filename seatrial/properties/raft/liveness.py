@@ -113,7 +113,7 @@ def uncommitted_entry(servers: tuple[Server, ...]) -> GoalResult:
 @leads_to(
     Server, uncommitted_entry, fairness=DELIVERED, cites="Raft paper §5.3", projection=projections.leader_log
 )
-def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> GoalResult:
+def leader_commits_its_entries(servers: tuple[Server, ...]) -> GoalResult:
     """An entry that a leader appends in its own term is eventually committed, unless it stops leading."""
     return uncommitted_entry(servers)
 

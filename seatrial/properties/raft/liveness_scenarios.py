@@ -21,7 +21,11 @@ from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.term_renaming import ENDLESS_TERMS
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.membership import Membership
-from seatrial.model.raft.variants.new_leader import Prompt, PromptChange, PromptPreVote
+from seatrial.model.raft.variants.new_leader import (
+    ImmediateHeartbeat,
+    ImmediateHeartbeatChange,
+    ImmediateHeartbeatPreVote,
+)
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.description import RaftDescription
 from seatrial.properties.raft.liveness import (
@@ -29,7 +33,7 @@ from seatrial.properties.raft.liveness import (
     a_leader_stays,
     a_majority_elects,
     candidates_follow,
-    what_a_leader_takes_is_committed,
+    leader_commits_its_entries,
 )
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
@@ -64,7 +68,7 @@ def build_migration(parameters: Mapping[str, Any], protocol: type[Raft] | None =
     """Build a cluster that has just enabled PreVote and whose last server lags behind."""
     servers = servers_of(bounds := make_bounds(parameters, timing=Timing.BROADCAST))
     setup = with_late_server(raft_group(make_bounds(parameters)), servers[0], servers[-1])
-    group = raft_group(bounds, protocol or PromptPreVote)
+    group = raft_group(bounds, protocol or ImmediateHeartbeatPreVote)
     return evolve(group, initial_locals=setup.initial_locals)
 
 
@@ -72,9 +76,11 @@ def build_promotion(parameters: Mapping[str, Any], protocol: type[Membership] | 
     """Build a cluster whose last server has not received its promotion from learner to voter."""
     values = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
     servers = servers_of(bounds := make_membership_bounds(values, timing=Timing.BROADCAST, targets=()))
-    correct = membership_group(make_membership_bounds(values), PromptChange)
+    correct = membership_group(make_membership_bounds(values), ImmediateHeartbeatChange)
     setup = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
-    return evolve(membership_group(bounds, protocol or PromptChange), initial_locals=setup.initial_locals)
+    return evolve(
+        membership_group(bounds, protocol or ImmediateHeartbeatChange), initial_locals=setup.initial_locals
+    )
 
 
 def validate_partial(parameters: Mapping[str, Any]) -> str | None:
@@ -117,8 +123,8 @@ COMMITS = evolve(
     name="raft-commits",
     summary="With fair message delivery, a leader's entries are eventually committed.",
     parameters=with_defaults(RAFT_PARAMETERS, servers=2, entries=2, requests=2, in_flight=None),
-    liveness=(what_a_leader_takes_is_committed,),
-    mutation_tests=(mutation_test(commitment.StopCommitScanAtOldTerm, what_a_leader_takes_is_committed, {}),),
+    liveness=(leader_commits_its_entries,),
+    mutation_tests=(mutation_test(commitment.StopCommitScanAtOldTerm, leader_commits_its_entries, {}),),
     never=("entry-overwritten",),
 )
 
@@ -127,10 +133,10 @@ PROGRESS = evolve(
     name="raft-progress",
     summary="A group with a connected majority elects a leader, and commits client requests.",
     parameters=with_defaults(RAFT_PARAMETERS, requests=1, in_flight=None),
-    build=raft_builder(Prompt, timing=Timing.BROADCAST),
-    liveness=(a_leader_is_elected, a_leader_stays, what_a_leader_takes_is_committed),
+    build=raft_builder(ImmediateHeartbeat, timing=Timing.BROADCAST),
+    liveness=(a_leader_is_elected, a_leader_stays, leader_commits_its_entries),
     mutation_tests=(),
-    protocol=Prompt,
+    protocol=ImmediateHeartbeat,
     never=("leader-replaced", "entry-overwritten", "split-vote"),
 )
 
@@ -154,12 +160,12 @@ PARTIAL = evolve(
     name="raft-partial",
     summary="Two of three servers cannot reach each other (as in Cloudflare's outage of November 2020).",
     parameters=with_term_spread(with_defaults(RAFT_PARAMETERS, entries=0, requests=0, in_flight=None)),
-    build=unbounded_builder(Prompt, is_split=True, timing=Timing.BROADCAST),
+    build=unbounded_builder(ImmediateHeartbeat, is_split=True, timing=Timing.BROADCAST),
     description=RaftDescription(severed=(SPLIT,)),
     properties=(leader_elected, *properties_in(raft_steps)),
     liveness=(a_leader_is_elected, a_leader_stays),
     mutation_tests=(),
-    protocol=Prompt,
+    protocol=ImmediateHeartbeat,
     expected="violated",
     check_parameters=validate_partial,
     never=(),
@@ -169,9 +175,9 @@ PARTIAL_PREVOTE = evolve(
     PARTIAL,
     name="raft-partial-prevote",
     summary="Two of three servers cannot reach each other; all have PreVote and CheckQuorum.",
-    build=unbounded_builder(PromptPreVote, is_split=True, timing=Timing.BROADCAST),
+    build=unbounded_builder(ImmediateHeartbeatPreVote, is_split=True, timing=Timing.BROADCAST),
     mutation_tests=(mutation_test(leases.PartialConnectivityLivelock, a_leader_stays, {}),),
-    protocol=PromptPreVote,
+    protocol=ImmediateHeartbeatPreVote,
     expected="holds",
     never=("lease",),
 )
@@ -184,7 +190,7 @@ MIGRATION = evolve(
     build=build_migration,
     liveness=(a_majority_elects,),
     mutation_tests=(mutation_test(leases.PrevoteDeadlock, a_majority_elects, {}),),
-    protocol=PromptPreVote,
+    protocol=ImmediateHeartbeatPreVote,
     check_parameters=validate_setup(build_migration, validate_late_server, requests=1),
     never=("entry-overwritten", "split-vote", "request", "lease"),
 )
@@ -198,7 +204,7 @@ PROMOTION = evolve(
     build=build_promotion,
     check_parameters=validate_setup(build_promotion, validate_late_server),
     mutation_tests=(mutation_test(membership.LearnerRefusesVote, a_majority_elects, {}),),
-    protocol=PromptChange,
+    protocol=ImmediateHeartbeatChange,
     never=("entry-overwritten", "split-vote"),
 )
 """The setup prefix adds and promotes the learner. No further changes are possible."""

@@ -18,7 +18,7 @@ from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
-from seatrial.properties.raft.liveness import what_a_leader_takes_is_committed
+from seatrial.properties.raft.liveness import leader_commits_its_entries
 from seatrial.properties.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
@@ -28,7 +28,7 @@ from seatrial.properties.raft.parameters import (
     validate_raft,
     with_defaults,
 )
-from seatrial.properties.raft.reachability import leader_gives_up
+from seatrial.properties.raft.reachability import leader_steps_down
 from seatrial.properties.raft.scenarios import JOINT, RAFT
 
 
@@ -147,7 +147,7 @@ PARTITIONED = evolve(
         Parameter("clients", "the partition that clients can reach", 1, minimum=1, maximum=7),
     ),
     build=build_partitioned,
-    liveness=(what_a_leader_takes_is_committed,),
+    liveness=(leader_commits_its_entries,),
     play_parameters={},
     check_parameters=validate_split,
     mutation_tests=(),
@@ -164,7 +164,7 @@ PARTITIONED_CHECK_QUORUM = evolve(
     ),
     build=partial(build_partitioned, correct=CheckQuorum),
     protocol=CheckQuorum,
-    properties=(*PARTITIONED.properties, leader_gives_up),
+    properties=(*PARTITIONED.properties, leader_steps_down),
     liveness=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
 )

@@ -16,7 +16,7 @@ from seatrial.model.raft.variants.membership import Membership
 NEEDS_ENTRIES = (
     "entry-committed",
     "entry-overwritten",
-    "what-a-leader-takes-is-committed",
+    "leader-commits-its-entries",
     "configuration-changed",
     "change",
     "leave",
@@ -182,7 +182,7 @@ def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...
     """Mark elections as dependent on ``--cuts``, so that a search with no cuts does not expect any."""
     names = (
         "leader-replaced",
-        "leader-unseated",
+        "leader-deposed",
         "pre-candidate-keeps-its-term",
         "time-out",
         "lease",

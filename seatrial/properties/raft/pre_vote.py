@@ -40,7 +40,7 @@ def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
 
 
 @sometimes(Shape.STEP, Server, cites="Ongaro's dissertation §9.6; etcd#8499")
-def leader_unseated(before: Server, after: Server) -> PropertyResult:
+def leader_deposed(before: Server, after: Server) -> PropertyResult:
     """A running leader discovers a newer term and steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None

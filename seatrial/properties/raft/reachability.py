@@ -75,7 +75,7 @@ def configuration_changed(server: Server) -> PropertyResult:
 
 
 @sometimes(Shape.STEP, Server, cites="Ongaro's dissertation §6.2; etcd documentation, Failure modes")
-def leader_gives_up(before: Server, after: Server) -> PropertyResult:
+def leader_steps_down(before: Server, after: Server) -> PropertyResult:
     """A leader that cannot reach a majority steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None

@@ -54,7 +54,7 @@ from seatrial.properties.raft.parameters import (
 PROPERTIES = tuple(
     prop
     for prop in properties_in(raft_safety, raft_steps, reachability)
-    if prop not in {reachability.configuration_changed, reachability.leader_gives_up}
+    if prop not in {reachability.configuration_changed, reachability.leader_steps_down}
 )
 """Properties common to all scenarios. The excluded two need membership changes or CheckQuorum."""
 
@@ -79,7 +79,7 @@ def rejoin_builder(correct: type[Raft]) -> Build:
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = [ServerId(f"n{number}") for number in range(1, parameters["servers"] + 1)]
         cuttable = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
-        bounds = make_bounds(parameters, timing=Timing.HEARTBEATS, frail=cuttable)
+        bounds = make_bounds(parameters, timing=Timing.HEARTBEATS, cuttable=cuttable)
         setup = with_leader(raft_group(bounds, correct), servers[0])
         return evolve(raft_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
@@ -111,7 +111,7 @@ RETURN = evolve(
     ),
     build=rejoin_builder(Raft),
     check_parameters=validate_setup(rejoin_builder(Raft), validate_raft),
-    properties=(*PROPERTIES, pre_vote.leader_unseated),
+    properties=(*PROPERTIES, pre_vote.leader_deposed),
     mutation_tests=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
 )
@@ -124,7 +124,7 @@ RETURN_PREVOTE = evolve(
     properties=(*PROPERTIES, *properties_in(pre_vote)),
     protocol=PreVote,
     check_parameters=validate_setup(rejoin_builder(PreVote), validate_prevote),
-    never=("leader-replaced", "entry-committed", "entry-overwritten", "split-vote", "leader-unseated"),
+    never=("leader-replaced", "entry-committed", "entry-overwritten", "split-vote", "leader-deposed"),
 )
 
 CHANGE = evolve(

@@ -84,9 +84,11 @@ class ReadComparison(Extension[EtcdReads, Replica]):
                 current == term and not rules.counts_for_earlier_reads()
             ):
                 return self._count_for_one(server, ServerId(message.source), context)
-            case ReadIndexRequest() if volatile.leader and rules.relays_read():
+            case ReadIndexRequest() if volatile.leader and rules.forwards_read():
                 return Outcome(server, (evolve(message, destination=volatile.leader),))
-            case ReadIndexResponse(current) if current == term and not rules.takes_read_index(volatile.role):
+            case ReadIndexResponse(current) if current == term and not rules.accepts_read_index(
+                volatile.role
+            ):
                 return Outcome(server)
         return handlers.react(rules, server, Receive(message))
 
@@ -108,7 +110,7 @@ class ReadComparison(Extension[EtcdReads, Replica]):
         """Apply etcd's rules for the reads that stay in the queue."""
         if after.volatile is not None and not after.leads() and self.rules.keeps_postponed_reads():
             return evolve(after, pending=tuple(read for read in before.pending if read.index is None))
-        if not self.rules.merges_pending_copies():
+        if not self.rules.deduplicates_pending_reads():
             return after
         pending: list[PendingRead] = []
         for read in after.pending:
@@ -162,7 +164,7 @@ class ReadComparison(Extension[EtcdReads, Replica]):
         """Yield the model's heartbeats, if its queue has a new read or the heartbeat timer has fired."""
         queued = step.view_before.get("reading", {}).get("queue", ())
         if isinstance(step.event, Beat) or len(after.pending) > len(queued):
-            for peer in self.rules.followed_up(after.id):
+            for peer in self.rules.replication_targets(after.id):
                 outcome = handlers.react(self.rules, after, Confirm(peer))
                 yield from outcome.sends if outcome else ()
 

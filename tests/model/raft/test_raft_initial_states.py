@@ -10,7 +10,7 @@ from seatrial.model.raft.initial_states import with_entry, with_late_server, wit
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
-from seatrial.model.raft.variants.new_leader import PromptChange
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.registry.catalogue import find_scenario
 
@@ -58,7 +58,7 @@ def test_start_with_a_lagging_server() -> None:
 
 def test_start_with_a_learner_unaware_of_its_promotion() -> None:
     bounds = MembershipBounds(members=2, changes=2, learners=True)
-    system = with_promotion(membership_group(bounds, PromptChange), N1, N3, frozenset((N1, N2)))
+    system = with_promotion(membership_group(bounds, ImmediateHeartbeatChange), N1, N3, frozenset((N1, N2)))
     assert Configuration(frozenset(make_server_ids(3))) == configuration_of(system, N2)
     assert Configuration(frozenset((N1, N2)), learners=frozenset((N3,))) == configuration_of(system, N3)
     assert [True, False, False] == [
@@ -71,7 +71,7 @@ def test_mutant_has_the_same_initial_state() -> None:
     """The prefix runs on the correct protocol, even if the mutant could never start an election."""
 
     class NeverCampaigns(Raft):
-        def may_stand(self, server: ServerId, role: object) -> bool:  # the injected bug
+        def may_campaign(self, server: ServerId, role: object) -> bool:  # the injected bug
             return False
 
     scenario = find_scenario("raft-return")

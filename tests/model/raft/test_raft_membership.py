@@ -11,7 +11,7 @@ from seatrial.model.raft.mutants.membership import LearnerRefusesVote
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.state import Configuration, Entry, Server, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.new_leader import PromptChange
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatChange
 
 N4, N5 = make_server_ids(5)[3:]
 OLD = (N1, N2, N3)
@@ -42,8 +42,8 @@ def appended_configuration(rules: Membership, server: Server, target: Configurat
 def test_latest_configuration_is_active() -> None:
     """A server uses the latest configuration in its log, whether or not the entry is committed (§6)."""
     log = with_configurations(follower(), voters(N1, N2), voters(N1)).durable.log
-    assert voters(N1) == SINGLE.in_force(log, 0).current
-    assert voters(*OLD) == SINGLE.in_force((), 0).current
+    assert voters(N1) == SINGLE.with_active_configuration(log, 0).current
+    assert voters(*OLD) == SINGLE.with_active_configuration((), 0).current
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_single_server_change() -> None:
     assert appended_configuration(SINGLE, server, voters(N1)) is None
     assert appended_configuration(SINGLE, server, voters(*OLD)) is None
     with_learner = with_configurations(leader(), voters(*OLD, learners=(N4,)), commit=1)
-    promoted = Membership(OLD).may_become(voters(*OLD, learners=(N4,)), voters(*OLD, N4))
+    promoted = Membership(OLD).is_valid_change(voters(*OLD, learners=(N4,)), voters(*OLD, N4))
     assert promoted
     assert appended_configuration(SINGLE, with_learner, voters(*OLD)) == voters(*OLD)
 
@@ -118,7 +118,7 @@ def test_learner_takes_no_part_in_elections() -> None:
     assert event_outcome(with_configurations(follower(N3), with_learner), ElectionTimeout(), SINGLE) is None
     outgoing = sent(with_configurations(follower(N1), with_learner), ElectionTimeout(), SINGLE)
     assert [N2] == [message.destination for message in outgoing]
-    assert not SINGLE.in_force((Entry(1, with_learner),), 0).has_quorum(frozenset({N1, N3}))
+    assert not SINGLE.with_active_configuration((Entry(1, with_learner),), 0).has_quorum(frozenset({N1, N3}))
 
 
 def test_learner_votes_on_request() -> None:
@@ -130,7 +130,9 @@ def test_learner_votes_on_request() -> None:
         learner, request, N1, LearnerRefusesVote(OLD)
     )
     pre_vote = RequestPreVote(2, 9, 2)
-    assert PreVoteResponse(2, vote_granted=True) == reply_to(learner, pre_vote, N1, PromptChange(OLD))
+    assert PreVoteResponse(2, vote_granted=True) == reply_to(
+        learner, pre_vote, N1, ImmediateHeartbeatChange(OLD)
+    )
     assert PreVoteResponse(1, vote_granted=False) == reply_to(learner, pre_vote, N1, LearnerRefusesVote(OLD))
 
 

@@ -37,7 +37,7 @@ JOINT = Configuration(frozenset({N2}), outgoing=frozenset(THREE))
 
 def compacted(server: Server, index: int = 0) -> SnapshotServer:
     """Return a server with a snapshot up to `index`."""
-    snapshot = RULES.snapshot_of(server.durable.log, index) if index else Snapshot()
+    snapshot = RULES.create_snapshot(server.durable.log, index) if index else Snapshot()
     return SnapshotServer(server.id, server.durable, server.volatile, server.history, snapshot)
 
 
@@ -61,7 +61,7 @@ def deliver(
 
 
 def install(data: Log, term: int = 2) -> InstallSnapshot:
-    return InstallSnapshot(term, RULES.snapshot_of(data, len(data)), data)
+    return InstallSnapshot(term, RULES.create_snapshot(data, len(data)), data)
 
 
 # Compaction

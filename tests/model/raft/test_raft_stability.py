@@ -37,8 +37,8 @@ from seatrial.model.raft.variants.new_leader import NO_OP, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft import pre_vote
 from seatrial.properties.raft.pre_vote import (
+    leader_deposed,
     leader_grants_no_pre_vote,
-    leader_unseated,
     pre_candidate_keeps_its_term,
     term_begins_with_a_candidate,
 )
@@ -217,7 +217,7 @@ def test_stale_pre_vote_request_is_rejected_with_the_newer_term() -> None:
 class AdoptsRequestedTerm(PreVote):
     """A server adopts the term of a pre-vote request."""
 
-    def term_told(self, payload: object) -> int:
+    def message_term(self, payload: object) -> int:
         return payload.term  # type: ignore[attr-defined, no-any-return]  # a message
 
 
@@ -231,7 +231,7 @@ class IgnoresLease(PreVote):
 class IncrementsTerm(PreVote):
     """A pre-candidate increments its term."""
 
-    def term_while_asking(self, current_term: int) -> int:
+    def pre_candidate_term(self, current_term: int) -> int:
         return current_term + 1
 
 
@@ -273,10 +273,10 @@ def test_violation_messages() -> None:
 
 def test_leader_unseated() -> None:
     """A leader that learns of a newer term is unseated; one that steps down in its term is not."""
-    assert leader_unseated(leader(), follower(term=2)) == "n1 led term 1, and follows in term 2"
-    assert leader_unseated(leader(), follower(term=1)) is None
-    assert leader_unseated(leader(), evolve(leader(), volatile=None)) is None
-    assert leader_unseated(follower(), follower(term=2)) is None
+    assert leader_deposed(leader(), follower(term=2)) == "n1 led term 1, and follows in term 2"
+    assert leader_deposed(leader(), follower(term=1)) is None
+    assert leader_deposed(leader(), evolve(leader(), volatile=None)) is None
+    assert leader_deposed(follower(), follower(term=2)) is None
 
 
 # The no-op entry

@@ -95,7 +95,7 @@ def test_cut_link_enables_timeouts_until_it_heals() -> None:
 
 
 def test_only_designated_links_can_be_cut() -> None:
-    system = group(Timing.HEARTBEATS, cuts=1, frail=(N1_N3_LINK,))
+    system = group(Timing.HEARTBEATS, cuts=1, cuttable=(N1_N3_LINK,))
     assert {N1_N3_LINK} == {
         action.parts[0][1].link for kind in system.kinds if kind.name == "cut" for action in kind.static
     }

@@ -157,7 +157,7 @@ def test_equal_term_does_not_depose_a_leader() -> None:
 
 def test_overridden_rule_can_keep_the_vote_in_a_new_term() -> None:
     class KeepsVote(Raft):
-        def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:
+        def vote_after_term_update(self, voted_for: ServerId | None) -> ServerId | None:
             return voted_for
 
     voter = after_receiving(follower(term=1, voted_for=N3), RequestVote(2, 0, 0), N2, KeepsVote(THREE))

@@ -240,4 +240,4 @@ def test_normalized_run_is_lifted_to_a_concrete_run() -> None:
 
 def test_new_election_increments_the_term_by_one() -> None:
     """Normalization assumes that the rules only compare terms and increment the server's own."""
-    assert Raft(()).term_to_stand_in(7) == 8
+    assert Raft(()).campaign_term(7) == 8

@@ -21,7 +21,7 @@ class LocalRead(ReadIndex):
 class ReadIndexBeforeOwnTermCommit(ReadIndex):
     """A new leader serves reads before its no-op is committed. Its commit index may still be too low."""
 
-    def knows_commit_index(self, log: Log, commit_index: int, current_term: int) -> bool:
+    def may_serve_reads(self, log: Log, commit_index: int, current_term: int) -> bool:
         return True
 
 
@@ -37,7 +37,7 @@ class ReadIndexContextReused(ReadIndex):
 class ReadBeforeApplied(ReadIndex):
     """A server answers as soon as it has a read index. A follower that lags behind returns an old value."""
 
-    def has_caught_up(self, applied: int, read_index: int) -> bool:
+    def has_applied_read_index(self, applied: int, read_index: int) -> bool:
         return True
 
 
@@ -77,5 +77,5 @@ class DedupLatestOnly(Sessions):
 class ReplyByIndex(Sessions):
     """A former leader replies when a command's index is applied, even if another command is there now."""
 
-    def is_outcome_of(self, applied: object, proposed: Command) -> bool:
+    def matches_proposal(self, applied: object, proposed: Command) -> bool:
         return True

@@ -12,7 +12,7 @@ from seatrial.model.raft.state import Durable
 class VoteNotPersisted(Raft):
     """A vote is not on disk when it is sent. After a restart, the server votes for another candidate."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return replace(durable, voted_for=None)
 
 
@@ -20,7 +20,7 @@ class VoteNotPersisted(Raft):
 class TermNotPersisted(Raft):
     """The term is not on disk when a server responds. After a restart, it votes in that term again."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return replace(durable, current_term=0)
 
 
@@ -28,5 +28,5 @@ class TermNotPersisted(Raft):
 class AckBeforeFsync(Raft):
     """Entries are acknowledged before they are on disk. After a crash, a later leader lacks them."""
 
-    def survives_crash(self, durable: Durable) -> Durable:
+    def persisted_state(self, durable: Durable) -> Durable:
         return replace(durable, log=())

@@ -3,7 +3,7 @@
 from seatrial.core.rule import mutant
 from seatrial.model.raft.messages import Payload, RequestPreVote
 from seatrial.model.raft.state import Role, ServerId
-from seatrial.model.raft.variants.new_leader import PromptPreVote
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatPreVote
 from seatrial.model.raft.variants.pre_vote import PreVote
 
 
@@ -19,15 +19,15 @@ class LeaderGrantsPrevote(PreVote):
 class PrevoteRaisesTerm(PreVote):
     """A pre-candidate increments its term. It disrupts the leader as if PreVote were off."""
 
-    def term_while_asking(self, current_term: int) -> int:
-        return self.term_to_stand_in(current_term)
+    def pre_candidate_term(self, current_term: int) -> int:
+        return self.campaign_term(current_term)
 
 
 @mutant("prevote-deadlock", cites="etcd#8243, etcd#8501")
-class PrevoteDeadlock(PromptPreVote):
+class PrevoteDeadlock(ImmediateHeartbeatPreVote):
     """A pre-vote request of an older term is dropped. Its sender never learns the newer term."""
 
-    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:
+    def responds_to_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:
         return request.term >= current_term
 
 
@@ -35,7 +35,7 @@ class PrevoteDeadlock(PromptPreVote):
     "partial-connectivity-livelock",
     cites="Ongaro's dissertation §4.2.3; Cloudflare's outage of 2 November 2020",
 )
-class PartialConnectivityLivelock(PromptPreVote):
+class PartialConnectivityLivelock(ImmediateHeartbeatPreVote):
     """A follower with a live leader still grants votes. Two servers that cannot reach each other depose each
     other forever through a third.
     """

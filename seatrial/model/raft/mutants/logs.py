@@ -26,7 +26,7 @@ class TruncateWithoutConflict(Raft):
 class MatchIndexRegress(Raft):
     """A late acknowledgement replaces a newer one. The leader's match index decreases."""
 
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:
+    def match_index_after_ack(self, match_index: int, acknowledged: int) -> int:
         return acknowledged
 
 
@@ -42,7 +42,7 @@ class StaleTermAppendAccepted(Raft):
 class NoPrevTermCheck(Raft):
     """A follower checks prevLogIndex but not prevLogTerm. It appends to a log that has diverged."""
 
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
+    def match_term(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return prev_log_index <= last_index(log)
 
 
@@ -50,7 +50,7 @@ class NoPrevTermCheck(Raft):
 class NackTreatedAsAck(Raft):
     """A leader counts a rejection as an acknowledgement. It commits unreplicated entries."""
 
-    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
+    def acknowledged_index(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         return response.match_index if response.success else sent_up_to
 
 

@@ -4,14 +4,14 @@ from seatrial.core.rule import mutant
 from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Configuration, Log, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
-from seatrial.model.raft.variants.new_leader import PromptChange
+from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatChange
 
 
 @mutant("direct-config-switch", cites="Raft paper §6, Figure 10")
 class DirectConfigSwitch(JointConsensus):
     """The new configuration replaces the old one in one step. Their majorities do not overlap."""
 
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:
+    def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
         return target
 
 
@@ -49,7 +49,7 @@ class JointLeftBeforeCommitted(JointConsensus):
 
 
 @mutant("learner-refuses-vote", cites="Ongaro's dissertation §4.1, §4.2.1; etcd#10998, raft-rs#57")
-class LearnerRefusesVote(PromptChange):
+class LearnerRefusesVote(ImmediateHeartbeatChange):
     """A promoted learner refuses to vote until it learns of its promotion. No leader is elected."""
 
     def may_vote(self, server: ServerId) -> bool:

@@ -32,7 +32,7 @@ class StaleSnapshotInstalled(Snapshots):
 class SnapshotDiscardsMatchingSuffix(Snapshots):
     """A snapshot always replaces the whole log. A follower loses entries that it has acknowledged."""
 
-    def entries_kept(self, snapshot: Snapshot, log: Log) -> Log:
+    def retained_entries(self, snapshot: Snapshot, log: Log) -> Log:
         return ()
 
 
@@ -40,7 +40,7 @@ class SnapshotDiscardsMatchingSuffix(Snapshots):
 class SnapshotKeepsConflictingSuffix(Snapshots):
     """A follower always keeps the entries after a snapshot. Stale entries then follow newer ones."""
 
-    def entries_kept(self, snapshot: Snapshot, log: Log) -> Log:
+    def retained_entries(self, snapshot: Snapshot, log: Log) -> Log:
         return log[snapshot.index :]
 
 
@@ -63,7 +63,7 @@ class SnapshotDropsJointConfig(JointSnapshots):
     old majority alone.
     """
 
-    def snapshot_restored(self, snapshot: Snapshot, log: Log) -> Snapshot:
+    def restore_snapshot(self, snapshot: Snapshot, log: Log) -> Snapshot:
         return _with_configuration_of(log[: snapshot.index], snapshot)
 
 
@@ -73,7 +73,7 @@ class SnapshotKeepsStaleConfig(JointSnapshots):
     elected by a quorum that no longer exists.
     """
 
-    def snapshot_restored(self, snapshot: Snapshot, log: Log) -> Snapshot:
+    def restore_snapshot(self, snapshot: Snapshot, log: Log) -> Snapshot:
         own = _with_configuration_of(log[: snapshot.index], snapshot)
         return own if own.configuration_index > snapshot.configuration_index else snapshot
 
@@ -82,7 +82,7 @@ class SnapshotKeepsStaleConfig(JointSnapshots):
 class SnapshotTakesUncommittedConfig(JointSnapshots):
     """A snapshot records the server's current configuration. An uncommitted one cannot be rolled back."""
 
-    def snapshot_of(self, log: Log, index: int) -> Snapshot:
+    def create_snapshot(self, log: Log, index: int) -> Snapshot:
         configuration, configuration_index = latest_configuration(log)
         return Snapshot(index, log[index - 1].term, configuration, min(configuration_index, index))
 

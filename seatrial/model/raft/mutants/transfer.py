@@ -17,7 +17,7 @@ class TransferBeforeCatchUp(PreVoteTransfer):
 class RequestDuringTransfer(PreVoteTransfer):
     """A leader accepts requests during a transfer. The target falls behind again and loses its election."""
 
-    def takes_requests_during_transfer(self) -> bool:
+    def accepts_requests_during_transfer(self) -> bool:
         return True
 
 

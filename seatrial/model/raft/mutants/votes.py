@@ -29,7 +29,7 @@ class VoteTwice(Raft):
 class NoStepdownOnHigherTerm(Raft):
     """A server that adopts a newer term keeps its role. A stale leader leads a term that it did not win."""
 
-    def role_in_adopted_term(self, role: Role) -> Role:
+    def role_after_term_update(self, role: Role) -> Role:
         return role
 
 
@@ -47,7 +47,7 @@ class StaleTermVoteCounted(Raft):
 class VoteClearedOnSameTermStepdown(Raft):
     """A server clears its vote on discovering the leader of its term. It then votes a second time."""
 
-    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:
+    def vote_after_leader_contact(self, voted_for: ServerId | None) -> ServerId | None:
         return None
 
 
@@ -66,7 +66,7 @@ class Again:
 class DuplicateVotesCounted(Raft):
     """A vote that arrives twice counts twice. In a group of four, a duplicate replaces a missing vote."""
 
-    def with_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
+    def record_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
         return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[arg-type]  # the injected bug
 
 
@@ -98,5 +98,5 @@ class CompareLengthOnly(Raft):
 class CandidateIgnoresSameTermAppend(Raft):
     """A candidate ignores the leader of its own term. It never becomes a follower."""
 
-    def role_under_leader(self, role: Role) -> Role:
+    def role_after_leader_contact(self, role: Role) -> Role:
         return role

@@ -12,7 +12,7 @@ from seatrial.model.raft.variants.clients import Sessions
 def propose(rules: Sessions, server: Replica, command: Command) -> Outcome | None:
     """Append a command. A leader does not look for an earlier copy: the state machine will."""
     durable = server.durable
-    if not rules.takes_requests(server.running().role):
+    if not rules.accepts_requests(server.running().role):
         return None
     log = rules.log_after_request(durable.log, Entry(durable.current_term, command))  # type: ignore[arg-type]  # any value serves
     proposals = server.proposals | {Proposal(command, len(log))}
@@ -30,7 +30,7 @@ def apply_committed(rules: Sessions, server: Replica) -> Replica:
         proposals = proposals - decided | {
             replace(proposal, result=result)
             for proposal in decided
-            if result is not None and rules.is_outcome_of(entry.value, proposal.command)
+            if result is not None and rules.matches_proposal(entry.value, proposal.command)
         }
     return replace(server, machine=machine, proposals=proposals)
 

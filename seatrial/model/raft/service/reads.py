@@ -64,8 +64,8 @@ def follow(rules: ReadIndex, server: Replica, leader: ServerId, leader_commit: i
     """Recognize the sender of a heartbeat as the leader, and adopt its commit index."""
     volatile = server.running()
     volatile = replace(
-        volatile.as_role(rules.role_under_leader(volatile.role)),
-        leader=rules.leader_remembered(leader),
+        volatile.as_role(rules.role_after_leader_contact(volatile.role)),
+        leader=rules.known_leader(leader),
         commit_index=rules.follower_commit_index(
             volatile.commit_index, leader_commit, len(server.durable.log)
         ),
@@ -99,7 +99,7 @@ def on_heartbeat_response(
 def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
     """Give each new read its index, and release the reads that are confirmed."""
     durable, commit_index = server.durable, server.running().commit_index
-    if not rules.knows_commit_index(durable.log, commit_index, durable.current_term):
+    if not rules.may_serve_reads(durable.log, commit_index, durable.current_term):
         return Outcome(server)
     uses_leases = isinstance(rules, LeaseReads)
     has_lease = any(rules.confirms_leader(lease.acks) for lease in server.leases)
@@ -128,7 +128,7 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
 def answer(rules: ReadIndex, server: Replica, command: Command) -> Outcome | None:
     """Answer a read from the state machine, if any of its copies allows that."""
     copies = {read for read in server.confirmed if read.command == command}
-    if not any(rules.has_caught_up(server.machine.applied, read.index) for read in copies):
+    if not any(rules.has_applied_read_index(server.machine.applied, read.index) for read in copies):
         return None
     _, result = execute(server.machine.store, command.method, command.key)
     return Outcome(replace(server, confirmed=server.confirmed - copies), passes=Return(command, result))

@@ -65,7 +65,7 @@ def on_compact(rules: Snapshots, server: SnapshotServer) -> Outcome | None:
     index = rules.compaction_index(log, server.volatile.commit_index)
     if index <= server.snapshot.index:
         return None
-    return Outcome(with_snapshot(server, rules.snapshot_of(log, index), log[index:]))
+    return Outcome(with_snapshot(server, rules.create_snapshot(log, index), log[index:]))
 
 
 def on_send_snapshot(rules: Snapshots, server: SnapshotServer, peer: ServerId) -> Outcome | None:
@@ -90,8 +90,8 @@ def on_install_snapshot(
     if not rules.is_stale_snapshot(snapshot, volatile.commit_index):
         log = server.durable.log
         if rules.saves_snapshot(snapshot, log):
-            suffix = rules.entries_kept(snapshot, log)
-            server = with_snapshot(server, rules.snapshot_restored(snapshot, log), suffix)
+            suffix = rules.retained_entries(snapshot, log)
+            server = with_snapshot(server, rules.restore_snapshot(snapshot, log), suffix)
         # The state machine is reset to the snapshot, whatever it had applied.
         server = replace(server, volatile=replace(server.running(), commit_index=0))
         server = _commit_snapshot(rules, server, snapshot)
@@ -105,5 +105,5 @@ def _needs_snapshot(rules: Snapshots, server: SnapshotServer, peer: ServerId) ->
 
 def _commit_snapshot(rules: Snapshots, server: SnapshotServer, snapshot: Snapshot) -> SnapshotServer:
     volatile = server.running()
-    commit_index = rules.commit_index_with(snapshot, volatile.commit_index)
+    commit_index = rules.commit_index_after_snapshot(snapshot, volatile.commit_index)
     return replace(server, volatile=replace(volatile, commit_index=commit_index))

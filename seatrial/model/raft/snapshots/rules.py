@@ -35,12 +35,12 @@ class Snapshots(Raft):
         return min(commit_index, len(log))
 
     @rule(cites="Raft paper §7, Figure 12")
-    def snapshot_of(self, log: Log, index: int) -> Snapshot:
+    def create_snapshot(self, log: Log, index: int) -> Snapshot:
         """A snapshot records the index and term of its last entry, and the configuration as of that entry."""
         return Snapshot(index, log[index - 1].term, *latest_configuration(log[:index]))
 
     @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 8)")
-    def commit_index_with(self, snapshot: Snapshot, commit_index: int) -> int:
+    def commit_index_after_snapshot(self, snapshot: Snapshot, commit_index: int) -> int:
         """A server that loads a snapshot, from a leader or after a restart, treats it as committed."""
         return max(commit_index, snapshot.index)
 
@@ -59,7 +59,7 @@ class Snapshots(Raft):
     # The follower's side
 
     @rule(cites="Raft paper §7; etcd-io/raft (handleAppendEntries: m.Index < committed)")
-    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
+    def skips_consistency_check(self, prev_log_index: int, commit_index: int) -> bool:
         """A follower acknowledges its commit index instead of checking entries that it may have discarded."""
         return prev_log_index < commit_index
 
@@ -74,12 +74,12 @@ class Snapshots(Raft):
         return True
 
     @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 6 and 7)")
-    def entries_kept(self, snapshot: Snapshot, log: Log) -> Log:
+    def retained_entries(self, snapshot: Snapshot, log: Log) -> Log:
         """A follower keeps the entries after a snapshot if its log has the snapshot's last entry."""
         return log[snapshot.index :] if term_at(log, snapshot.index) == snapshot.term else ()
 
     @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 8)")
-    def snapshot_restored(self, snapshot: Snapshot, log: Log) -> Snapshot:
+    def restore_snapshot(self, snapshot: Snapshot, log: Log) -> Snapshot:
         """A follower loads a snapshot's configuration in place of those in the entries that it discards."""
         return snapshot
 

@@ -27,7 +27,7 @@ from seatrial.model.raft.transfer.state import (
 def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
     """Handle an event, and end the transfer of a server that no longer leads. Return None if disabled."""
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
-    outcome = _dispatch(rules.in_force(server.durable.log, commit_index), server, event)
+    outcome = _dispatch(rules.with_active_configuration(server.durable.log, commit_index), server, event)
     if outcome is None or outcome.local.leads():
         return outcome
     return replace(outcome, local=_end_transfer(outcome.local))
@@ -42,7 +42,7 @@ def _dispatch(rules: Transfer, server: TransferServer, event: Event) -> Outcome 
         case TransferTimeout():
             return None if server.transferee is None else Outcome(_end_transfer(server))
         case ClientRequest() | ChangeRequest() if (
-            server.transferee and not rules.takes_requests_during_transfer()
+            server.transferee and not rules.accepts_requests_during_transfer()
         ):
             return None
         case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
@@ -83,7 +83,9 @@ def on_receive(
 
 def on_timeout_now(rules: Transfer, server: Server, request: TimeoutNow) -> Outcome | None:
     role, current_term = server.running().role, server.durable.current_term
-    if not rules.obeys_timeout_now(request.term, current_term, role) or not rules.may_stand(server.id, role):
+    if not rules.accepts_timeout_now(request.term, current_term, role) or not rules.may_campaign(
+        server.id, role
+    ):
         return Outcome(server)
     if not rules.skips_pre_vote():
         return on_election_timeout(rules, server, ElectionTimeout())

@@ -20,7 +20,7 @@ class Transfer(Raft):
         return target != leader and target in self.servers
 
     @rule(cites="Ongaro's dissertation §3.10 (step 1)")
-    def takes_requests_during_transfer(self) -> bool:
+    def accepts_requests_during_transfer(self) -> bool:
         """A leader accepts no requests during a transfer."""
         return False
 
@@ -30,7 +30,7 @@ class Transfer(Raft):
         return match_index == last_index(log)
 
     @rule(cites="Raft paper §5.1, Ongaro's dissertation §3.10; etcd-io/raft (stepFollower: MsgTimeoutNow)")
-    def obeys_timeout_now(self, term: int, current_term: int, role: Role) -> bool:
+    def accepts_timeout_now(self, term: int, current_term: int, role: Role) -> bool:
         """Only a follower acts on TimeoutNow, and only if it is from the current term."""
         return role is Role.FOLLOWER and term == current_term
 

@@ -23,7 +23,7 @@ class Sessions(NoOp):
         return session is not None and command.serial <= session.serial
 
     @rule(cites="Raft paper §5.3, §8")
-    def is_outcome_of(self, applied: object, proposed: Command) -> bool:
+    def matches_proposal(self, applied: object, proposed: Command) -> bool:
         """A server replies only if the entry that it applies is the one that it appended at that index."""
         return applied == proposed
 

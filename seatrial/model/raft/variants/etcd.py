@@ -18,12 +18,12 @@ class Etcd(NoOp):
     """etcd's Raft without PreVote and CheckQuorum. A new leader appends a no-op."""
 
     @rule(cites="etcd-io/raft (becomeFollower: lead)")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:
+    def known_leader(self, leader: ServerId) -> ServerId | None:
         """A server remembers the leader of its term."""
         return leader
 
     @rule(cites="etcd#9204; etcd-io/raft (Step: MsgVote)")
-    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
+    def may_vote_given_leader(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
         """A server that knows the leader of its term casts no new vote in that term."""
         return voted_for is not None or leader is None
 
@@ -33,12 +33,12 @@ class Etcd(NoOp):
         return payload.term < current_term
 
     @rule(cites="etcd-io/raft (handleAppendEntries: m.Index < committed)")
-    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
+    def skips_consistency_check(self, prev_log_index: int, commit_index: int) -> bool:
         """If prevLogIndex is below its commit index, a follower only acknowledges that commit index."""
         return prev_log_index < commit_index
 
     @rule(cites="etcd-io/raft (raftpb: HardState.commit)")
-    def commit_index_saved(self, commit_index: int) -> int:
+    def persisted_commit_index(self, commit_index: int) -> int:
         """The commit index is persisted with the term and the vote."""
         return commit_index
 
@@ -55,7 +55,7 @@ class EtcdPreVote(Etcd, PreVote):
         return PreVote.ignores(self, payload, role, leader, current_term)
 
     @rule(cites="etcd-io/raft (Step: MsgAppResp)")
-    def refuses_old_leader(self) -> bool:
+    def rejects_stale_leader(self) -> bool:
         """The response to a stale leader carries the newer term but is not marked as a rejection."""
         return False
 

@@ -29,7 +29,7 @@ class Membership(Raft):
 
     Attributes:
         initial: The configuration used while the log contains none.
-        current: The active configuration, set by `in_force`.
+        current: The active configuration, set by `with_active_configuration`.
         servers: The voters of `current`, including outgoing voters.
     """
 
@@ -43,13 +43,13 @@ class Membership(Raft):
         return configurations[-1] if configurations else self.initial
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
-    def in_force(self, log: Log, commit_index: int) -> Self:
+    def with_active_configuration(self, log: Log, commit_index: int) -> Self:
         """The voting servers are the active configuration's voters, including outgoing voters."""
         current = self.configuration(log, commit_index)
         return replace(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.2.1")
-    def followed_up(self, leader: ServerId) -> tuple[ServerId, ...]:
+    def replication_targets(self, leader: ServerId) -> tuple[ServerId, ...]:
         """A leader tracks all other servers of the configuration, learners included."""
         return tuple(peer for peer in sorted({*self.servers, *self.current.learners}) if peer != leader)
 
@@ -77,7 +77,7 @@ class Membership(Raft):
         return self.has_quorum(holders)
 
     @rule(cites="Ongaro's dissertation §4.1")
-    def has_settled(self, log: Log, commit_index: int) -> bool:
+    def is_configuration_committed(self, log: Log, commit_index: int) -> bool:
         """No change begins before the latest configuration in the log is committed."""
         return not any(isinstance(entry.value, Configuration) for entry in log[commit_index:])
 
@@ -87,17 +87,17 @@ class Membership(Raft):
         return term_at(log, commit_index) == current_term
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
-    def may_become(self, current: Configuration, target: Configuration) -> bool:
+    def is_valid_change(self, current: Configuration, target: Configuration) -> bool:
         """A new configuration must differ, have a voter, and list no voter as a learner."""
         return bool(target.voters) and not target.voters & target.learners and current != target
 
     @rule(cites="Raft paper §6")
-    def is_in_one_phase(self, current: Configuration) -> bool:
+    def is_outside_joint(self, current: Configuration) -> bool:
         """No change begins during joint consensus."""
         return not current.outgoing
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:
+    def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
         """A change is made in one step."""
         return target
 
@@ -107,7 +107,7 @@ class SingleChange(Membership):
     """Membership in which one server is added, removed, made a learner or promoted at a time."""
 
     @rule(cites="Ongaro's dissertation §4.1, §4.2.1")
-    def may_become(self, current: Configuration, target: Configuration) -> bool:
+    def is_valid_change(self, current: Configuration, target: Configuration) -> bool:
         """A change affects one server: it is added, removed, or promoted from learner to voter."""
         changed = (current.voters ^ target.voters) | (current.learners ^ target.learners)
         return bool(target.voters) and not target.voters & target.learners and len(changed) == 1
@@ -123,16 +123,16 @@ class JointConsensus(Membership):
         return True
 
     @rule(cites="Raft paper §6, Figure 11")
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:
+    def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
         """A change begins with the joint configuration of the old and the new voters."""
         return replace(target, outgoing=current.voters)
 
     @rule(cites="Raft paper §6, Figure 11")
-    def second_step(self, current: Configuration) -> Configuration:
+    def leave_joint(self, current: Configuration) -> Configuration:
         """After the joint phase, the new configuration decides alone."""
         return replace(current, outgoing=frozenset())
 
     @rule(cites="Raft paper §6, Figure 11")
     def may_leave_joint(self, log: Log, commit_index: int) -> bool:
         """The new configuration is appended once the joint one is committed."""
-        return self.has_settled(log, commit_index)
+        return self.is_configuration_committed(log, commit_index)

@@ -4,8 +4,8 @@ A leader cannot commit entries from older terms by counting replicas (§5.4.2). 
 by appending an empty entry in the new term (§8, dissertation §6.4).
 
 The base `Raft` class sends the first heartbeats in later steps, which keeps fewer messages in flight and does
-not affect safety. It does affect liveness, because followers can time out in the meantime. `Prompt` sends
-them upon election, as in Figure 2.
+not affect safety. It does affect liveness, because followers can time out in the meantime.
+`ImmediateHeartbeat` sends them upon election, as in Figure 2.
 """
 
 from attrs import frozen
@@ -36,20 +36,20 @@ class NoOpChange(NoOp, SingleChange):
 
 
 @frozen
-class Prompt(Raft):
+class ImmediateHeartbeat(Raft):
     """Raft in which a new leader sends its first heartbeats at once."""
 
     @rule(cites="Raft paper §5.2, Figure 2 (leaders: upon election)")
-    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:
+    def initial_heartbeat_targets(self, leader: ServerId) -> tuple[ServerId, ...]:
         """Upon election, a leader sends a heartbeat to each of the others."""
-        return self.followed_up(leader)
+        return self.replication_targets(leader)
 
 
 @frozen
-class PromptPreVote(Prompt, PreVote):
+class ImmediateHeartbeatPreVote(ImmediateHeartbeat, PreVote):
     """PreVote and CheckQuorum, with heartbeats upon election."""
 
 
 @frozen
-class PromptChange(PromptPreVote, NoOpChange):
+class ImmediateHeartbeatChange(ImmediateHeartbeatPreVote, NoOpChange):
     """Single-server changes and PreVote, with a no-op and heartbeats upon election."""

@@ -19,7 +19,7 @@ class CheckQuorum(Raft):
     """Raft in which a leader without a quorum steps down, and followers of a leader ignore candidates."""
 
     @rule(cites="Ongaro's dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:
+    def known_leader(self, leader: ServerId) -> ServerId | None:
         """A server remembers the leader of its term until the lease expires."""
         return leader
 
@@ -40,7 +40,7 @@ class CheckQuorum(Raft):
         return None
 
     @rule(cites="Ongaro's dissertation §6.2")
-    def leads_on(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
+    def quorum_active(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
         """A leader steps down unless a quorum responds to its heartbeats within an election timeout."""
         return self.is_replicated(heard | {leader})
 
@@ -50,17 +50,17 @@ class PreVote(CheckQuorum):
     """Raft with CheckQuorum, in which a server must win a pre-vote to become a candidate."""
 
     @rule(cites="Ongaro's dissertation §9.6")
-    def role_to_stand_as(self) -> Role:
+    def campaign_role(self) -> Role:
         """Before an election, a server becomes a pre-candidate and requests pre-votes."""
         return Role.PRE_CANDIDATE
 
     @rule(cites="Ongaro's dissertation §9.6")
-    def term_while_asking(self, current_term: int) -> int:
+    def pre_candidate_term(self, current_term: int) -> int:
         """A pre-candidate does not increment its term."""
         return current_term
 
     @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote, MsgPreVoteResp)")
-    def term_told(self, payload: Payload) -> int:
+    def message_term(self, payload: Payload) -> int:
         """A server does not adopt the term proposed in a pre-vote, which may never begin."""
         match payload:
             case RequestPreVote() | PreVoteResponse(vote_granted=True):
@@ -69,7 +69,7 @@ class PreVote(CheckQuorum):
                 return payload.term
 
     @rule(cites="etcd#8243, etcd#8501")
-    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:
+    def responds_to_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:
         """A server responds to stale pre-vote requests, so that the sender learns the newer term."""
         return True
 
@@ -87,7 +87,7 @@ class PreVote(CheckQuorum):
         return voted_for
 
     @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
-    def term_of_answer(self, asked: int, current_term: int, *, granted: bool) -> int:
+    def pre_vote_response_term(self, asked: int, current_term: int, *, granted: bool) -> int:
         """A pre-vote is granted with the requested term, and refused with the server's own."""
         return asked if granted else current_term
 

@@ -24,12 +24,12 @@ class ReadIndex(Sessions):
         return command.method == GET
 
     @rule(cites="Ongaro's dissertation §6.2, §6.4")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:
+    def known_leader(self, leader: ServerId) -> ServerId | None:
         """A server remembers the leader of its term, and forwards reads to it."""
         return leader
 
     @rule(cites="Raft paper §8; Ongaro's dissertation §6.4, step 1")
-    def knows_commit_index(self, log: Log, commit_index: int, current_term: int) -> bool:
+    def may_serve_reads(self, log: Log, commit_index: int, current_term: int) -> bool:
         """A leader serves no read before it has committed an entry of its own term."""
         return term_at(log, commit_index) == current_term
 
@@ -49,7 +49,7 @@ class ReadIndex(Sessions):
         return self.is_replicated(acks)
 
     @rule(cites="Ongaro's dissertation §6.4, step 4")
-    def has_caught_up(self, applied: int, read_index: int) -> bool:
+    def has_applied_read_index(self, applied: int, read_index: int) -> bool:
         """A server answers a read once its state machine has reached the read index."""
         return applied >= read_index
 

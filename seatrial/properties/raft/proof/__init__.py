@@ -14,7 +14,13 @@ The names of relations and variables are passed to Z3 and affect its running tim
 from seatrial.core.lemma import Induction
 from seatrial.properties.raft.proof.invariant import INVARIANT
 from seatrial.properties.raft.proof.refinement import ABSTRACTION
-from seatrial.properties.raft.proof.relations import CONSTANTS, RELATIONS, SORTS, initial_state, quorums_meet
+from seatrial.properties.raft.proof.relations import (
+    CONSTANTS,
+    RELATIONS,
+    SORTS,
+    initial_state,
+    quorums_intersect,
+)
 from seatrial.properties.raft.proof.safety import CONCLUSIONS, PRESERVED
 from seatrial.properties.raft.proof.steps import STEPS
 
@@ -30,7 +36,7 @@ RAFT_IS_SAFE = Induction(
     constants=CONSTANTS,
     fixed={"member": "nq"},
     relations=RELATIONS,
-    axioms=(quorums_meet,),
+    axioms=(quorums_intersect,),
     initial=initial_state,
     steps=STEPS,
     invariant=INVARIANT,

@@ -18,7 +18,7 @@ def has_log(s: Any, t: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.1")
-def terms_are_left_for_good(s: Any) -> Formula:
+def terms_are_monotonic(s: Any) -> Formula:
     """A server that has reached a term has left all earlier terms. Every server has reached term 0."""
     return s.forall(
         lambda n, t, u: (
@@ -30,7 +30,7 @@ def terms_are_left_for_good(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.2")
-def votes_are_of_terms_reached(s: Any) -> Formula:
+def vote_term_is_reached(s: Any) -> Formula:
     """A server has reached every term in which it cast or requested a vote."""
     return s.forall(
         lambda m, n, t, i, u: (
@@ -57,7 +57,7 @@ def leaders_have_a_quorum(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.1")
-def candidates_told_one_thing(s: Any) -> Formula:
+def vote_requests_agree(s: Any) -> Formula:
     """All vote requests of a candidate in one term carry the same last log index and term."""
     return s.forall(
         lambda n, t, i, j, u, w: implies(s.asked(n, t, i, u) & s.asked(n, t, j, w), (i == j) & (u == w))
@@ -68,7 +68,7 @@ def candidates_told_one_thing(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.3")
-def logs_begin_alike(s: Any) -> Formula:
+def logs_start_with_sentinel(s: Any) -> Formula:
     """Every log, including each past leader's, starts with the sentinel entry at index 0."""
     return s.forall(
         lambda n, t, q: s.log(n, s.start, s.zero, s.nothing) & implies(s.led(n, t, q), has_log(s, t))
@@ -97,7 +97,7 @@ def one_entry_at_an_index(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.3")
-def logs_are_their_leaders(s: Any) -> Formula:
+def log_matches_entry_leader(s: Any) -> Formula:
     """A log with an entry of term u matches the log of u's leader up to that entry."""
     return s.forall(
         lambda n, i, j, u, w, x, y: implies(
@@ -108,7 +108,7 @@ def logs_are_their_leaders(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.3")
-def leaders_logs_are_their_leaders(s: Any) -> Formula:
+def leader_log_matches_entry_leader(s: Any) -> Formula:
     """A leader's log matches, up to each entry, that of the entry's creator, and has no later terms."""
     return s.forall(
         lambda t, i, j, u, w, x, y: implies(
@@ -119,7 +119,7 @@ def leaders_logs_are_their_leaders(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.3")
-def no_entry_of_the_future(s: Any) -> Formula:
+def entry_term_is_reached(s: Any) -> Formula:
     """A server has reached the term of each of its entries."""
     return s.forall(lambda n, i, u, x: implies(s.log(n, i, u, x), s.reached(n, u)))
 
@@ -161,7 +161,7 @@ def acknowledged_logs_match(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.1")
-def acknowledged_is_kept(s: Any) -> Formula:
+def acknowledged_entry_is_kept(s: Any) -> Formula:
     """A server that acknowledged an entry in the entry's term keeps it until a leader lacks it."""
     return s.forall(
         lambda m, t, i, x: implies(
@@ -187,7 +187,7 @@ def voters_compare_logs(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.3")
-def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
+def later_leaders_keep_entry(s: Any) -> Formula:
     """An entry that every later leader had when elected stays in all of their logs."""
     return s.forall(
         lambda w, t, i, j, u, v, x, y: implies(
@@ -197,7 +197,7 @@ def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.3")
-def the_lost_was_not_committed(s: Any) -> Formula:
+def lost_entry_is_uncommitted(s: Any) -> Formula:
     """If a later leader lacks an entry, a member of each quorum left its term without acknowledging it."""
     return s.forall(
         lambda t, i, x, q: implies(
@@ -220,7 +220,7 @@ def committed_by_counting(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.3")
-def the_applied_is_never_replaced(s: Any) -> Formula:
+def applied_prefix_matches_leader(s: Any) -> Formula:
     """The applied prefix of a server's log matches the log of the leader that committed it."""
     return s.forall(
         lambda n, t, c, i, j, u, x: implies(
@@ -235,10 +235,10 @@ def the_applied_is_never_replaced(s: Any) -> Formula:
 
 
 INVARIANT = (
-    *(terms_are_left_for_good, votes_are_of_terms_reached, one_vote, leaders_have_a_quorum),
-    *(candidates_told_one_thing, logs_begin_alike, logs_have_no_gaps, one_entry_at_an_index),
-    *(logs_are_their_leaders, leaders_logs_are_their_leaders, no_entry_of_the_future),
-    *(leaders_keep_their_log, entries_come_from_leaders, acknowledged_logs_match, acknowledged_is_kept),
-    *(voters_compare_logs, what_is_not_lost_all_leaders_have),
-    *(the_lost_was_not_committed, committed_by_counting, the_applied_is_never_replaced),
+    *(terms_are_monotonic, vote_term_is_reached, one_vote, leaders_have_a_quorum),
+    *(vote_requests_agree, logs_start_with_sentinel, logs_have_no_gaps, one_entry_at_an_index),
+    *(log_matches_entry_leader, leader_log_matches_entry_leader, entry_term_is_reached),
+    *(leaders_keep_their_log, entries_come_from_leaders, acknowledged_logs_match, acknowledged_entry_is_kept),
+    *(voters_compare_logs, later_leaders_keep_entry),
+    *(lost_entry_is_uncommitted, committed_by_counting, applied_prefix_matches_leader),
 )

@@ -41,7 +41,7 @@ CONSTANTS = {"zero": "t", "start": "i", "nothing": "x"}
 
 
 @conjunct(cites="Raft paper §5.2; the lemma majorities-intersect")
-def quorums_meet(s: Any) -> Formula:
+def quorums_intersect(s: Any) -> Formula:
     """Any two quorums intersect."""
     return s.forall(lambda q, r: s.exists(lambda n: s.member(n, q) & s.member(n, r)))
 

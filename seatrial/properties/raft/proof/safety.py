@@ -62,7 +62,7 @@ def leader_append_only(before: Any, after: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.3")
-def applied_for_good(before: Any, after: Any) -> Formula:
+def applied_entry_is_kept(before: Any, after: Any) -> Formula:
     """A server keeps every entry that it has applied."""
     return before.forall(
         lambda n, t, c, i, u, x: implies(
@@ -71,4 +71,4 @@ def applied_for_good(before: Any, after: Any) -> Formula:
     )
 
 
-PRESERVED = (leader_append_only, applied_for_good)
+PRESERVED = (leader_append_only, applied_entry_is_kept)

@@ -18,7 +18,7 @@ from seatrial.properties.raft.proof.membership.relations import (
     SORTS,
     initial_state,
     one_configuration,
-    quorums_meet,
+    quorums_intersect,
 )
 from seatrial.properties.raft.proof.membership.steps import STEPS
 
@@ -31,7 +31,7 @@ SINGLE_CHANGE_IS_SAFE = evolve(
     constants=CONSTANTS,
     fixed=FIXED,
     relations=RELATIONS,
-    axioms=(quorums_meet, one_configuration),
+    axioms=(quorums_intersect, one_configuration),
     initial=initial_state,
     steps=STEPS,
     invariant=INVARIANT,

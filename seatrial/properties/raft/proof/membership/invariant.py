@@ -20,7 +20,7 @@ from seatrial.properties.raft.proof.safety import election_safety
 
 
 @conjunct(cites="Ongaro's dissertation §4.1; Ongaro, raft-dev, July 2015")
-def changes_rest_on_a_commit(s: Any) -> Formula:
+def change_follows_commit(s: Any) -> Formula:
     """A leader commits an entry of its term (the base entry) before it creates a configuration."""
     return s.forall(
         lambda t, i, k, u, j: implies(
@@ -33,19 +33,19 @@ def changes_rest_on_a_commit(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def each_rests_on_something(s: Any) -> Formula:
+def configuration_has_base_entry(s: Any) -> Formula:
     """Every configuration that has quorums has a base entry."""
     return s.forall(lambda t, i, q: implies(s.quorum(t, i, q), s.exists(lambda k: s.based(t, i, k))))
 
 
 @conjunct(cites="Raft paper §5.2")
-def quorums_of_one_meet(s: Any) -> Formula:
+def same_configuration_quorums_intersect(s: Any) -> Formula:
     """Any two quorums of one configuration intersect."""
     return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), intersect(s, q, r)))
 
 
 @conjunct(cites="Ongaro's dissertation §4.1; the lemma single-change-keeps-intersection")
-def quorums_of_neighbours_meet(s: Any) -> Formula:
+def adjacent_quorums_intersect(s: Any) -> Formula:
     """Every quorum of a configuration intersects every quorum of its predecessor."""
     return s.forall(
         lambda t, i, u, j, q, r: implies(
@@ -55,7 +55,7 @@ def quorums_of_neighbours_meet(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def leaders_replace_what_is_there(s: Any) -> Formula:
+def configuration_follows_predecessor(s: Any) -> Formula:
     """A configuration follows its predecessor. The creator of each uses it or a later one of its term."""
     return s.forall(
         lambda t, i, u, j, v, k: implies(
@@ -73,7 +73,7 @@ def leaders_replace_what_is_there(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def configurations_come_before(s: Any) -> Formula:
+def configuration_precedes_entry(s: Any) -> Formula:
     """An entry's configuration is no later than the entry, and its creator uses no earlier one."""
     return s.forall(
         lambda t, i, u, x, v, j, w, k: implies(
@@ -84,7 +84,7 @@ def configurations_come_before(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def configurations_follow_each_other(s: Any) -> Formula:
+def configurations_are_ordered(s: Any) -> Formula:
     """If two entries of a log have different configurations, the later one was created between them."""
     return s.forall(
         lambda t, i, k, u, w, x, y, v, j, v1, j1: implies(
@@ -95,7 +95,7 @@ def configurations_follow_each_other(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def one_is_skipped_at_most(s: Any) -> Formula:
+def entries_skip_one_at_most(s: Any) -> Formula:
     """Entries from a configuration's base entry onwards are under it, its predecessor or a later one."""
     return s.forall(
         lambda t, i, u, x, v, j, w, k, c, z: implies(
@@ -109,7 +109,7 @@ def one_is_skipped_at_most(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def leaders_use_one(s: Any) -> Formula:
+def leader_has_one_configuration(s: Any) -> Formula:
     """A leader uses one configuration, of its term or an earlier one, and has the entry that holds it."""
     return s.forall(
         lambda t, u, i, v, j, n, q: implies(
@@ -125,7 +125,7 @@ def leaders_use_one(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def leaders_use_the_latest(s: Any) -> Formula:
+def leader_uses_latest_configuration(s: Any) -> Formula:
     """A leader uses the latest configuration in its log."""
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
@@ -147,7 +147,7 @@ def leaders_skip_one_at_most(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def elected_by_one(s: Any) -> Formula:
+def election_has_one_configuration(s: Any) -> Formula:
     """A leader is elected under one configuration of an earlier term, and uses it or one it created."""
     return s.forall(
         lambda t, u, i, v, j: implies(
@@ -169,7 +169,7 @@ def elected_by_a_quorum(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def elected_by_the_latest(s: Any) -> Formula:
+def election_uses_latest_configuration(s: Any) -> Formula:
     """A leader is elected under the latest configuration in its log at the time."""
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
@@ -191,7 +191,7 @@ def elections_skip_one_at_most(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.1")
-def candidates_end_before(s: Any) -> Formula:
+def candidate_last_term_is_earlier(s: Any) -> Formula:
     """A candidate's last log term is earlier than the term of the election."""
     return s.forall(lambda n, t, i, u: implies(s.asked(n, t, i, u), u < t))
 
@@ -206,7 +206,7 @@ def committed_in_its_term(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.2, Ongaro's dissertation §4.1")
-def counted_by_a_quorum(s: Any) -> Formula:
+def commit_has_quorum(s: Any) -> Formula:
     """A committed entry was acknowledged by a quorum of the leader's configuration."""
     return s.forall(
         lambda t, i, u, j: implies(
@@ -220,7 +220,7 @@ def counted_by_a_quorum(s: Any) -> Formula:
 
 
 @conjunct(cites="Ongaro's dissertation §4.1")
-def counted_by_the_latest(s: Any) -> Formula:
+def commit_uses_latest_configuration(s: Any) -> Formula:
     """A commit uses a configuration no older than the entry's, which elected the leader or is its own."""
     return s.forall(
         lambda t, i, u, j, k, w, x, v, j1: implies(
@@ -232,7 +232,7 @@ def counted_by_the_latest(s: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.4.3")
-def the_committed_is_not_lost(s: Any) -> Formula:
+def committed_entry_is_not_lost(s: Any) -> Formula:
     """No leader is elected without an entry that was committed in an earlier term."""
     return s.forall(lambda t, i, x: implies(s.counted(t, i) & s.book(t, i, t, x), ~s.lost(t, i, t, x)))
 
@@ -242,7 +242,7 @@ def the_committed_is_not_lost(s: Any) -> Formula:
 
 
 @conjunct()
-def passed_by_every_later_one(s: Any) -> Formula:
+def later_commit_overtakes_entry(s: Any) -> Formula:
     """An entry is overtaken before term w if a later entry is committed in a term before w."""
     return s.forall(
         lambda w, u, j, t, i: implies(s.counted(t, i) & (t < w) & earlier(u, j, t, i), s.passed(w, u, j))
@@ -250,7 +250,7 @@ def passed_by_every_later_one(s: Any) -> Formula:
 
 
 @conjunct()
-def some_entry_passed_first(s: Any) -> Formula:
+def first_overtaking_commit_exists(s: Any) -> Formula:
     """If an entry was overtaken, some commit was the first to overtake it."""
     return s.forall(
         lambda w, u, j: implies(
@@ -261,7 +261,7 @@ def some_entry_passed_first(s: Any) -> Formula:
 
 
 @conjunct()
-def the_first_to_pass_was_near(s: Any) -> Formula:
+def first_overtaking_commit_is_adjacent(s: Any) -> Formula:
     """The first commit to overtake an entry used a configuration whose base entry is no later."""
     return s.forall(
         lambda w, u, j, t, i, v, k, c: implies(
@@ -275,7 +275,7 @@ def the_first_to_pass_was_near(s: Any) -> Formula:
 
 
 @conjunct()
-def some_leader_missed_it_first(s: Any) -> Formula:
+def first_leader_without_entry_exists(s: Any) -> Formula:
     """If a later leader lacked an entry, some leader was the first to be elected without it."""
     return s.forall(
         lambda t, i, x: implies(
@@ -285,7 +285,7 @@ def some_leader_missed_it_first(s: Any) -> Formula:
 
 
 @conjunct()
-def the_first_to_miss_it_was_near(s: Any) -> Formula:
+def first_leader_without_entry_is_adjacent(s: Any) -> Formula:
     """The first leader to lack an entry was elected under a configuration of no later term, by voters that
     left the entry's term without acknowledging it.
     """
@@ -302,18 +302,37 @@ def the_first_to_miss_it_was_near(s: Any) -> Formula:
     )
 
 
-_FIXED_MEMBERSHIP_ONLY = (raft.the_lost_was_not_committed, raft.committed_by_counting)
+_FIXED_MEMBERSHIP_ONLY = (raft.lost_entry_is_uncommitted, raft.committed_by_counting)
 
 INVARIANT = (
     election_safety,
     *(conjunct for conjunct in raft.INVARIANT if conjunct not in _FIXED_MEMBERSHIP_ONLY),
-    *(changes_rest_on_a_commit, each_rests_on_something, quorums_of_one_meet, quorums_of_neighbours_meet),
-    leaders_replace_what_is_there,
-    *(configurations_come_before, configurations_follow_each_other, one_is_skipped_at_most),
-    *(leaders_use_one, leaders_use_the_latest, leaders_skip_one_at_most),
-    *(elected_by_one, elected_by_a_quorum, elected_by_the_latest, elections_skip_one_at_most),
-    *(candidates_end_before, committed_in_its_term, counted_by_a_quorum, counted_by_the_latest),
-    *(the_committed_is_not_lost, passed_by_every_later_one, some_entry_passed_first),
-    *(the_first_to_pass_was_near, some_leader_missed_it_first, the_first_to_miss_it_was_near),
+    *(
+        change_follows_commit,
+        configuration_has_base_entry,
+        same_configuration_quorums_intersect,
+        adjacent_quorums_intersect,
+    ),
+    configuration_follows_predecessor,
+    *(configuration_precedes_entry, configurations_are_ordered, entries_skip_one_at_most),
+    *(leader_has_one_configuration, leader_uses_latest_configuration, leaders_skip_one_at_most),
+    *(
+        election_has_one_configuration,
+        elected_by_a_quorum,
+        election_uses_latest_configuration,
+        elections_skip_one_at_most,
+    ),
+    *(
+        candidate_last_term_is_earlier,
+        committed_in_its_term,
+        commit_has_quorum,
+        commit_uses_latest_configuration,
+    ),
+    *(committed_entry_is_not_lost, later_commit_overtakes_entry, first_overtaking_commit_exists),
+    *(
+        first_overtaking_commit_is_adjacent,
+        first_leader_without_entry_exists,
+        first_leader_without_entry_is_adjacent,
+    ),
 )
 """Raft's conjuncts, except those that assume fixed membership, plus those about configurations."""

@@ -60,7 +60,7 @@ def intersect(s: Any, q: Any, r: Any) -> Formula:
 
 
 @conjunct(cites="Raft paper §5.2; the lemma majorities-intersect")
-def quorums_meet(s: Any) -> Formula:
+def quorums_intersect(s: Any) -> Formula:
     """Any two quorums of the same member set intersect."""
     return s.forall(lambda g, q, r: implies(s.elects(q, g) & s.elects(r, g), intersect(s, q, r)))
 
