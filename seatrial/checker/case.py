@@ -172,10 +172,13 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
     """Yield values by the names of the parameters. Errors in the block name them as `keywords` does."""
     __tracebackhide__ = True
     names, written = [parameter.name for parameter in scenario.parameters], dict[str, str]()
+    labelled = {parameter.label: parameter.name for parameter in scenario.parameters if parameter.label}
     for keyword in keywords:
         name = keyword if keyword in names else str(keyword).replace("_", "-")
+        name = labelled.get(name, name)
         if name not in names:
-            known = names if "-" in str(keyword) else [name.replace("-", "_") for name in names]
+            shown = [parameter.label or parameter.name for parameter in scenario.parameters]
+            known = shown if "-" in str(keyword) else [name.replace("-", "_") for name in shown]
             raise unknown_name("parameter", str(keyword), known, owner=scenario.name)
         if name in written:
             raise WrongUsage(f"{written[name]} and {keyword} are the same parameter; remove one")
@@ -187,7 +190,9 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
         }
     except WrongUsage as error:
         options = {
-            parameter.option: written.get(parameter.name, parameter.name.replace("-", "_"))
+            parameter.option: written.get(
+                parameter.name, (parameter.label or parameter.name).replace("-", "_")
+            )
             for parameter in scenario.parameters
         }
         text = re.sub(r"--(set )?[\w-]+", lambda match: options.get(match[0], match[0]), str(error))

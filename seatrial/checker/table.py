@@ -95,5 +95,6 @@ def _mismatch(result: Result, witness: str, *, reached: bool) -> str | None:
 
 def _command(scenario: Scenario, given: Mapping[str, int | None]) -> str:
     values = scenario.display_values({**scenario.complete(given), **given})
-    options = (f"--{name} {'none' if values[name] is None else values[name]}" for name in given)
+    spelling = {parameter.name: parameter.option for parameter in scenario.parameters}
+    options = (f"{spelling[name]} {'none' if values[name] is None else values[name]}" for name in given)
     return " ".join((scenario.name, *options))

@@ -20,6 +20,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
 
 MAX_TRACES = 200
+"""Each trace holds its whole problem, and a large cluster has a bad order for many workloads and cases."""
 
 SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
 

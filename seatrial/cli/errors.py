@@ -40,7 +40,7 @@ def format_click_error(error: click.ClickException) -> str:
         accepting = [
             candidate.name
             for candidate in scenarios()
-            if any(f"--{parameter.name}" == option for parameter in candidate.parameters)
+            if any(option in {parameter.option, f"--{parameter.name}"} for parameter in candidate.parameters)
         ]
         if accepting and not scenario:
             named = accepting[0] if len(accepting) == 1 else "SCENARIO"

@@ -1,7 +1,7 @@
 """Shared command-line options and value types, and options generated from a scenario's parameters."""
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from fractions import Fraction
 from itertools import pairwise
 from math import inf
@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 import click
 from attrs import evolve
 
+from seatrial._compat.cli import FormerOption
 from seatrial.checker.added import allow_module
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import RESERVED_NAMES, Parameter
@@ -294,6 +295,13 @@ class ScenarioCommand(click.Command):
             for parameter in _parameters(ctx)
             if not parameter.option.startswith("--set ")
         ]
+        by_key = {option.name: option for option in scenario_options}
+        scenario_options += [
+            FormerOption(stored, by_key[_option_key(parameter)])
+            for parameter in _parameters(ctx)
+            if parameter.label and _option_key(parameter) in by_key
+            if (stored := _stored_option(parameter))
+        ]
         *options, help_option = super().get_params(ctx)
         # Not every option is reserved: a scenario could have a parameter of that name before it existed.
         taken = {option.opts[0] for option in scenario_options}
@@ -319,7 +327,7 @@ class ScenarioCommand(click.Command):
         given = {
             parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in _parameters(ctx)
         }
-        given |= dict(ctx.params.pop("settings", ()))
+        given = _with_settings(given, dict(ctx.params.pop("settings", ())), _parameters(ctx))
         textual = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
         for parameter in _parameters(ctx):
             if parameter.is_switch and (text := given[parameter.name]):
@@ -361,8 +369,9 @@ def _scenario_word(words: list[str]) -> str | None:
 
 def _expand_switches(args: list[str], parameters: tuple[Parameter, ...], scenario: str | None) -> list[str]:
     """Rewrite a bare ``--restarts`` as ``--restarts=1``, and ``--no-restarts`` as ``--restarts=0``."""
-    switches = {parameter.option for parameter in parameters if parameter.is_switch}
-    taken = {parameter.option for parameter in parameters} | {f"--{name}" for name in RESERVED_NAMES}
+    spellings = {option: p for p in parameters for option in (p.option, _stored_option(p)) if option}
+    switches = {option for option, parameter in spellings.items() if parameter.is_switch}
+    taken = {*spellings, *(f"--{name}" for name in RESERVED_NAMES)}
     negations = {f"--no-{option[2:]}": f"{option}=0" for option in switches}
     expanded = []
     for word, following in pairwise([*args, "--"]):
@@ -378,6 +387,23 @@ def _parameters(ctx: click.Context) -> tuple[Parameter, ...]:
     return ctx.obj.parameters if ctx.obj else ()
 
 
+def _stored_option(parameter: Parameter) -> str | None:
+    """Return the option that a parameter would have without its label, unless that is ``--set``."""
+    option = evolve(parameter, label=None).option
+    return None if option.startswith("--set ") else option
+
+
+def _with_settings(
+    given: Mapping[str, Any], settings: Mapping[str, str], parameters: tuple[Parameter, ...]
+) -> dict[str, Any]:
+    """Add the values of ``--set``, which may name a parameter by its label."""
+    names = {parameter.label: parameter.name for parameter in parameters if parameter.label}
+    for label, name in names.items():
+        if label in settings and name in settings:
+            raise WrongUsage(f"--set {name} is the former name of --set {label}; give only one of them")
+    return {**given, **{names.get(name, name): text for name, text in settings.items()}}
+
+
 def _option_key(parameter: Parameter) -> str:
     return f"given_{parameter.name.replace('-', '_')}"
 
@@ -387,7 +413,7 @@ def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str
     separator = "=" if parameter.option.startswith("--set ") else " "
     description = f"{parameter.description}; {parameter.range} [{'none' if default is None else default}]"
     if parameter.is_switch and separator == " ":
-        return f"{parameter.option} [N] / --no-{parameter.name}", description
+        return f"{parameter.option} [N] / --no-{parameter.option[2:]}", description
     return f"{parameter.option}{separator}{parameter.metavar}", description
 
 

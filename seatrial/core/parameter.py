@@ -41,6 +41,8 @@ class Parameter:
         maximum: The largest valid value, if any.
         none_means: The meaning of None (``none`` on the command line). Without it, None is invalid.
         enables: Properties and action kinds that need not occur if the user sets the parameter to 0.
+        label: The name for options, keywords and text reports, if it differs from `name`. Trace ids and JSON
+            depend on `name`, so this is how to rename a parameter. `name` remains accepted.
 
     Example:
         >>> quorum = Parameter("quorum", "votes needed", lambda before: before["servers"] // 2 + 1)
@@ -55,6 +57,7 @@ class Parameter:
     maximum: int | None = None
     none_means: str | None = None
     enables: tuple[str, ...] = field(default=(), kw_only=True)
+    label: str | None = field(default=None, kw_only=True)
 
     @property
     def metavar(self) -> str:
@@ -64,8 +67,9 @@ class Parameter:
     @property
     def option(self) -> str:
         """The command-line option: ``--NAME``, or ``--set NAME`` if that is reserved or invalid."""
-        is_free = self.name not in RESERVED_NAMES and self.name.replace("-", "_").isidentifier()
-        return f"--{self.name}" if is_free else f"--set {self.name}"
+        name = self.label or self.name
+        is_free = name not in RESERVED_NAMES and name.replace("-", "_").isidentifier()
+        return f"--{name}" if is_free else f"--set {name}"
 
     @property
     def range(self) -> str:

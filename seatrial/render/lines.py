@@ -35,8 +35,15 @@ def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
 
 
 def format_parameters(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
-    """Format a scenario's parameters, with values spelled as on the command line."""
-    return format_pairs(scenario.display_values(parameters))
+    """Format a scenario's parameters, with names and values spelled as on the command line."""
+    values = scenario.display_values(parameters)
+    return format_pairs({label_of(scenario, name): value for name, value in values.items()})
+
+
+def label_of(scenario: Scenario, name: str) -> str:
+    """Return the label of the parameter, or of the bound, with this name. Without one, return the name."""
+    labels = {parameter.name: parameter.label for parameter in scenario.parameters}
+    return labels.get(name.replace("_", "-")) or name
 
 
 def paragraph(text: str, first: str, rest: str | None = None, *, language: str = ENGLISH) -> list[str]:

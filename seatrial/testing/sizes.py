@@ -67,7 +67,8 @@ class Sizes:
     def size_of(self, drawn: Any) -> Size:
         """Return the size for a value of `strategy`."""
         self._check_names(drawn)
-        order = [parameter.name.replace("_", "-") for parameter in self.scenario.parameters]
+        spellings = (name for p in self.scenario.parameters for name in (p.name, p.label) if name)
+        order = [name.replace("_", "-") for name in spellings]
         names = sorted(drawn, key=lambda name: order.index(name.replace("_", "-")))
         for name in names:
             if not isinstance(drawn[name], int | str | None):

@@ -100,7 +100,7 @@ NODE = scenario_of(
         switch("proxy", "1: the node has a kube-proxy"),
         switch("scheduler", "1: the cluster has a scheduler"),
         switch("node-name", "1: the pod specifies its node (nodeName)", 0),
-        Parameter("deaths", "crashes of the control-plane host", 0),
+        Parameter("deaths", "crashes of the control-plane host", 0, label="host-failures"),
     ),
     *scenarios.RUNNING,
     article_properties.service_leads_to_pod,
@@ -127,7 +127,7 @@ HOSTS = scenario_of(
     (
         Parameter("control-planes", "control-plane hosts", 3, minimum=1),
         Parameter("members", "etcd members on dedicated hosts; 0: stacked", 0, maximum=7),
-        Parameter("deaths", "number of host failures", 2),
+        Parameter("deaths", "number of host failures", 2, label="host-failures"),
     ),
     article_properties.a_dead_host_takes_both,
     article_properties.a_dead_host_takes_one,
@@ -155,7 +155,7 @@ COPIES = scenario_of(
     _copies,
     (
         Parameter("members", "etcd members", 3, minimum=1, maximum=7),
-        Parameter("deaths", "number of host failures", 1),
+        Parameter("deaths", "number of host failures", 1, label="host-failures"),
         Parameter("revisions", "writes", 2, minimum=1, maximum=2),
     ),
     store.acknowledged_on_majority,

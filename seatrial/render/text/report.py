@@ -13,7 +13,7 @@ from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest
 from seatrial.render.language import ENGLISH, Glossed, localize
-from seatrial.render.lines import format_pairs, format_parameters, paragraph
+from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
@@ -142,7 +142,8 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
         probability = f"{result.collision_probability:.1g}"
         yield say("probability of a missed state (fingerprint collision): {}", probability)
     if result.bounds_reached:
-        yield say("bounds reached: {}", _names(result.bounds_reached))
+        bounds = (label_of(report.case.scenario, name) for name in result.bounds_reached)
+        yield say("bounds reached: {}", _names(bounds))
     varied = report.most_varied()
     if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
         field, values = varied[0], f"{varied[1]:,}"
@@ -180,12 +181,15 @@ def _rule_coverage(report: Report) -> Iterator[str]:
 
 def _deepening_lines(report: Report) -> Iterator[str]:
     """Describe the bounds covered by iterative deepening, if it was used."""
-    deepened, current = report.deepened, report.case.scenario.display_values(report.case.parameters)
+    scenario = report.case.scenario
+    deepened, current = report.deepened, scenario.display_values(report.case.parameters)
     if deepened is None:
         return
 
     def differences(values: Mapping[str, int | str | None]) -> str:
-        changed = {name: value for name, value in values.items() if value != current[name]}
+        changed = {
+            label_of(scenario, name): value for name, value in values.items() if value != current[name]
+        }
         return format_pairs(changed) or say("as above")
 
     clean = joined("; or ", map(differences, deepened.clean)) or say("nothing")
@@ -387,7 +391,7 @@ def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | Non
         return None
     current = scenario.display_values(report.case.parameters)
     tested = scenario.display_values(scenario.complete(test.parameters))
-    others = {parameter: value for parameter, value in tested.items() if value != current.get(parameter)}
+    others = {label_of(scenario, key): value for key, value in tested.items() if value != current.get(key)}
     if same_mutant and not others:
         return None
     settings = say("with {}", format_pairs(others)) if others else say("with the same parameters")
