@@ -1,0 +1,118 @@
+"""Follow the step-by-step pages literally, in an empty directory, as a reader would.
+
+`test_docs.py` reruns the ``console`` blocks, but only ``seatrial`` commands that succeed on unchanged files.
+Other programs, errors and commands after an edit are in ``shell-session`` blocks, which these tests run.
+"""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[1]
+DOCS = ROOT / "docs"
+
+BLOCK = re.compile(r"(?:`([\w/.]+)`:\n\n)?^```([\w-]+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
+"""Matches a code block, and the file that the sentence before it ends with."""
+
+COMMAND = re.compile(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
+
+
+def run(command, directory):
+    """Run a command. Packages are installed in the directory, without a package index."""
+    program, *arguments = shlex.split(command)
+    installed = directory.with_name("installed")
+    if program == "pip":
+        arguments += ["--no-index", "--no-build-isolation", "--target", str(installed)]
+    # With -P, a program sees the current directory only if it would when started by its own name.
+    module = [] if program == "python" else ["-P", "-m", program]
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST")} | {
+        "PYTHONPATH": os.pathsep.join([str(ROOT), str(installed)]),
+        "PYTHONUTF8": "1",
+        "PYTEST_ADDOPTS": "--hypothesis-seed=0",
+    }
+    return subprocess.run(
+        [sys.executable, *module, *arguments],
+        cwd=directory,
+        env=environment,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        encoding="utf-8",
+        check=False,
+    )
+
+
+def matches(shown, output):
+    """Return whether the output is as shown, where ``…`` is any text and line breaks may differ."""
+    parts = (re.escape(" ".join(part.split())) for part in shown.split("…"))
+    return re.fullmatch(".*".join(parts), " ".join(output.split())) is not None
+
+
+def apply_diff(diff, file):
+    old, new = ("".join(re.findall(rf"^[ {sign}](.*\n)", diff, re.MULTILINE)) for sign in "-+")
+    text = file.read_text(encoding="utf-8")
+    assert 1 == text.count(old)
+    file.write_text(text.replace(old, new), encoding="utf-8")
+
+
+def follow(page, directory, languages=("shell-session",)):
+    """Save, edit and run what the page says, in order. Return the exit code of each command."""
+    codes = []
+    for name, language, text in BLOCK.findall((DOCS / page).read_text(encoding="utf-8")):
+        if language in languages:
+            for command, shown in COMMAND.findall(text):
+                ran = run(command, directory)
+                assert matches(shown, ran.stdout), f"$ {command}\n{ran.stdout}"
+                codes.append(ran.returncode)
+        elif language == "diff":
+            apply_diff(text, directory / name)
+        elif name and language in {"python", "toml"}:
+            (directory / name).write_text(text, encoding="utf-8")
+    return codes
+
+
+@pytest.fixture
+def directory(tmp_path):
+    (tmp_path / "empty").mkdir()
+    return tmp_path / "empty"
+
+
+@pytest.mark.slow
+def test_the_walkthrough(directory):
+    """The bug is fuzzed, found, cited and drawn. After the fix, the search and the fuzz test pass."""
+    assert [1, 12, 0, 0, 0, 0, 0] == follow("start/walkthrough.md", directory, ("console", "shell-session"))
+    assert "node2 crashes and restarts" in (directory / "bug.svg").read_text(encoding="utf-8")
+    assert list(directory.glob("seatrial-traces/ST-*.json"))
+
+
+@pytest.mark.slow
+def test_writing_a_lesson(directory):
+    assert [0, 0] == follow("guides/teaching.md", directory)
+    assert "When is there no leader?" in (directory / "site/lesson-new-leader.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+def test_writing_a_plugin(directory):
+    pytest.importorskip("pip")
+    assert [0, 12, 0] == follow("development/plugins.md", directory)
+
+
+@pytest.mark.slow
+def test_the_errors_in_troubleshooting(directory):
+    assert [2, 2, 2] == follow("guides/troubleshooting.md", directory)
+
+
+@pytest.mark.slow
+def test_the_messages_quoted_in_troubleshooting_exist():
+    """Each message of four or more words that the page quotes is in the source."""
+    page = BLOCK.sub("", (DOCS / "guides/troubleshooting.md").read_text(encoding="utf-8"))
+    quoted = re.findall(r"`([^`\n]+)`", page)
+    messages = [text for text in quoted if len(text.split()) >= 4 and not re.search(r"--|=", text)]
+    source = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "seatrial").rglob("*.py"))
+    source = re.sub(r'"\s*\n\s*f?"', "", source)  # joins the lines of a string
+    assert len(messages) >= 5
+    assert [] == [message for message in messages if message not in source]
