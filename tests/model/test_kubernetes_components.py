@@ -160,22 +160,24 @@ def test_role_permissions(role: Role, allowed: set[str]) -> None:
         "heartbeat": Heartbeat(W1),
     }
     identity = Identity(client, role, W1)
-    assert allowed == {name for name, request in requests.items() if RULES.may(identity, request)}
+    assert allowed == {
+        name for name, request in requests.items() if RULES.authorize_request(identity, request)
+    }
 
 
 def test_unknown_client_is_anonymous_and_unauthorized() -> None:
     """This holds even if its name resembles that of a known client."""
     known = Identity(USER, Role.USER)
     rules = Kubernetes((known,))
-    assert rules.identity(USER) == known
-    stranger = rules.identity(ProcessId("user-2"))
+    assert rules.authenticate_client(USER) == known
+    stranger = rules.authenticate_client(ProcessId("user-2"))
     assert stranger == Identity(ProcessId("user-2"), Role.ANONYMOUS)
-    assert not rules.may(stranger, Create(UNBOUND))
+    assert not rules.authorize_request(stranger, Create(UNBOUND))
 
 
 def test_kubelet_cannot_report_for_another_node() -> None:
     identity = Identity(ProcessId("kubelet-w2"), Role.KUBELET, W2)
-    assert not RULES.may(identity, Report("a", 1, W1, ADDRESS))
+    assert not RULES.authorize_request(identity, Report("a", 1, W1, ADDRESS))
 
 
 def test_deleted_key_leaves_a_tombstone() -> None:

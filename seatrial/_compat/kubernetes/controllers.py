@@ -38,7 +38,7 @@ def _replica_set(rules: Kubernetes, view: View) -> Decision:
         names |= {entry.pod for entry in expected}
         name = next(name for number in range(1, len(names) + 2) if (name := f"p{number}") not in names)
         return expected | {Expected(name)}, (Create(Pod(name)),)
-    surplus = rules.surplus_pod(pods) if missing < 0 else None
+    surplus = rules.pod_to_delete(pods) if missing < 0 else None
     return expected, (() if surplus is None else (Delete(surplus.key, surplus.uid),))
 
 
@@ -46,7 +46,7 @@ def _node_lifecycle(rules: Kubernetes, view: View) -> Decision:
     leases = {lease.name: lease for lease in values_in(view.items, Lease)}
     previous = {lease.name: lease for lease in view.remembered if isinstance(lease, Lease)}
     nodes = values_in(view.items, Node)
-    silent = {name for name, lease in leases.items() if rules.is_silent(lease, previous.get(name))}
+    silent = {name for name, lease in leases.items() if rules.is_node_unreachable(lease, previous.get(name))}
     may_evict = rules.may_evict(len(silent), len(nodes))
     requests: list[Request] = []
     for node in nodes:

@@ -6,7 +6,7 @@ imported at that point, so the variant is imported only when it is needed.
 
 from collections.abc import Callable
 from functools import wraps
-from inspect import Parameter, signature
+from inspect import Parameter, isfunction, signature
 from types import ModuleType
 from typing import Any
 
@@ -36,7 +36,9 @@ def _is_released(variant: type | None) -> bool:
     """Return whether a variant replaces ``as_released=True``. That of ``kubernetes-two-leaders`` does."""
     from seatrial.model.kubernetes.variants import StandbyAfterLeaseLoss  # noqa: PLC0415  # see above
 
-    return variant is not None and issubclass(variant, StandbyAfterLeaseLoss)
+    if variant is None:
+        return False
+    return issubclass(variant, StandbyAfterLeaseLoss) or hasattr(variant, "_has_released_methods")
 
 
 def _add_argument(cls: Any, wrap: Callable[[Init], Init]) -> None:
@@ -86,10 +88,24 @@ def _rules_init(original: Init) -> Init:
 
 
 def _rules_class(cls: type, *, as_released: bool) -> type:
-    """Return a class of rules with or without the released controllers."""
-    from seatrial._compat.kubernetes.controllers import ReleasedControllers  # noqa: PLC0415  # see above
-    from seatrial.model.kubernetes.variants import with_variant  # noqa: PLC0415  # see above
+    """Return a class of rules with or without the released controllers, and with the layout of `cls`.
 
-    if as_released:
-        return with_variant(cls, ReleasedControllers)
-    return next(base for base in cls.__mro__ if not _is_released(base))
+    An instance can change only to a class of the same layout, which a second base may not preserve. So the
+    methods of the variant are copied.
+    """
+    from seatrial._compat.kubernetes.controllers import ReleasedControllers  # noqa: PLC0415  # see above
+
+    if not as_released:
+        return next(base for base in cls.__mro__ if not _is_released(base))
+    if _is_released(cls):
+        return cls
+    if issubclass(ReleasedControllers, cls):
+        return ReleasedControllers
+    methods = {
+        name: member
+        for base in reversed(ReleasedControllers.__mro__)
+        for name, member in vars(base).items()
+        if _is_released(base) and isfunction(member)
+    }
+    namespace = {"__slots__": (), "__module__": cls.__module__, "_has_released_methods": True, **methods}
+    return type(cls.__name__, (cls,), namespace)

@@ -62,7 +62,9 @@ class Kubernetes:
         return majority(members)
 
     @rule(cites="§5.4.1 of the Raft paper")
-    def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
+    def can_win_election(
+        self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int
+    ) -> bool:
         """A member is elected only if its log is at least as up to date as those of a majority.
 
         `position` and each of `voters` are the term and length of a log.
@@ -70,7 +72,7 @@ class Kubernetes:
         return sum(voter <= position for voter in voters) >= majority(members)
 
     @rule(cites="§8 of the Raft paper; etcd documentation, KV API guarantees")
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
+    def can_serve_linearizable_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
         """A linearizable read waits until the leader has no uncommitted write and reaches a majority.
 
         `has_tail` is true if it has an uncommitted write. `heard` is the number of members it reaches.
@@ -78,12 +80,12 @@ class Kubernetes:
         return not has_tail and heard >= majority(members)
 
     @rule(cites="§5.1 of the Raft paper: updated on stable storage before responding")
-    def is_kept_in_crash(self) -> bool:
+    def fsyncs_before_ack(self) -> bool:
         """A member writes to its disk before it counts towards a quorum."""
         return True
 
     @rule(cites="etcd documentation, Disaster recovery")
-    def restored(self, snapshot: Data, current: Data) -> Data:
+    def restore_snapshot(self, snapshot: Data, current: Data) -> Data:
         """A restore resets the data and the revision to the snapshot. Later writes are lost."""
         return snapshot
 
@@ -93,36 +95,36 @@ class Kubernetes:
         return not apiserver_runs
 
     @rule(cites=f"{DOCS}, Operating etcd clusters, Restoring: restart components that may have stale data")
-    def may_restore_beside(self, *, watcher_runs: bool) -> bool:
+    def may_restore_with_watcher(self, *, watcher_runs: bool) -> bool:
         """Watch clients are stopped before a restore, since they may have seen later revisions."""
         return not watcher_runs
 
     @rule(cites=f"{DOCS}, Options for highly available topology; kubernetes/kubernetes#72102")
-    def reaches_store(self, members_up: Sequence[bool]) -> bool:
+    def can_reach_etcd(self, members_up: Sequence[bool]) -> bool:
         """An API server is configured with all etcd endpoints and uses any that is up."""
         return any(members_up)
 
     @rule(cites=f"{DOCS}, Operating etcd clusters, Securing etcd")
-    def store_trusts(self, *, is_apiserver: bool) -> bool:
+    def etcd_accepts_client(self, *, is_apiserver: bool) -> bool:
         """Only API servers may send requests to etcd."""
         return is_apiserver
 
     # The API server
 
     @rule(cites=f"{DOCS}, Authenticating")
-    def identity(self, process: ProcessId) -> Identity:
+    def authenticate_client(self, process: ProcessId) -> Identity:
         """A client is identified by its certificate, and is anonymous without one."""
         anonymous = Identity(process, Role.ANONYMOUS)
         return next((known for known in self.identities if known.id == process), anonymous)
 
     @rule(cites=f"{DOCS}, Using RBAC and Node authorization")
-    def may(self, who: Identity, request: Request) -> bool:
+    def authorize_request(self, client: Identity, request: Request) -> bool:
         """A request is authorized by role. A kubelet may modify only its own node and pods."""
         if isinstance(request, Report | Ended | Heartbeat):
-            return who.role is Role.KUBELET and who.node == request.node
+            return client.role is Role.KUBELET and client.node == request.node
         if isinstance(request, Update) and isinstance(request.value, Lease):
-            return request.value.name == LEASE_OF.get(who.role)
-        return (type(request), kind_of(request)) in GRANTS[who.role]
+            return request.value.name == LEASE_OF.get(client.role)
+        return (type(request), kind_of(request)) in GRANTS[client.role]
 
     @rule(cites="Kubernetes API conventions, Concurrency control and consistency")
     def revision_matches(self, expected: int, actual: int) -> bool:
@@ -145,12 +147,12 @@ class Kubernetes:
         return uid == pod.uid
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Termination of pods, Forced pod termination")
-    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:
+    def deletes_immediately(self, pod: Pod, *, force: bool) -> bool:
         """A deleted pod stays in etcd until its kubelet confirms termination, unless force-deleted."""
         return force or pod.node is None
 
     @rule(cites="Kubernetes API concepts, Efficient detection of changes")
-    def is_news(self, revision: int, seen: int) -> bool:
+    def should_send_event(self, revision: int, seen: int) -> bool:
         """A watch sends the events after the revision that the client has seen."""
         return revision > seen
 
@@ -162,12 +164,12 @@ class Kubernetes:
         return pod.node == node and not pod.deleting
 
     @rule(cites="kubernetes/kubernetes, kubelet admission: OutOfcpu, OutOfpods")
-    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:
+    def can_admit_pod(self, sandboxes: Sandboxes, capacity: int) -> bool:
         """A kubelet admits a pod only if its node has free capacity."""
         return len(sandboxes) < capacity
 
     @rule(cites="kubernetes/kubernetes#59848")
-    def trusts_listing(self, revision: int, seen: int, *, is_cached: bool) -> bool:
+    def accepts_list_response(self, revision: int, seen: int, *, is_cached: bool) -> bool:
         """A kubelet rejects a cached list that is older than its last list, or its first after a restart.
 
         `seen` is the highest revision that it has seen since it started, or 0.
@@ -175,7 +177,7 @@ class Kubernetes:
         return not is_cached or 0 < seen <= revision
 
     @rule(cites=f"{DOCS}, Cluster networking: non-overlapping IP addresses; kubernetes/kubernetes#21458")
-    def range_of(self, node: NodeName) -> tuple[Address, ...]:
+    def pod_cidr(self, node: NodeName) -> tuple[Address, ...]:
         """Each node has its own pod CIDR, and the ranges do not overlap."""
         return addresses_of(node, self.addresses)
 
@@ -183,20 +185,20 @@ class Kubernetes:
     def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:
         """An address can be reused only after its sandbox has terminated."""
         taken = {sandbox.address for sandbox in sandboxes}
-        return tuple(address for address in self.range_of(node) if address not in taken)
+        return tuple(address for address in self.pod_cidr(node) if address not in taken)
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Termination of pods")
-    def has_ended(self, pod: Pod, sandboxes: Sandboxes) -> bool:
+    def is_pod_terminated(self, pod: Pod, sandboxes: Sandboxes) -> bool:
         """A kubelet reports a pod as terminated only after its sandbox is gone."""
         return all((sandbox.pod, sandbox.uid) != (pod.name, pod.uid) for sandbox in sandboxes)
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Container restart policy")
-    def restarts(self, state: State) -> bool:
+    def should_restart_container(self, state: State) -> bool:
         """A kubelet restarts failed containers, even if no API server is reachable."""
         return state is State.FAILED
 
     @rule(cites=f"{DOCS}, Troubleshooting clusters, API server VM shutdown")
-    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:
+    def sandboxes_when_disconnected(self, sandboxes: Sandboxes) -> Sandboxes:
         """Pods keep running when no API server is reachable."""
         return sandboxes
 
@@ -211,22 +213,22 @@ class Kubernetes:
         return bound < node.capacity and not node.tainted
 
     @rule(cites="kubernetes/kubernetes, scheduler cache: assumed pods")
-    def room_taken(self, bound: int, assumed: int) -> int:
+    def requested_capacity(self, bound: int, assumed: int) -> int:
         """A scheduler counts assumed pods, which it has bound but not yet observed, against capacity."""
         return bound + assumed
 
     # Leader election
 
     @rule(cites="client-go, tools/leaderelection")
-    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:
+    def can_acquire_lease(self, lease: Lease | None, seen: Lease | None) -> bool:
         """A lease can be acquired if it has no holder or was not renewed since it was last observed."""
         return lease is None or lease == seen
 
     @rule(cites="client-go, tools/leaderelection")
-    def leads(self, lease: Lease | None, me: ProcessId) -> bool:
+    def holds_leader_lease(self, lease: Lease | None, candidate: ProcessId) -> bool:
         """A component acts as the leader if it held the lease in its latest list response."""
         return lease is not None and (
-            lease.holder == me or (self.shares_leases and lease.is_held_on_host_of(me))
+            lease.holder == candidate or (self.shares_leases and lease.is_held_on_host_of(candidate))
         )
 
     @rule(cites="kubernetes/kubernetes, kube-scheduler and kube-controller-manager: OnStoppedLeading")
@@ -242,7 +244,7 @@ class Kubernetes:
         return self.replicas - sum(not pod.deleting for pod in pods) - expected
 
     @rule(cites=f"{DOCS}, ReplicaSet, Scaling a ReplicaSet; kubernetes/kubernetes, ActivePodsWithRanks")
-    def surplus_pod(self, pods: Iterable[Pod]) -> Pod | None:
+    def pod_to_delete(self, pods: Iterable[Pod]) -> Pod | None:
         """A ReplicaSet deletes unscheduled pods first, then pending ones, then those that are not ready.
 
         Among equals it prefers the node with the most replicas, and then the newest pod.
@@ -256,12 +258,12 @@ class Kubernetes:
         return max(active, key=rank, default=None)
 
     @rule(cites="kubernetes/kubernetes, ReplicaSet controller: ExpectDeletions")
-    def awaits_deletion(self) -> bool:
+    def expects_deletions(self) -> bool:
         """A ReplicaSet that has asked to delete a pod chooses no other until it observes the deletion."""
         return True
 
     @rule(cites=f"{DOCS}, Nodes, Heartbeats: node-monitor-grace-period")
-    def is_silent(self, lease: Lease, seen: Lease | None) -> bool:
+    def is_node_unreachable(self, lease: Lease, seen: Lease | None) -> bool:
         """A node is unreachable if its lease was not renewed since the controller last observed it."""
         return seen is not None and lease.renewals == seen.renewals
 
@@ -279,12 +281,12 @@ class Kubernetes:
         return not node.excluded
 
     @rule(cites=f"{DOCS}, Nodes, Rate limits on eviction; kubernetes/kubernetes#105617")
-    def may_evict(self, silent: int, nodes: int) -> bool:
+    def may_evict(self, not_ready: int, nodes: int) -> bool:
         """No pod is evicted if all nodes are unreachable, since the controller may be partitioned.
 
-        Of the `nodes` that count, in all zones, `silent` are not Ready.
+        Of the `nodes` that count, in all zones, `not_ready` are not Ready.
         """
-        return silent < nodes
+        return not_ready < nodes
 
     @rule(cites=f"{NODE_LIFECYCLE}: ComputeZoneState, ReducedQPSFunc")
     def zone_evicts(self, not_ready: int, nodes: int) -> bool:
@@ -296,44 +298,46 @@ class Kubernetes:
         return not is_partly_disrupted or nodes > LARGE_ZONE
 
     @rule(cites=f"{NODE_LIFECYCLE}: handleDisruption")
-    def spares(self, node: Node) -> bool:
+    def should_remove_no_execute(self, node: Node) -> bool:
         """When the last node becomes unreachable, the NoExecute taints are removed. NoSchedule stays."""
         return node.no_execute
 
     @rule(cites=f"{DOCS}, Force delete StatefulSet pods; kubernetes/kubernetes#54368, PR#35235")
-    def evicts_by_force(self) -> bool:
+    def force_deletes_pods(self) -> bool:
         """A pod on an unreachable node is marked for deletion, not force-deleted."""
         return False
 
     @rule(cites=f"{DOCS}, Service, EndpointSlices")
-    def backs_service(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
+    def is_ready_endpoint(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
         """A Service routes to running pods that are neither terminating nor on an unreachable node."""
         return pod.address is not None and not pod.deleting and pod.node not in tainted
 
     # The proxy and the load balancer
 
     @rule(cites=f"{DOCS}, Virtual IPs and service proxies")
-    def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:
+    def sync_proxy_rules(
+        self, endpoints: frozenset[Address], backends: frozenset[Address]
+    ) -> frozenset[Address]:
         """kube-proxy replaces its rules with the latest endpoints.
 
-        `told` holds the addresses just received, and `backends` those in the current rules.
+        `endpoints` holds the addresses just received, and `backends` those in the current rules.
         """
-        return told
+        return endpoints
 
     @rule(cites=f"{DOCS}, Virtual IPs and service proxies; kubernetes/kubernetes#28674, #67875")
-    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:
+    def backends_when_disconnected(self, backends: frozenset[Address]) -> frozenset[Address]:
         """kube-proxy keeps its rules, even stale ones, while no API server is reachable."""
         return backends
 
     @rule(cites=f"{DOCS}, Kubernetes API health endpoints; kubernetes/kubernetes#99602")
-    def passes_check(self, *, is_up: bool, answers: bool) -> bool:
+    def passes_health_check(self, *, is_up: bool, answers: bool) -> bool:
         """An API server passes a health check only if it responds. An open port is not enough."""
         return is_up and answers
 
     @rule(
         cites=f"{DOCS}, Creating highly available clusters with kubeadm; kubernetes/kubernetes#44557, #48638"
     )
-    def backend_for(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
+    def select_backend(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
         """The load balancer forwards to an API server that passed its health check."""
         return pool[0] if pool else None
 

@@ -26,7 +26,7 @@ def _is_api_endpoint(process: ProcessId) -> bool:
 
 
 @always(Shape.MESSAGE, Payload, cites="Kubernetes documentation, Components")
-def apiserver_between(message: Message) -> PropertyResult:
+def all_traffic_via_apiserver(message: Message) -> PropertyResult:
     """Every control-plane message is sent to or by an API server.
 
     A client's attempt to contact etcd directly is not a violation, but a response from etcd is.
@@ -38,7 +38,7 @@ def apiserver_between(message: Message) -> PropertyResult:
 
 
 def is_entitled(user: User, request: Request) -> bool:
-    """Return whether a request should be authorized, independently of the rule `Kubernetes.may`.
+    """Return whether a request should be authorized, without `Kubernetes.authorize_request`.
 
     A kubelet may send only status updates and heartbeats for its own node. Other clients may send the rest.
     """
@@ -58,7 +58,7 @@ def unauthorised_is_refused(user: User) -> PropertyResult:
 
 
 @always(Shape.ONE, Store, cites="Kubernetes documentation, Using Node authorization")
-def address_of_own_node(store: Store) -> PropertyResult:
+def pod_ip_in_node_cidr(store: Store) -> PropertyResult:
     """The stored address of a pod is in the range of its node."""
     for member in store.members:
         for pod in member.data.values(Pod):
@@ -73,7 +73,7 @@ def address_of_own_node(store: Store) -> PropertyResult:
 
 
 @each_step(Store, cites="Kubernetes documentation, Authorization")
-def nothing_is_deleted(before: Store, after: Store) -> PropertyResult:
+def no_unauthorized_deletion(before: Store, after: Store) -> PropertyResult:
     """No pod is deleted without an authorized request."""
     remaining = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
     deleted = [pod for pod in before.members[0].data.values(Pod) if (pod.name, pod.uid) not in remaining]

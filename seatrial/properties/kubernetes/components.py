@@ -18,7 +18,7 @@ def lease_is_taken_when_expired(component: Component) -> PropertyResult:
 
 
 @always(Shape.ONE, Component, cites="client-go, tools/leaderelection")
-def leads_by_the_lease(component: Component) -> PropertyResult:
+def leader_holds_lease(component: Component) -> PropertyResult:
     """A component that acts as the leader held the lease in its latest list response."""
     memory = component.memory
     if not component.elects or memory is None or not memory.leads:
@@ -30,7 +30,7 @@ def leads_by_the_lease(component: Component) -> PropertyResult:
 
 
 @always(Shape.ONE, Component, cites="kubernetes/kubernetes, kube-scheduler: OnStoppedLeading")
-def standby_starts_afresh(component: Component) -> PropertyResult:
+def standby_has_no_stale_state(component: Component) -> PropertyResult:
     """A component on standby remembers nothing from an earlier term as the leader."""
     memory = component.memory
     if memory is None or memory.leads or not memory.remembered:
@@ -39,14 +39,14 @@ def standby_starts_afresh(component: Component) -> PropertyResult:
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Nodes, Heartbeats")
-def suspicion_has_a_reason(component: Component) -> PropertyResult:
+def taint_requires_missed_heartbeat(component: Component) -> PropertyResult:
     """A node is tainted and its pods are evicted only after it misses a heartbeat."""
     request = _unjustified(component, "taint") or _unjustified(component, "evict")
     return say("{} asks to {}, but the node is not silent", component.id, request) if request else None
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Service, EndpointSlices")
-def service_is_of_the_living(component: Component) -> PropertyResult:
+def endpoints_are_ready(component: Component) -> PropertyResult:
     """A Service routes only to running pods that are not terminating."""
     request = _unjustified(component, "serve")
     return (

@@ -56,7 +56,7 @@ def explain_stall(prop: str, states: Locals) -> str | None:
             return explain_outage(view) or _unstarted_pod(view)
         case "failed-containers-are-restarted":
             return _failed_container(view)
-        case "marked-pods-end":
+        case "terminating-pods-stop":
             return _terminating_pod(view)
         case "dead-backends-are-dropped":
             return _stale_route(view, states)

@@ -71,7 +71,7 @@ def terminating_pod_runs(states: tuple[Any, ...]) -> GoalResult:
     cites="Kubernetes documentation, Pod lifecycle, Termination of pods",
     projection=stored_and_running_pods,
 )
-def marked_pods_end(states: tuple[Any, ...]) -> GoalResult:
+def terminating_pods_stop(states: tuple[Any, ...]) -> GoalResult:
     """A pod that is marked for deletion eventually terminates."""
     return terminating_pod_runs(states)
 

@@ -52,7 +52,7 @@ def object_acknowledged(apiserver: RaftApiserver) -> PropertyResult:
 
 
 @sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", projection=disks_and_apiserver)
-def object_committed_unheard(states: tuple[Any, ...]) -> PropertyResult:
+def object_committed_before_ack(states: tuple[Any, ...]) -> PropertyResult:
     """An object is committed but not yet acknowledged by the API server."""
     acknowledged = {
         value for state in states if isinstance(state, RaftApiserver) for value in state.acknowledged
@@ -84,7 +84,7 @@ ON_RAFT = Scenario(
             "objects that the user creates",
             1,
             maximum=MAX_SIZE,
-            enables=("object-acknowledged", "object-committed-unheard"),
+            enables=("object-acknowledged", "object-committed-before-ack"),
         ),
         Parameter("crashes", "crashes of members", 1),
         Parameter("in-flight", "messages in flight at once", 2, minimum=1),
@@ -97,7 +97,7 @@ ON_RAFT = Scenario(
         raft_safety.leader_completeness,
         raft_safety.state_machine_safety,
         object_acknowledged,
-        object_committed_unheard,
+        object_committed_before_ack,
     ),
     mutation_tests=(mutation_test(AckBeforeFsync, acknowledged_on_majority_of_disks, {}),),
     protocol=Raft,

@@ -58,15 +58,20 @@ ENABLES = {
     "down": ("host-died", "stuck-on-dead-apiserver", "return"),
     "cuts": (
         "unacknowledged-write-lost",
-        "leader-is-unaware",
+        "stale-leader-exists",
         "deposed-leader-answers",
         "dead-backend-kept",
         "elect",
     ),
     "crashes": ("restore-loses-write", "revision-rewinds"),
     "failures": ("container-restarted", "failed-containers-are-restarted"),
-    "give-ups": ("unknown-write-applied", "stuck-on-dead-apiserver", "retry-succeeds", "retry-finds-it-done"),
-    "kubelets": ("pod-runs", "pods-have-addresses", "node-within-capacity", "silence-stops-nothing"),
+    "give-ups": (
+        "unknown-write-applied",
+        "stuck-on-dead-apiserver",
+        "retry-succeeds",
+        "retry-already-exists",
+    ),
+    "kubelets": ("pod-runs", "pods-have-addresses", "node-within-capacity", "pods-survive-disconnection"),
     "checks": ("retry-succeeds", "admit"),
 }
 """The witnesses, properties and action kinds that may go unexercised when a parameter is 0."""
@@ -154,7 +159,7 @@ def scenario(
         ),
         build=build,
         spec=spec,
-        properties=(access.apiserver_between, *properties),
+        properties=(access.all_traffic_via_apiserver, *properties),
         liveness=liveness,
         mutation_tests=tuple(
             MutationTest(MUTANTS[mutant], prop.name, *options) for mutant, prop, *options in mutation_tests

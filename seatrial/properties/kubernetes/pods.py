@@ -116,7 +116,7 @@ def unbound_never_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
     cites="Kubernetes documentation, Termination of pods; kubernetes/kubernetes#25169",
     projection=stored_and_running_pods,
 )
-def nothing_is_left_behind(states: tuple[ProcessState, ...]) -> PropertyResult:
+def no_orphaned_pods(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Every running pod stays in etcd until its kubelet confirms termination."""
     stores = [state for state in states if isinstance(state, Store)]
     stored = {
@@ -132,7 +132,7 @@ def nothing_is_left_behind(states: tuple[ProcessState, ...]) -> PropertyResult:
 
 
 @always(Shape.ONE, Store, cites="Kubernetes documentation, ReplicaSet; kubernetes/kubernetes#129795")
-def never_more_than_wanted(store: Store) -> PropertyResult:
+def no_excess_replicas(store: Store) -> PropertyResult:
     """A ReplicaSet with one desired replica never has two non-terminating pods."""
     for member in store.members:
         active = [pod.name for pod in member.data.values(Pod) if not pod.deleting]
@@ -149,7 +149,7 @@ def one_replica_stays(store: Store) -> PropertyResult:
 
 
 @each_step(Store, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
-def waiting_goes_before_running(before: Store, after: Store) -> PropertyResult:
+def pending_deleted_before_running(before: Store, after: Store) -> PropertyResult:
     """A ReplicaSet scales down by deleting pending pods before running ones."""
     active = [pod for pod in before.members[0].data.values(Pod) if not pod.deleting]
     remaining = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
@@ -161,7 +161,7 @@ def waiting_goes_before_running(before: Store, after: Store) -> PropertyResult:
 
 
 @each_step(Kubelet, cites="Kubernetes documentation, Troubleshooting clusters")
-def silence_stops_nothing(before: Kubelet, after: Kubelet) -> PropertyResult:
+def pods_survive_disconnection(before: Kubelet, after: Kubelet) -> PropertyResult:
     """A kubelet never stops a pod because the API servers are unreachable."""
     if before.memory is None or after.memory is None or before.memory != after.memory:
         return None

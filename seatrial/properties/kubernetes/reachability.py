@@ -113,7 +113,7 @@ def evicted_pod_removed(before: Store, after: Store) -> PropertyResult:
 @sometimes(
     Shape.ALL, ProcessState, cites="Kubernetes documentation, Nodes", projection=stored_and_running_pods
 )
-def evicted_pod_runs_on(states: tuple[ProcessState, ...]) -> PropertyResult:
+def evicted_pod_still_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
     """An evicted pod still runs on its unreachable node while its replacement runs elsewhere."""
     evicted = {
         (pod.name, pod.uid)

@@ -1,6 +1,6 @@
 """The built-in Kubernetes scenarios, each with its default bounds, properties and mutation tests.
 
-`scenario` prepends `access.apiserver_between`, so ``properties[1:]`` are the properties listed here.
+`scenario` prepends `access.all_traffic_via_apiserver`, so ``properties[1:]`` are the properties listed here.
 """
 
 from seatrial.core.scenario import Scenario
@@ -38,7 +38,7 @@ PARTITION = scenario(
     "An etcd member, possibly the leader, is partitioned from its peers while a user writes and reads.",
     clusters.partition,
     {"members": 3, "revisions": 2, "deaths": 0, "cuts": 1, "give-ups": 2},
-    (*WRITES.properties[1:], store.leader_is_unaware),
+    (*WRITES.properties[1:], store.stale_leader_exists),
     ("read-without-quorum", store.quorum_read_is_current, {}),
     never=("turn-away",),
 )
@@ -52,7 +52,7 @@ DEPOSED = scenario(
         store.acknowledged_survives,
         store.quorum_read_is_current,
         store.write_acknowledged,
-        store.leader_is_unaware,
+        store.stale_leader_exists,
         store.deposed_leader_answers,
     ),
     ("read-without-quorum", store.quorum_read_is_current, {}),
@@ -70,7 +70,7 @@ RETRY = scenario(
         store.write_acknowledged,
         store.unknown_write_applied,
         store.unacknowledged_write_lost,
-        store.retry_finds_it_done,
+        store.retry_already_exists,
     ),
     ("create-over", store.created_once, {}),
     never=("turn-away",),
@@ -82,17 +82,17 @@ RESTORE = scenario(
     clusters.restore,
     {"revisions": 3, "crashes": 1},
     (
-        store.cache_misses_nothing,
-        store.nobody_waits_for_the_past,
+        store.watch_cache_is_consistent,
+        store.no_watcher_ahead_of_etcd,
         store.restore_is_exact,
         store.write_acknowledged,
         store.restore_loses_write,
         store.revision_rewinds,
     ),
-    ("restore-under-apiservers", store.cache_misses_nothing, {}),
-    ("restore-under-kubelets", store.nobody_waits_for_the_past, {}),
+    ("restore-under-apiservers", store.watch_cache_is_consistent, {}),
+    ("restore-under-kubelets", store.no_watcher_ahead_of_etcd, {}),
     ("restore-keeps-later-writes", store.restore_is_exact, {}),
-    ("watch-skips-one", store.cache_misses_nothing, {}),
+    ("watch-skips-one", store.watch_cache_is_consistent, {}),
     never=("turn-away",),
 )
 
@@ -103,14 +103,14 @@ INTRUDER = scenario(
     {"revisions": 5, "give-ups": 3},
     (
         access.unauthorised_is_refused,
-        access.address_of_own_node,
-        access.nothing_is_deleted,
+        access.pod_ip_in_node_cidr,
+        access.no_unauthorized_deletion,
         access.request_refused,
         access.request_allowed,
     ),
-    ("no-authoriser", access.address_of_own_node, {}),
+    ("no-authoriser", access.pod_ip_in_node_cidr, {}),
     ("one-certificate-for-all", access.unauthorised_is_refused, {}),
-    ("store-open-to-all", access.apiserver_between, {}),
+    ("store-open-to-all", access.all_traffic_via_apiserver, {}),
     never=("start", "end"),
 )
 
@@ -122,7 +122,7 @@ RUNNING = (
     pods.node_within_capacity,
     pods.bound_once,
     pods.unbound_never_runs,
-    pods.silence_stops_nothing,
+    pods.pods_survive_disconnection,
 )
 """The safety properties shared by all scenarios that run pods."""
 
@@ -140,7 +140,7 @@ ONE_CONTROL_PLANE = scenario(
         witnesses.container_restarted,
         witnesses.static_pod_runs,
     ),
-    ("stop-when-cut-off", pods.silence_stops_nothing, {}),
+    ("stop-when-cut-off", pods.pods_survive_disconnection, {}),
     never=("turn-away", "end", "lose-contact"),
 )
 
@@ -155,7 +155,7 @@ NO_CONTROL_PLANE = scenario(
     never=(
         "pod-bound",
         "pod-replaced",
-        "apiserver-between",
+        "all-traffic-via-apiserver",
         "bound-once",
         "deliver",
         "admit",
@@ -192,14 +192,14 @@ LEADERS = scenario(
         pods.bound_once,
         store.no_update_is_lost,
         components.lease_is_taken_when_expired,
-        components.leads_by_the_lease,
+        components.leader_holds_lease,
         witnesses.pod_bound,
         witnesses.two_component_leaders,
     ),
     ("bind-without-precondition", pods.bound_once, {}),
     ("last-write-wins", store.no_update_is_lost, {}),
     ("take-lease-at-once", components.lease_is_taken_when_expired, {}),
-    ("lead-without-lease", components.leads_by_the_lease, {}),
+    ("lead-without-lease", components.leader_holds_lease, {}),
     never=("turn-away",),
 )
 
@@ -211,12 +211,12 @@ LOST_LEASE = scenario(
     (
         pods.bound_once,
         components.lease_is_taken_when_expired,
-        components.leads_by_the_lease,
-        components.standby_starts_afresh,
+        components.leader_holds_lease,
+        components.standby_has_no_stale_state,
         witnesses.pod_bound,
         witnesses.deposed_leader_exits,
     ),
-    ("outlive-the-lease", components.standby_starts_afresh, {}),
+    ("outlive-the-lease", components.standby_has_no_stale_state, {}),
     never=("turn-away",),
 )
 
@@ -247,11 +247,11 @@ STATEFUL = scenario(
     "A StatefulSet pod moves to another node while a kubelet crashes and a watch cache is stale.",
     clusters.stateful,
     {"revisions": 6, "crashes": 1},
-    (*RUNNING, pods.nothing_is_left_behind, witnesses.pod_bound, witnesses.pod_runs, witnesses.pod_replaced),
+    (*RUNNING, pods.no_orphaned_pods, witnesses.pod_bound, witnesses.pod_runs, witnesses.pod_replaced),
     ("trust-cache-after-restart", pods.at_most_one, {}, {"watch": 0.2, "crash": 0.1}),
     ("remove-without-kubelet", pods.at_most_one, {}),
     ("report-end-early", pods.at_most_one, {}, {"end": 0.1, "submit": 0.1}),
-    ("create-over", pods.nothing_is_left_behind, {"revisions": 7, "crashes": 0}),
+    ("create-over", pods.no_orphaned_pods, {"revisions": 7, "crashes": 0}),
     never=("turn-away",),
 )
 
@@ -294,18 +294,18 @@ SILENT_NODE = scenario(
     {"revisions": 7, "cuts": 1},
     (
         *RUNNING,
-        components.suspicion_has_a_reason,
-        pods.never_more_than_wanted,
+        components.taint_requires_missed_heartbeat,
+        pods.no_excess_replicas,
         witnesses.node_tainted,
         witnesses.pod_evicted,
         witnesses.pod_replaced,
         witnesses.pod_bound,
         witnesses.pod_runs,
-        witnesses.evicted_pod_runs_on,
+        witnesses.evicted_pod_still_runs,
         witnesses.evicted_pod_removed,
     ),
-    ("suspect-at-first-sight", components.suspicion_has_a_reason, {}),
-    ("forget-expected", pods.never_more_than_wanted, {}, {"list": 4, "deliver": 4, "admit": 0.5}),
+    ("suspect-at-first-sight", components.taint_requires_missed_heartbeat, {}),
+    ("forget-expected", pods.no_excess_replicas, {}, {"list": 4, "deliver": 4, "admit": 0.5}),
     never=("turn-away", "lose-contact"),
 )
 
@@ -325,13 +325,13 @@ SURPLUS = scenario(
     {"revisions": 8},
     (
         *RUNNING,
-        pods.waiting_goes_before_running,
-        pods.nothing_is_left_behind,
+        pods.pending_deleted_before_running,
+        pods.no_orphaned_pods,
         witnesses.pod_bound,
         witnesses.pod_runs,
         witnesses.surplus_removed,
     ),
-    ("delete-the-oldest", pods.waiting_goes_before_running, {}),
+    ("delete-the-oldest", pods.pending_deleted_before_running, {}),
     never=("turn-away",),
 )
 
@@ -341,7 +341,7 @@ OLDER_PENDING = scenario(
     clusters.older_pending,
     {"revisions": 8},
     (*SURPLUS.properties[1:], pods.one_replica_stays),
-    ("delete-the-newest", pods.waiting_goes_before_running, {}),
+    ("delete-the-newest", pods.pending_deleted_before_running, {}),
     ("forget-deletion", pods.one_replica_stays, {}),
     never=("turn-away",),
 )
@@ -357,7 +357,7 @@ ALL_SILENT = scenario(
     ("keep-no-execute", pods.nothing_is_evicted, {"tainted": 1}),
     never=(
         "bound-once",
-        "silence-stops-nothing",
+        "pods-survive-disconnection",
         "nothing-is-untainted",  # this and admit do not occur in a checkpoint of release 0.1
         "admit",
         "turn-away",
@@ -385,7 +385,7 @@ STAGGERED_SILENCE = scenario(
     clusters.staggered_silence,
     {"revisions": 8},
     (
-        components.suspicion_has_a_reason,
+        components.taint_requires_missed_heartbeat,
         witnesses.pod_evicted,
         witnesses.no_execute_removed,
         witnesses.no_execute_outlasts_disruption,
@@ -400,7 +400,7 @@ ADDRESSES = scenario(
     {"revisions": 12, "requests": 2},
     (
         *RUNNING,
-        pods.nothing_is_left_behind,
+        pods.no_orphaned_pods,
         witnesses.pod_bound,
         witnesses.pod_runs,
         witnesses.pod_replaced,
@@ -408,12 +408,12 @@ ADDRESSES = scenario(
     ("reuse-address-early", pods.addresses_unique, {}),
     (
         "take-name-for-pod",
-        pods.nothing_is_left_behind,
+        pods.no_orphaned_pods,
         {},
         {"admit": 0.3, "turn-away": 0.3, "list": 3.0, "start": 0.3, "end": 0.1},
     ),
-    ("keep-what-is-marked", liveness.marked_pods_end, {"requests": 1, "revisions": 7}),
-    liveness=(liveness.marked_pods_end,),
+    ("keep-what-is-marked", liveness.terminating_pods_stop, {"requests": 1, "revisions": 7}),
+    liveness=(liveness.terminating_pods_stop,),
     never=("turn-away",),
 )
 
@@ -424,20 +424,20 @@ PROXY = scenario(
     {"revisions": 8, "cuts": 1, "requests": 2},
     (
         traffic.proxy_keeps_its_rules,
-        components.service_is_of_the_living,
+        components.endpoints_are_ready,
         traffic.dead_backend_kept,
         traffic.dead_backend_dropped,
     ),
     ("proxy-flushes", traffic.proxy_keeps_its_rules, {}),
     ("keep-old-backends", liveness.dead_backends_are_dropped, {}),
-    ("serve-from-the-ending", components.service_is_of_the_living, {}),
+    ("serve-from-the-ending", components.endpoints_are_ready, {}),
     liveness=(liveness.dead_backends_are_dropped,),
     never=("turn-away", "start", "lose-contact"),
 )
 
 BALANCER_PROPERTIES = (
-    traffic.check_tells_the_truth,
-    traffic.forwards_to_the_living,
+    traffic.health_check_is_accurate,
+    traffic.forwards_only_to_healthy,
     traffic.stuck_on_dead_apiserver,
     traffic.retry_succeeds,
 )
@@ -457,8 +457,8 @@ BALANCER = scenario(
     clusters.balancer,
     {"revisions": 1, "give-ups": 3, "requests": 3, "down": 1, "checks": 1, "hangs": 1},
     BALANCER_PROPERTIES,
-    ("check-the-port", traffic.check_tells_the_truth, {}),
-    ("stick-to-last", traffic.forwards_to_the_living, {}),
+    ("check-the-port", traffic.health_check_is_accurate, {}),
+    ("stick-to-last", traffic.forwards_only_to_healthy, {}),
     never=("turn-away",),
 )
 

@@ -130,7 +130,7 @@ def created_once(user: User) -> PropertyResult:
     cites="kubernetes/kubernetes#107457, #95958, #118501; etcd#16028",
     projection=store_and_caches,
 )
-def cache_misses_nothing(states: tuple[ProcessState, ...]) -> PropertyResult:
+def watch_cache_is_consistent(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A watch cache at or beyond etcd's revision has the same contents as etcd."""
     stores = [state for state in states if isinstance(state, Store)]
     for store in stores:
@@ -155,7 +155,7 @@ def cache_misses_nothing(states: tuple[ProcessState, ...]) -> PropertyResult:
     cites="Kubernetes documentation, Operating etcd clusters, Restoring",
     projection=store_and_watchers,
 )
-def nobody_waits_for_the_past(states: tuple[ProcessState, ...]) -> PropertyResult:
+def no_watcher_ahead_of_etcd(states: tuple[ProcessState, ...]) -> PropertyResult:
     """No kubelet has seen a revision beyond etcd's, which would make it ignore new events."""
     for store in states:
         for state in states:
@@ -237,7 +237,7 @@ def serializable_read_is_stale(user: User) -> PropertyResult:
 
 
 @sometimes(Shape.ONE, Store, cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741")
-def leader_is_unaware(store: Store) -> PropertyResult:
+def stale_leader_exists(store: Store) -> PropertyResult:
     """A partitioned member still acts as the leader after another has been elected."""
     return say("{} does not know that {} leads", min(store.unaware), store.leader) if store.unaware else None
 
@@ -269,7 +269,7 @@ def deposed_leader_answers(states: tuple[ProcessState, ...]) -> PropertyResult:
 
 
 @sometimes(Shape.ONE, User, cites="Kubernetes documentation, Object names and IDs")
-def retry_finds_it_done(user: User) -> PropertyResult:
+def retry_already_exists(user: User) -> PropertyResult:
     """A retry is rejected because the request that timed out had succeeded."""
     for index, (request, result) in enumerate(user.outcomes):
         if result is Result.REFUSED and (request, Result.UNKNOWN) in user.outcomes[:index]:

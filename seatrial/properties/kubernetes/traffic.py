@@ -53,7 +53,7 @@ def proxy_keeps_its_rules(before: Proxy, after: Proxy) -> PropertyResult:
 
 
 @always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#99602")
-def check_tells_the_truth(balancer: Balancer) -> PropertyResult:
+def health_check_is_accurate(balancer: Balancer) -> PropertyResult:
     """An API server that passes a health check is responsive."""
     if not balancer.fooled_by:
         return None
@@ -61,7 +61,7 @@ def check_tells_the_truth(balancer: Balancer) -> PropertyResult:
 
 
 @always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#44557, #48638")
-def forwards_to_the_living(balancer: Balancer) -> PropertyResult:
+def forwards_only_to_healthy(balancer: Balancer) -> PropertyResult:
     """The load balancer never forwards to an API server that failed its last health check."""
     if not balancer.astray:
         return None

@@ -1,7 +1,7 @@
 """RBAC permissions: the verbs and resource kinds granted to each role.
 
-As in Kubernetes, each controller has its own role. `Kubernetes.may` checks the permissions that depend on a
-node or an object name.
+As in Kubernetes, each controller has its own role. `Kubernetes.authorize_request` checks the permissions that
+depend on a node or an object name.
 """
 
 from collections.abc import Mapping

@@ -118,20 +118,20 @@ def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | N
 
 
 def on_probe(rules: Kubernetes, apiserver: Apiserver, event: Probe) -> Outcome | None:
-    passed = rules.passes_check(is_up=apiserver.is_up, answers=apiserver.answers)
+    passed = rules.passes_health_check(is_up=apiserver.is_up, answers=apiserver.answers)
     return Outcome(apiserver) if (passed, apiserver.answers) == (event.passed, event.answers) else None
 
 
 def _is_allowed(rules: Kubernetes, message: Message) -> bool:
     payload = message.payload
     assert isinstance(payload, Ask)
-    return rules.may(rules.identity(payload.client), payload.request)
+    return rules.authorize_request(rules.authenticate_client(payload.client), payload.request)
 
 
 def _apply_events(rules: Kubernetes, cache: Data, current: Data) -> Data:
     """Apply watch events to the cache. A deletion is an item whose value is None."""
     changed: frozenset[Item] = frozenset(
-        item for item in current.items if rules.is_news(item.revision, cache.revision)
+        item for item in current.items if rules.should_send_event(item.revision, cache.revision)
     )
     if not changed:
         return cache

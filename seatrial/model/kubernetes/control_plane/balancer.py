@@ -28,7 +28,7 @@ class Balancer(ProcessState):
 
 
 def on_forward(rules: Kubernetes, balancer: Balancer, event: Forward) -> Outcome | None:
-    backend = rules.backend_for(balancer.pool, balancer.last)
+    backend = rules.select_backend(balancer.pool, balancer.last)
     if backend is None:
         return None
     payload = event.message.payload

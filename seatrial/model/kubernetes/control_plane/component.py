@@ -110,10 +110,10 @@ def _campaign(
     item = next((item for item in items if item.key == ("lease", name)), None)
     lease = item.value if item is not None and isinstance(item.value, Leadership) else None
     previous_lease = memory.lease
-    memory = replace(memory, lease=lease, leads=rules.leads(lease, component.id))
+    memory = replace(memory, lease=lease, leads=rules.holds_leader_lease(lease, component.id))
     if memory.leads and lease is not None:
         new_lease = replace(lease, renewals=lease.renewals + 1)
-    elif rules.lease_is_free(lease, previous_lease):
+    elif rules.can_acquire_lease(lease, previous_lease):
         new_lease = Leadership(name, component.id, transitions=0 if lease is None else lease.transitions + 1)
     else:
         return memory, ()

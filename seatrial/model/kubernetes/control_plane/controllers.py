@@ -51,10 +51,10 @@ def replica_set(rules: Kubernetes, view: View) -> Decision:
         )
         return expected | {Expected(name)}, (Create(Pod(name)),)
     # A pod that is created but not yet observed may be the right one to delete.
-    surplus = rules.surplus_pod(pods) if missing < 0 and not expected else None
+    surplus = rules.pod_to_delete(pods) if missing < 0 and not expected else None
     if surplus is None:
         return expected, ()
-    awaited = {ExpectedDeletion(surplus.name, surplus.uid)} if rules.awaits_deletion() else set()
+    awaited = {ExpectedDeletion(surplus.name, surplus.uid)} if rules.expects_deletions() else set()
     return expected | awaited, (Delete(surplus.key, surplus.uid),)
 
 
@@ -72,7 +72,7 @@ def node_lifecycle(rules: Kubernetes, view: View) -> Decision:
     leases = {lease.name: lease for lease in values_in(view.items, Lease)}
     previous = {lease.name: lease for lease in view.remembered if isinstance(lease, Lease)}
     nodes = values_in(view.items, Node)
-    silent = {name for name, lease in leases.items() if rules.is_silent(lease, previous.get(name))}
+    silent = {name for name, lease in leases.items() if rules.is_node_unreachable(lease, previous.get(name))}
     recovered = {
         node.name
         for node in nodes
@@ -111,14 +111,16 @@ def _disruption(
     if not zones or rules.may_evict(sum(map(sum, zones.values())), sum(map(len, zones.values()))):
         return None, {zone for zone, down in zones.items() if not rules.zone_evicts(sum(down), len(down))}
     # Taints are removed only when the disruption begins, so one that is still in flight will stay.
-    spared = frozenset(node.name for node in nodes if node.zone in zones and rules.spares(node))
+    spared = frozenset(
+        node.name for node in nodes if node.zone in zones and rules.should_remove_no_execute(node)
+    )
     ongoing = (entry for entry in view.remembered if isinstance(entry, FullDisruption))
     return next(ongoing, FullDisruption(spared)), set(zones)
 
 
 def taint_and_evict(rules: Kubernetes, node: Node, pods: tuple[Pod, ...]) -> list[Request]:
     """Return the requests that give an unreachable node both taints and evict its pods."""
-    force = rules.evicts_by_force()
+    force = rules.force_deletes_pods()
     evictions = [
         Delete(pod.key, pod.uid, force=force, evict=True)
         for pod in pods
@@ -133,7 +135,7 @@ def endpoints(rules: Kubernetes, view: View) -> Decision:
     ready = frozenset(
         pod.address
         for pod in values_in(view.items, Pod)
-        if pod.address is not None and rules.backs_service(pod, tainted)
+        if pod.address is not None and rules.is_ready_endpoint(pod, tainted)
     )
     item = next((item for item in view.items if item.key == ("endpoints", SERVICE)), None)
     desired = Endpoints(SERVICE, ready)

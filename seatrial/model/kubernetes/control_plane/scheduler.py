@@ -37,7 +37,7 @@ def _select_node(rules: Kubernetes, view: View, assumed: frozenset[Assumed]) -> 
     """Return the feasible node with the fewest pods."""
     nodes, pods = values_in(view.items, Node), values_in(view.items, Pod)
     load = {
-        node.name: rules.room_taken(
+        node.name: rules.requested_capacity(
             sum(pod.node == node.name for pod in pods), sum(binding.node == node.name for binding in assumed)
         )
         for node in nodes

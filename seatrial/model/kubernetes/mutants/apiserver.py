@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 class OneCertificateForAll(Kubernetes):
     """All clients share the admin certificate, so a kubelet can delete another node's pods."""
 
-    def identity(self, process: ProcessId) -> Identity:
+    def authenticate_client(self, process: ProcessId) -> Identity:
         return Identity(process, Role.USER)
 
 
@@ -23,7 +23,7 @@ class OneCertificateForAll(Kubernetes):
 class NoAuthoriser(Kubernetes):
     """Every request is authorized, so a kubelet can modify another node's pods."""
 
-    def may(self, who: Identity, request: Request) -> bool:
+    def authorize_request(self, client: Identity, request: Request) -> bool:
         return True
 
 
@@ -39,7 +39,7 @@ class BindWithoutPrecondition(Kubernetes):
 class RemoveWithoutKubelet(Kubernetes):
     """A deleted pod is removed at once, without waiting for its kubelet."""
 
-    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:
+    def deletes_immediately(self, pod: Pod, *, force: bool) -> bool:
         return True
 
 
@@ -71,5 +71,5 @@ class CreateOver(Kubernetes):
 class WatchSkipsOne(Kubernetes):
     """A watch begins one revision too late, and misses an event."""
 
-    def is_news(self, revision: int, seen: int) -> bool:
+    def should_send_event(self, revision: int, seen: int) -> bool:
         return revision > seen + 1

@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 class ForgetAssumed(Kubernetes):
     """A scheduler forgets the pods that it has just bound."""
 
-    def room_taken(self, bound: int, assumed: int) -> int:
+    def requested_capacity(self, bound: int, assumed: int) -> int:
         return bound
 
 
@@ -36,7 +36,7 @@ class IgnoreTaint(Kubernetes):
 class EvictByForce(Kubernetes):
     """Pods on an unreachable node are force-deleted, although they may still be running."""
 
-    def evicts_by_force(self) -> bool:
+    def force_deletes_pods(self) -> bool:
         return True
 
 
@@ -44,7 +44,7 @@ class EvictByForce(Kubernetes):
 class EvictWhenAllAreSilent(Kubernetes):
     """A controller that is partitioned from every node evicts all pods."""
 
-    def may_evict(self, silent: int, nodes: int) -> bool:
+    def may_evict(self, not_ready: int, nodes: int) -> bool:
         return True
 
 
@@ -52,7 +52,7 @@ class EvictWhenAllAreSilent(Kubernetes):
 class KeepNoExecute(Kubernetes):
     """A node keeps its NoExecute taint when all nodes become unreachable, so its pods are evicted."""
 
-    def spares(self, node: Node) -> bool:
+    def should_remove_no_execute(self, node: Node) -> bool:
         return False
 
 
@@ -84,7 +84,7 @@ class ForgetExpected(Kubernetes):
 class DeleteTheOldest(Kubernetes):
     """A ReplicaSet scales down by deleting its oldest, running pod instead of a pending one."""
 
-    def surplus_pod(self, pods: Iterable[Pod]) -> Pod | None:
+    def pod_to_delete(self, pods: Iterable[Pod]) -> Pod | None:
         return min((pod for pod in pods if not pod.deleting), key=lambda pod: pod.uid, default=None)
 
 
@@ -92,7 +92,7 @@ class DeleteTheOldest(Kubernetes):
 class DeleteTheNewest(Kubernetes):
     """A ReplicaSet scales down by age alone, and deletes a running pod while an older one is pending."""
 
-    def surplus_pod(self, pods: Iterable[Pod]) -> Pod | None:
+    def pod_to_delete(self, pods: Iterable[Pod]) -> Pod | None:
         return max((pod for pod in pods if not pod.deleting), key=lambda pod: pod.uid, default=None)
 
 
@@ -100,7 +100,7 @@ class DeleteTheNewest(Kubernetes):
 class ForgetDeletion(Kubernetes):
     """A ReplicaSet chooses another surplus pod before it has observed the first deletion, and loses both."""
 
-    def awaits_deletion(self) -> bool:
+    def expects_deletions(self) -> bool:
         return False
 
 
@@ -108,7 +108,7 @@ class ForgetDeletion(Kubernetes):
 class SuspectAtFirstSight(Kubernetes):
     """A new controller treats a node as unreachable the first time it observes the node's lease."""
 
-    def is_silent(self, lease: Lease, seen: Lease | None) -> bool:
+    def is_node_unreachable(self, lease: Lease, seen: Lease | None) -> bool:
         return seen is None or lease.renewals == seen.renewals
 
 
@@ -124,7 +124,7 @@ class UntaintAtFirstSight(Kubernetes):
 class TakeLeaseAtOnce(Kubernetes):
     """A component acquires the leader lease without waiting for it to expire."""
 
-    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:
+    def can_acquire_lease(self, lease: Lease | None, seen: Lease | None) -> bool:
         return True
 
 
@@ -132,8 +132,8 @@ class TakeLeaseAtOnce(Kubernetes):
 class LeadWithoutLease(Kubernetes):
     """A component acts as the leader before it has the lease."""
 
-    def leads(self, lease: Lease | None, me: ProcessId) -> bool:
-        return lease is None or lease.holder == me
+    def holds_leader_lease(self, lease: Lease | None, candidate: ProcessId) -> bool:
+        return lease is None or lease.holder == candidate
 
 
 @mutant("outlive-the-lease", cites="kubernetes/kubernetes, kube-scheduler: OnStoppedLeading")
@@ -148,7 +148,7 @@ class OutliveTheLease(Kubernetes):
 class ServeFromTheEnding(Kubernetes):
     """A Service routes traffic to a terminating pod."""
 
-    def backs_service(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
+    def is_ready_endpoint(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
         return pod.address is not None and pod.node not in tainted
 
 
@@ -156,7 +156,7 @@ class ServeFromTheEnding(Kubernetes):
 class CheckThePort(Kubernetes):
     """The health check tests only that the port is open, so a hung API server passes."""
 
-    def passes_check(self, *, is_up: bool, answers: bool) -> bool:
+    def passes_health_check(self, *, is_up: bool, answers: bool) -> bool:
         return is_up
 
 
@@ -164,5 +164,5 @@ class CheckThePort(Kubernetes):
 class StickToLast(Kubernetes):
     """The load balancer keeps using an API server that has failed its health check."""
 
-    def backend_for(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
+    def select_backend(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
         return last or (pool[0] if pool else None)

@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 class TrustCacheAfterRestart(Kubernetes):
     """A restarted kubelet accepts its first list response even from a stale cache."""
 
-    def trusts_listing(self, revision: int, seen: int, *, is_cached: bool) -> bool:
+    def accepts_list_response(self, revision: int, seen: int, *, is_cached: bool) -> bool:
         return not is_cached or seen <= revision
 
 
@@ -18,7 +18,7 @@ class TrustCacheAfterRestart(Kubernetes):
 class OneRangeForAll(Kubernetes):
     """All nodes share one pod CIDR, so pods on different nodes get the same address."""
 
-    def range_of(self, node: NodeName) -> tuple[Address, ...]:
+    def pod_cidr(self, node: NodeName) -> tuple[Address, ...]:
         return addresses_of(NodeName("any"), self.addresses)
 
 
@@ -28,14 +28,14 @@ class ReuseAddressEarly(Kubernetes):
 
     def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:
         taken = {sandbox.address for sandbox in sandboxes if not sandbox.is_ending}
-        return tuple(address for address in self.range_of(node) if address not in taken)
+        return tuple(address for address in self.pod_cidr(node) if address not in taken)
 
 
 @mutant("report-end-early", cites="kubernetes/kubernetes#55587; Pod lifecycle, Termination of pods")
 class ReportEndEarly(Kubernetes):
     """A kubelet reports a pod as terminated while it is still shutting down."""
 
-    def has_ended(self, pod: Pod, sandboxes: Sandboxes) -> bool:
+    def is_pod_terminated(self, pod: Pod, sandboxes: Sandboxes) -> bool:
         return all(
             sandbox.is_ending for sandbox in sandboxes if (sandbox.pod, sandbox.uid) == (pod.name, pod.uid)
         )
@@ -45,7 +45,7 @@ class ReportEndEarly(Kubernetes):
 class NoAdmission(Kubernetes):
     """A kubelet runs every pod bound to its node, regardless of capacity."""
 
-    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:
+    def can_admit_pod(self, sandboxes: Sandboxes, capacity: int) -> bool:
         return True
 
 
@@ -53,7 +53,7 @@ class NoAdmission(Kubernetes):
 class StopWhenCutOff(Kubernetes):
     """A kubelet stops its pods when no API server is reachable."""
 
-    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:
+    def sandboxes_when_disconnected(self, sandboxes: Sandboxes) -> Sandboxes:
         return frozenset()
 
 
@@ -69,7 +69,7 @@ class KeepWhatIsMarked(Kubernetes):
 class LeaveWhatFailed(Kubernetes):
     """A kubelet does not restart a failed container without the control plane."""
 
-    def restarts(self, state: State) -> bool:
+    def should_restart_container(self, state: State) -> bool:
         return False
 
 
@@ -77,7 +77,7 @@ class LeaveWhatFailed(Kubernetes):
 class ProxyFlushes(Kubernetes):
     """kube-proxy flushes its rules when no API server is reachable."""
 
-    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:
+    def backends_when_disconnected(self, backends: frozenset[Address]) -> frozenset[Address]:
         return frozenset()
 
 
@@ -85,5 +85,7 @@ class ProxyFlushes(Kubernetes):
 class KeepOldBackends(Kubernetes):
     """kube-proxy adds new endpoints but never removes stale ones."""
 
-    def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:
-        return told | backends
+    def sync_proxy_rules(
+        self, endpoints: frozenset[Address], backends: frozenset[Address]
+    ) -> frozenset[Address]:
+        return endpoints | backends

@@ -19,7 +19,7 @@ class WriteOnOneDisk(Kubernetes):
 class AnyoneMayLead(Kubernetes):
     """A member with an outdated log can be elected, as long as a majority is up."""
 
-    def may_lead(
+    def can_win_election(
         self,
         position: tuple[int, int],
         voters: Sequence[tuple[int, int]],
@@ -32,7 +32,7 @@ class AnyoneMayLead(Kubernetes):
 class ReadBeforeOwnCommit(Kubernetes):
     """A new leader answers reads before it has committed the writes of its predecessor."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
+    def can_serve_linearizable_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
         return heard >= self.write_quorum(members)
 
 
@@ -40,7 +40,7 @@ class ReadBeforeOwnCommit(Kubernetes):
 class ForgetsInCrash(Kubernetes):
     """A member counts towards a quorum before the write is on its disk."""
 
-    def is_kept_in_crash(self) -> bool:
+    def fsyncs_before_ack(self) -> bool:
         return False
 
 
@@ -56,7 +56,7 @@ class RestoreUnderApiservers(Kubernetes):
 class RestoreKeepsLaterWrites(Kubernetes):
     """A restore keeps the writes made after the snapshot."""
 
-    def restored(self, snapshot: Data, current: Data) -> Data:
+    def restore_snapshot(self, snapshot: Data, current: Data) -> Data:
         return current
 
 
@@ -64,7 +64,7 @@ class RestoreKeepsLaterWrites(Kubernetes):
 class StoreOpenToAll(Kubernetes):
     """etcd accepts requests from any client, without authorization."""
 
-    def store_trusts(self, *, is_apiserver: bool) -> bool:
+    def etcd_accepts_client(self, *, is_apiserver: bool) -> bool:
         return True
 
 
@@ -72,7 +72,7 @@ class StoreOpenToAll(Kubernetes):
 class ReadWithoutQuorum(Kubernetes):
     """A leader answers reads without a quorum, although another leader may have been elected."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
+    def can_serve_linearizable_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
         return not has_tail
 
 
@@ -80,7 +80,7 @@ class ReadWithoutQuorum(Kubernetes):
 class RestoreUnderKubelets(Kubernetes):
     """etcd is restored without restarting the kubelets, so they miss later watch events."""
 
-    def may_restore_beside(self, *, watcher_runs: bool) -> bool:
+    def may_restore_with_watcher(self, *, watcher_runs: bool) -> bool:
         return True
 
 
@@ -88,5 +88,5 @@ class RestoreUnderKubelets(Kubernetes):
 class FirstEndpointOnly(Kubernetes):
     """An API server uses only its first etcd endpoint, even if that member is down."""
 
-    def reaches_store(self, members_up: Sequence[bool]) -> bool:
+    def can_reach_etcd(self, members_up: Sequence[bool]) -> bool:
         return members_up[0]

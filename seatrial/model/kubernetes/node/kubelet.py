@@ -76,7 +76,7 @@ def on_receive(rules: Kubernetes, kubelet: Kubelet, event: Receive) -> Outcome |
     if memory is None or not isinstance(listing, Listing) or listing.session != kubelet.session:
         return Outcome(kubelet)
     kubelet = replace(kubelet, memory=replace(memory, lists=False))
-    if not rules.trusts_listing(listing.revision, memory.seen, is_cached=listing.is_cached):
+    if not rules.accepts_list_response(listing.revision, memory.seen, is_cached=listing.is_cached):
         return Outcome(kubelet)
     kubelet = replace(kubelet, memory=replace(memory, lists=False, seen=max(memory.seen, listing.revision)))
     pods = values_in(listing.items, Pod)
@@ -89,7 +89,7 @@ def on_receive(rules: Kubernetes, kubelet: Kubelet, event: Receive) -> Outcome |
 
 
 def on_lose_contact(rules: Kubernetes, kubelet: Kubelet, event: LoseContact) -> Outcome | None:
-    remaining = rules.kept_when_cut_off(kubelet.sandboxes)
+    remaining = rules.sandboxes_when_disconnected(kubelet.sandboxes)
     if kubelet.memory is None or remaining == kubelet.sandboxes:
         return None
     return Outcome(replace(kubelet, sandboxes=remaining))
@@ -104,7 +104,7 @@ def on_fail_container(rules: Kubernetes, kubelet: Kubelet, event: FailContainer)
 
 
 def on_restart_container(rules: Kubernetes, kubelet: Kubelet, event: RestartContainer) -> Outcome | None:
-    if kubelet.memory is None or not rules.restarts(State.FAILED):
+    if kubelet.memory is None or not rules.should_restart_container(State.FAILED):
         return None
     return _transition_container(kubelet, event.pod, event.number, State.FAILED, State.STARTING)
 
@@ -141,7 +141,7 @@ def on_restart(rules: Kubernetes, kubelet: Kubelet, event: Restart) -> Outcome |
 
 def on_stand_by(rules: Kubernetes, kubelet: Kubelet, event: StandBy) -> Outcome | None:
     runs = kubelet.memory is not None
-    return Outcome(kubelet) if rules.may_restore_beside(watcher_runs=runs) else None
+    return Outcome(kubelet) if rules.may_restore_with_watcher(watcher_runs=runs) else None
 
 
 def _terminate_unwanted(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Kubelet:
@@ -167,7 +167,7 @@ def _start_missing(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> 
 def _start(rules: Kubernetes, kubelet: Kubelet, pod: Pod) -> Kubelet:
     """Create a pod's sandbox if the node has free capacity and a free address."""
     free = rules.free_addresses(kubelet.node, kubelet.sandboxes)
-    if not free or not rules.admits(kubelet.sandboxes, kubelet.capacity):
+    if not free or not rules.can_admit_pod(kubelet.sandboxes, kubelet.capacity):
         return kubelet
     sandbox = Sandbox(pod.name, pod.uid, free[0], (State.STARTING,) * kubelet.containers)
     return replace(kubelet, sandboxes=kubelet.sandboxes | {sandbox})
@@ -177,7 +177,7 @@ def _status_updates(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) ->
     for pod in pods:
         if pod.node != kubelet.node:
             continue
-        if pod.deleting and rules.has_ended(pod, kubelet.sandboxes):
+        if pod.deleting and rules.is_pod_terminated(pod, kubelet.sandboxes):
             yield Ended(pod.name, pod.uid, kubelet.node)
         for sandbox in in_order(kubelet.sandboxes):
             matches = (sandbox.pod, sandbox.uid) == (pod.name, pod.uid)

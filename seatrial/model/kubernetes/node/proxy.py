@@ -37,13 +37,13 @@ def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | Non
     if not proxy.is_up or listing.session != proxy.session:
         return Outcome(proxy)
     endpoints = values_in(listing.items, Endpoints)
-    backends = rules.backends_told(endpoints[0].addresses, proxy.backends) if endpoints else proxy.backends
+    backends = rules.sync_proxy_rules(endpoints[0].addresses, proxy.backends) if endpoints else proxy.backends
     updates = proxy.updates + (backends != proxy.backends)
     return Outcome(replace(proxy, lists=False, backends=backends, updates=updates))
 
 
 def on_lose_contact(rules: Kubernetes, proxy: Proxy, event: LoseContact) -> Outcome | None:
-    remaining = rules.backends_when_cut_off(proxy.backends)
+    remaining = rules.backends_when_disconnected(proxy.backends)
     return (
         None
         if remaining == proxy.backends or not proxy.is_up

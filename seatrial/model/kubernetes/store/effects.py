@@ -67,7 +67,7 @@ def on_delete(rules: Kubernetes, delete: Delete, data: Data) -> Effect:
         return StoreWrite(delete.key, None)
     if delete.uid and not rules.is_same_pod(delete.uid, pod):
         return REFUSED
-    if rules.is_removed_at_once(pod, force=delete.force):
+    if rules.deletes_immediately(pod, force=delete.force):
         return StoreWrite(delete.key, None)
     if pod.deleting:
         return DONE

@@ -35,7 +35,7 @@ def on_transact(rules: Kubernetes, store: Store, event: Transact) -> Outcome | N
     assert isinstance(payload, Ask)
     if leader is None or leader.tail is not None or not _reaches_leader(rules, store, event.member):
         return None
-    if not rules.store_trusts(is_apiserver=event.message.destination != ETCD):
+    if not rules.etcd_accepts_client(is_apiserver=event.message.destination != ETCD):
         return Outcome(store)
     waiting = Waiting(payload.client, event.message.destination, payload.number) if payload.number else None
     effect = effect_of(rules, payload.request, leader.data)
@@ -43,7 +43,9 @@ def on_transact(rules: Kubernetes, store: Store, event: Transact) -> Outcome | N
         appended = replace(leader, tail=Tail(effect.key, effect.value, waiting))
         return _try_commit(rules, store.with_member(appended))
     # A rejection or a no-op reveals the current data, so it counts as a linearizable read.
-    if not rules.may_read(has_tail=False, heard=store.reachable_from_leader, members=len(store.members)):
+    if not rules.can_serve_linearizable_read(
+        has_tail=False, heard=store.reachable_from_leader, members=len(store.members)
+    ):
         return None
     return Outcome(store, _respond(waiting, effect))
 
@@ -67,7 +69,7 @@ def on_elect(rules: Kubernetes, store: Store, event: Elect) -> Outcome | None:
     if (old_leader is not None and not old_leader.is_cut) or member is None or member not in store.connected:
         return None
     voters = [voter.position for voter in store.connected]
-    if not rules.may_lead(member.position, voters, len(store.members)):
+    if not rules.can_win_election(member.position, voters, len(store.members)):
         return None
     # The new leader commits an inherited write with its first entry, but the client gets no response.
     term = store.term + 1
@@ -82,7 +84,7 @@ def on_crash_member(rules: Kubernetes, store: Store, event: CrashMember) -> Outc
     if member is None or not member.is_up:
         return None
     member = replace(member, is_up=False)
-    if not rules.is_kept_in_crash():
+    if not rules.fsyncs_before_ack():
         member = replace(member, tail=None)
     leader = None if store.leader == member.id else store.leader
     return Outcome(replace(store.with_member(member), leader=leader, unaware=store.unaware - {member.id}))
@@ -138,7 +140,7 @@ def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | Non
     if store.snapshot is None:
         return None
     members = tuple(
-        replace(member, data=rules.restored(store.snapshot, member.data), tail=None, term=0)
+        replace(member, data=rules.restore_snapshot(store.snapshot, member.data), tail=None, term=0)
         for member in store.members
     )
     return Outcome(replace(store, members=members, term=0, snapshot=None))
@@ -147,7 +149,7 @@ def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | Non
 def _is_reachable(rules: Kubernetes, store: Store, endpoint: str | None) -> bool:
     member = None if endpoint is None else store.member(endpoint)
     if member is None:
-        return rules.reaches_store([member.is_up for member in store.members])
+        return rules.can_reach_etcd([member.is_up for member in store.members])
     return member.is_up
 
 
@@ -173,7 +175,9 @@ def _read(rules: Kubernetes, store: Store, endpoint: str | None, *, is_quorum: b
         reachable = store.reachable_from_leader
     if leader is None:
         return None
-    if not rules.may_read(has_tail=leader.tail is not None, heard=reachable, members=len(store.members)):
+    if not rules.can_serve_linearizable_read(
+        has_tail=leader.tail is not None, heard=reachable, members=len(store.members)
+    ):
         return None
     return leader.data
 
