@@ -103,8 +103,8 @@ def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
     ("scenario", "mutant", "property_name", "steps"),
     [
         ("kubernetes-intruder", "no-authoriser", "unauthorised-is-refused", 3),
-        ("kubernetes-intruder", "one-certificate-for-all", "nothing-is-deleted", 4),
-        ("kubernetes-intruder", "store-open-to-all", "nothing-is-deleted", 4),
+        ("kubernetes-intruder", "one-certificate-for-all", "no-unauthorized-deletion", 4),
+        ("kubernetes-intruder", "store-open-to-all", "no-unauthorized-deletion", 4),
         ("kubernetes-two-schedulers", "bind-without-precondition", "unbound-never-runs", 10),
         ("kubernetes-two-leaders", "bind-without-precondition", "bound-once", 16),
         ("kubernetes-writes", "forgets-in-crash", "acknowledged-survives", 8),

@@ -133,7 +133,7 @@ def test_report_lists_uncalled_rules(run: Run) -> None:
     full = run("check", "kubernetes-tainted-node", "--coverage")
     output = " ".join(full.out.split())
     assert "rules called (distinct argument sets): write_quorum " in output
-    assert "rules never called: may_lead, is_kept_in_crash, " in output
+    assert "rules never called: can_win_election, fsyncs_before_ack, " in output
     report = run("check", "kubernetes-tainted-node", "--coverage", "--format", "json").json
     assert 30 == len(report["rules_never_called"]) == list(report["rules_called"].values()).count(0)
 

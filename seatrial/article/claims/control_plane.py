@@ -19,9 +19,9 @@ APISERVER_RELAYS_ALL = Claim(
     ),
     as_said=(always(STORE_ON_RAFT, cluster.every_message_passes_an_apiserver),),
     under_condition=(
-        always(INTRUDER, access.apiserver_between),
-        always(ADDRESSES, access.apiserver_between),
-        always(scenarios.PROXY, access.apiserver_between),
+        always(INTRUDER, access.all_traffic_via_apiserver),
+        always(ADDRESSES, access.all_traffic_via_apiserver),
+        always(scenarios.PROXY, access.all_traffic_via_apiserver),
     ),
     as_corrected=(
         CHANNELS,
@@ -46,7 +46,7 @@ APISERVER_AUTHORISES = Claim(
     ),
     as_corrected=(
         some_run(INTRUDER, access.unauthorised_is_refused, protocol=NoAuthoriser),
-        some_run(INTRUDER, access.apiserver_between, protocol=StoreOpenToAll),
+        some_run(INTRUDER, access.all_traffic_via_apiserver, protocol=StoreOpenToAll),
     ),
     about=(subjects.WRITE & subjects.REJECTION,),
 )
@@ -63,7 +63,7 @@ APISERVER_DOWN_PARALYSES = Claim(
     as_corrected=(
         some_run(LOST_POD, reachability.pod_bound),
         some_run(LOST_POD, reachability.pod_replaced),
-        always(LOST_POD, pods.silence_stops_nothing, apiserver=0),
+        always(LOST_POD, pods.pods_survive_disconnection, apiserver=0),
         some_run(LOST_POD, reachability.container_restarted, apiserver=0),
         always(LOST_POD, liveness.failed_containers_are_restarted, apiserver=0),
         some_run(NODE, cluster.reached_without_apiserver, deaths=1),
@@ -100,13 +100,13 @@ BACKUP_REBUILDS = Claim(
     under_condition=(
         some_run(FROM_BACKUP, reachability.pod_runs),
         always(RESTORE, store.restore_is_exact),
-        always(RESTORE, store.cache_misses_nothing),
-        always(RESTORE, store.nobody_waits_for_the_past),
+        always(RESTORE, store.watch_cache_is_consistent),
+        always(RESTORE, store.no_watcher_ahead_of_etcd),
     ),
     as_corrected=(
         some_run(RESTORE, store.revision_rewinds),
-        some_run(RESTORE, store.cache_misses_nothing, protocol=RestoreUnderApiservers),
-        some_run(RESTORE, store.nobody_waits_for_the_past, protocol=RestoreUnderKubelets),
+        some_run(RESTORE, store.watch_cache_is_consistent, protocol=RestoreUnderApiservers),
+        some_run(RESTORE, store.no_watcher_ahead_of_etcd, protocol=RestoreUnderKubelets),
         never(FROM_BACKUP, reachability.pod_runs, backup=0),
     ),
     about=(subjects.RESTORATION & subjects.WRITE, subjects.RESTORATION & subjects.POD_START),

@@ -15,7 +15,7 @@ SINGLE_MASTER_DOWN = Claim(
     "When the only control-plane node fails, the pods on the workers keep running, but the cluster can no longer be managed.",
     reason="Running pods always keep running, but no pod is scheduled and no lost pod is replaced until the control-plane node recovers.",
     as_said=(
-        always(NO_CONTROL_PLANE, pods.silence_stops_nothing),
+        always(NO_CONTROL_PLANE, pods.pods_survive_disconnection),
         never(LOST_POD, reachability.pod_bound, host=0),
         never(LOST_POD, reachability.pod_replaced, host=0),
     ),

@@ -39,7 +39,9 @@ class WipedDisk(Raft):
 class NewClusterOfOne(Kubernetes):
     """A surviving member becomes leader on its own, with only its local data."""
 
-    def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
+    def can_win_election(
+        self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int
+    ) -> bool:
         return True
 
 

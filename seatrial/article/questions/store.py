@@ -134,7 +134,7 @@ TIMED_OUT_WRITE = Question(
         line(
             "If the retry reports that the object already exists, your first request may have created it.",
             "A retry is never rejected because the first request succeeded.",
-            some_run(RETRY, store.retry_finds_it_done),
+            some_run(RETRY, store.retry_already_exists),
             about=[subjects.WRITE & subjects.TIMEOUT],
         ),
     ),
