@@ -18,10 +18,11 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render.lines import paragraph
 
 MAX_LEVELS = 40
-"""The number of most recent search levels to print."""
+"""The number of most recent search levels to print: a few lines, which is enough to see the trend."""
+
 
 MAX_FORECAST = 1_000_000
-"""Give no estimate if the extrapolation needs more levels than this."""
+"""Give no estimate beyond this many levels: sizes that barely shrink would keep the loop running."""
 
 
 def checkpoint_options(command: Command) -> Command:
@@ -90,7 +91,7 @@ def estimate_remaining(levels: Sequence[int]) -> int | None:
     """Extrapolate the number of remaining states from the level sizes. None if they are not shrinking."""
     if len(levels) < 7 or levels[-1] >= levels[-4]:
         return None
-    # Fit a parabola to the logarithms of three sizes, three levels apart.
+    # Fit a parabola to the logarithms of three sizes, three levels apart, since adjacent levels are noisy.
     first, middle, last = map(log, levels[-7::3])
     slope, curvature = (last - middle) / 3, min(0.0, (last - 2 * middle + first) / 9)
     size, remaining = float(levels[-1]), 0.0

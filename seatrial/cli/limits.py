@@ -8,8 +8,8 @@ from seatrial.checker.construction import while_building
 from seatrial.checker.search.budget import MIB, Budget, LimitReached, time_limit
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.cli.help import GroupedCommand
-from seatrial.cli.options import ScenarioCommand
 from seatrial.cli.output import publish
+from seatrial.cli.scenario_command import ScenarioCommand
 
 
 class LimitedCommand(ScenarioCommand, GroupedCommand):

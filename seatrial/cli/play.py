@@ -14,8 +14,9 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, make_trace, serialize
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.options import Output, ScenarioCommand, language_option, mutant_option
+from seatrial.cli.options import Output, language_option, mutant_option
 from seatrial.cli.output import write_text
+from seatrial.cli.scenario_command import ScenarioCommand
 from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario

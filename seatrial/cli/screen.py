@@ -17,7 +17,7 @@ from seatrial.support.platform import resident_bytes
 from seatrial.support.printable import printable
 
 PLAIN_UPDATE_INTERVAL = 10.0
-"""Seconds between progress lines when standard error is not a terminal."""
+"""Seconds between progress lines without a terminal. A short run prints none, and a CI log stays small."""
 
 
 def print_result(text: str, *, is_document: bool = False) -> bool:

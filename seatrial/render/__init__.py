@@ -1,4 +1,20 @@
-"""Protocol-independent renderers for reports and traces, with one module or package per format."""
+"""Turn reports and traces into text, pages and pictures. No renderer knows a protocol.
+
+A trace file holds actions, not explanations. `seatrial.checker.narration` replays it and builds a
+`Narrative`: the steps, the fields that each changes, the messages in flight, and where the correct protocol
+diverges from a mutant. The scenario supplies the words. Most renderers only arrange a narrative, so they
+agree with each other; ITF and the regression test need values rather than words, and read the replay itself.
+
+`formats` selects a renderer by name. `text`, `html` and `svg` are packages, and the other formats are one
+module each. `pictures` draws single states for both `html` and `svg`, `phrases` has the sentences that
+formats share, and `lines` wraps text.
+
+Renderers return their output; the command line prints and saves it. A message made by `say` keeps its
+template and arguments, so `language.localize` can translate it at the last moment. Text from a model or a
+trace is untrusted, and each format escapes it in its own way.
+
+This module imports nothing, so that ``--help`` can name the formats without loading Jinja.
+"""
 
 TRACE_FORMATS = ("markdown", "mermaid", "itf", "shiviz", "dot", "pytest", "html", "svg")
 """The formats of a trace, besides text and JSON: `seatrial.render.formats` loads their renderers."""

@@ -32,8 +32,8 @@ from seatrial.cli import list as catalogue_command
 from seatrial.cli import main as cli
 from seatrial.cli import prove as prove_command
 from seatrial.cli import screen
-from seatrial.cli.options import ScenarioCommand
 from seatrial.cli.output import publish, write_text
+from seatrial.cli.scenario_command import ScenarioCommand
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma, Row, Table
 from seatrial.core.parameter import RESERVED_NAMES

@@ -32,6 +32,8 @@ class Size:
 
 PAGE = Size()
 THUMBNAIL = Size(lane=24, row=12, gutter=4, top=8, letter=0, dot=1.8)
+"""A diagram without labels, small enough for a card in the gallery."""
+
 
 SYMBOL_WIDTHS = {
     **dict.fromkeys(("received", "still", "copy", "lost", "crash", "cut", "joint"), 26),

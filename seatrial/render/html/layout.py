@@ -25,13 +25,15 @@ from seatrial.render.html.diagram import (
 from seatrial.support.printable import printable
 
 LOST_FRACTION = 0.6
-"""Fraction of its path at which a lost message is crossed out."""
+"""Where a lost message is crossed out: far enough to show its direction, and clearly short of arriving."""
+
 
 STUB_LENGTH = 0.75
-"""Length of an undelivered message's arrow: in rows vertically, in half lanes horizontally."""
+"""Length of an undelivered message's arrow, in rows and in half lanes. Below 1, it reaches no other step."""
+
 
 MAX_NAME_LENGTH = 9
-"""Process names longer than this are wrapped."""
+"""Longer process names are wrapped, so that one name does not widen every lane."""
 
 
 def lay_out(run: DiagramRun, size: Size = PAGE, heights: Sequence[float] | None = None) -> Diagram:

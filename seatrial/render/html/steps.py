@@ -10,7 +10,8 @@ from seatrial.core.property import PropertyKind
 from seatrial.render.html.bilingual import Bilingual, to_bilingual
 
 MIN_ELIDED_LENGTH = 50
-"""Values at least this long are abbreviated to their differences."""
+"""Values this long are abbreviated to their differences: before and after would not fit on one line."""
+
 
 DOTS = "…"
 

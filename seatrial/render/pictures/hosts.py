@@ -24,6 +24,8 @@ from seatrial.render.pictures.measure import text_width
 from seatrial.support.text import clauses, say
 
 MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 148, 220
+"""Limits on the widths of a picture and of a host, so that pictures of different states look alike."""
+
 GAP, INSET, HEADER = 8, 5, 22
 WIRE = 14
 """The length of the wire from a host to the line that joins its row."""

@@ -14,6 +14,7 @@ from seatrial.support.text import say
 Cuts = Sequence[tuple[str, ...]]
 
 NAME_WIDTH = 70
+"""The width at which a peer's name is wrapped, since wide labels would hide the links."""
 
 
 @frozen

@@ -11,6 +11,8 @@ from seatrial.render.lines import UNITS
 from seatrial.support.printable import UNPRINTABLE
 
 BOLD_FACTOR = 1.15
+"""Bold text is wider. Too high an estimate only leaves a gap, whereas too low a one makes text overlap."""
+
 
 _ASCII_WIDTHS = {
     character: width

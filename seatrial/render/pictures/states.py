@@ -24,6 +24,7 @@ NAME_WIDTH = 170
 """The width at which the name of a process is wrapped."""
 
 BOX_TEXT_WIDTH = 150
+"""The width at which the text of a box is wrapped, so that one long value leaves room for the other boxes."""
 
 
 def draw_box(box: Box) -> Block:

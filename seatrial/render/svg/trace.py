@@ -37,11 +37,15 @@ from seatrial.render.svg.frame import framed, macros, step_notes, symbol
 from seatrial.support.text import say
 
 FIGURE = Size(lane=68, max_lane=130, row=30, gutter=20, letter=10)
+"""The diagram's dimensions in a figure. A row grows if the text beside it needs more height."""
+
 
 STEP_WIDTH, STATE_WIDTH = 440, 400
 """The widths at which the descriptions of steps and the states are wrapped."""
 
 LEGEND_WIDTH = 260
+"""The width of the legend beside the first and the last picture."""
+
 PADDING = 8
 
 

@@ -6,6 +6,7 @@ from itertools import starmap
 from textwrap import shorten
 from typing import Any, TypeVar
 
+from seatrial._compat.stored_names import stored_names, stored_rule
 from seatrial.core.encoding import Json
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
@@ -22,7 +23,19 @@ EXAMPLES_TITLE = "Examples (seatrial new --help)"
 def listing_json(name: str | None = None) -> Json:
     """Return the catalogue as JSON, optionally restricted to one scenario or module."""
     scenarios = _scenarios(name)
-    listing: dict[str, Json] = {
+    listing = _listing(name, scenarios)
+    tests = _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
+    for entry, (test, _) in zip(listing["mutants"], tests, strict=True):
+        entry["rule"] = stored_rule(test.mutant.protocol, test.mutant.rule)
+    for entry in (listing, *listing["scenarios"]):
+        entry["promises"] = entry["liveness"]  # JSON keys are never removed
+    properties = [prop for scenario in scenarios.values() for prop in scenario.all_properties]
+    return stored_names(listing, [*properties, *(catalogue.lemmas() if name is None else ())])
+
+
+def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, Json]:
+    """Collect the catalogue, with the names that text shows."""
+    return {
         "scenarios": [
             {
                 "name": reference,
@@ -71,9 +84,6 @@ def listing_json(name: str | None = None) -> Json:
             for claim in (catalogue.claims() if name is None else ())
         ],
     }
-    for entry in (listing, *listing["scenarios"]):
-        entry["promises"] = entry["liveness"]  # its key in the first release
-    return listing
 
 
 def _scenarios(name: str | None) -> Mapping[str, Scenario]:
@@ -120,8 +130,9 @@ def _row(name: str, description: str) -> str:
 
 def render_listing(name: str | None = None, *, verbose: bool = False) -> str:
     """Return the catalogue as text: one line per item, or every detail if `verbose`."""
-    listing = listing_json(name)
-    return "\n".join(_verbose_lines(_scenarios(name), listing) if verbose else _brief_lines(listing))
+    scenarios = _scenarios(name)
+    listing = _listing(name, scenarios)
+    return "\n".join(_verbose_lines(scenarios, listing) if verbose else _brief_lines(listing))
 
 
 def _brief_lines(listing: Json) -> Iterator[str]:

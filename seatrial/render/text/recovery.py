@@ -4,7 +4,7 @@ from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.render.lines import paragraph
 
 SHOWN_STEPS = 10
-"""The number of steps to show from the end of the failures and from the end of the recovery."""
+"""Steps shown from the end of the failures and of the recovery. Together they fill about one screen."""
 
 
 def render_unmet(unmet: Unmet) -> str:

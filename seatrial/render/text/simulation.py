@@ -133,7 +133,8 @@ def _describe_shrinking(report: SimulationReport) -> str:
 
 
 TABLE_WIDTH = 250
-"""The width of the mutant table when the output is not a terminal."""
+"""The width of the mutant table when the output is not a terminal: enough for one line per mutant."""
+
 
 SimulatedMutant = tuple[ZooEntry, SimulationReport]
 """A mutant and the report of its simulation."""

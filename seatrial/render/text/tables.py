@@ -8,6 +8,7 @@ from math import floor
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
+from seatrial._compat.stored_names import stored_names
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
@@ -17,7 +18,7 @@ from seatrial.render.lines import paragraph, render_rich
 from seatrial.support.text import plural, say
 
 DIGITS = 9
-"""Decimal places shown for a probability."""
+"""Decimal places of a probability: enough to tell apart availabilities with seven or eight nines."""
 
 
 def render_proof(proof: Proof) -> str:
@@ -51,7 +52,7 @@ def proofs_json(proofs: Iterable[Proof]) -> Json:
     return {
         "lemmas": [
             {
-                "name": proof.lemma.name,
+                "name": stored_names(proof.lemma.name, [proof.lemma]),
                 "sentence": proof.lemma.description,
                 "cites": proof.lemma.cites,
                 "outcome": proof.outcome.value,

@@ -1,0 +1,205 @@
+"""Commands that take a scenario, and accept its parameters as options."""
+
+from collections.abc import Mapping
+from itertools import pairwise
+from typing import Any
+
+import click
+from attrs import evolve
+
+from seatrial._compat.cli import FormerOption
+from seatrial.cli.options import ParsedType
+from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import RESERVED_NAMES, Parameter
+from seatrial.registry.catalogue import (
+    find_scenario,
+    is_command,
+    names_scenario,
+    scenario_name,
+)
+from seatrial.support.quantities import parse_integer
+
+
+def _setting(text: str) -> tuple[str, str] | None:
+    name, equals, value = text.partition("=")
+    return (name, value) if equals else None
+
+
+SCENARIO = click.Argument(["scenario"])
+SET = click.Option(
+    ["--set", "settings"],
+    type=ParsedType("NAME=N", _setting, "NAME=N"),
+    multiple=True,
+    help="Set a scenario parameter, even one whose name clashes with an option.",
+)
+
+
+REAL = (
+    click.Option(
+        ["--real"],
+        metavar="NAME",
+        help="Run a real implementation instead of the model. NAME is a built-in driver, or a quoted command "
+        "that starts one. Same as SCENARIO@NAME.",
+    ),
+    click.Option(
+        ["--real-version"], metavar="VERSION", help="Version for --real. Same as SCENARIO@NAME-VERSION."
+    ),
+)
+
+
+def _with_implementation(scenario: str, real: str | None, version: str | None) -> str:
+    """Combine a scenario name with ``--real`` and ``--real-version`` into ``scenario@real-version``."""
+    if real is None:
+        if version is not None:
+            raise WrongUsage(f"--real-version {version} requires --real")
+        return scenario
+    if "@" in scenario:
+        raise WrongUsage(f"{scenario} already names an implementation; remove --real {real}")
+    if version and is_command(real):
+        raise WrongUsage(f"a driver command has no versions; remove --real-version {version}")
+    return f"{scenario}@{real}" + (f"-{version}" if version else "")
+
+
+class ScenarioCommand(click.Command):
+    """A command that takes a scenario and accepts the scenario's parameters as options.
+
+    The callback receives the name as `scenario`, and the explicitly set parameters as the dict `given`.
+    """
+
+    def get_params(self, ctx: click.Context) -> list[click.Parameter]:
+        """Return the options of the command, and those of its scenario as soon as that is known."""
+        # Hidden because format_epilog lists them, but visible to shell completion.
+        scenario_options = [
+            click.Option([parameter.option, _option_key(parameter)], hidden=not ctx.resilient_parsing)
+            for parameter in _parameters(ctx)
+            if not parameter.option.startswith("--set ")
+        ]
+        by_key = {option.name: option for option in scenario_options}
+        scenario_options += [
+            FormerOption(stored, by_key[_option_key(parameter)])
+            for parameter in _parameters(ctx)
+            if parameter.label and _option_key(parameter) in by_key
+            if (stored := _stored_option(parameter))
+        ]
+        *options, help_option = super().get_params(ctx)
+        # Not every option is reserved: a scenario could have a parameter of that name before it existed.
+        taken = {option.opts[0] for option in scenario_options}
+        options = [option for option in options if taken.isdisjoint(option.opts)]
+        return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Parse twice: first to find the scenario, then with its parameters added as options."""
+        parser = self.make_parser(ctx)
+        parser.ignore_unknown_options = True
+        parsed, extra, _ = parser.parse_args([*args])
+        words = [word for word in (parsed.get("scenario"), *extra) if isinstance(word, str)]
+        reference = _scenario_word(words)
+        if reference is not None:
+            name = _with_implementation(
+                scenario_name(reference), parsed.get("real"), parsed.get("real_version")
+            )
+            ctx.obj = evolve(find_scenario(name), name=name)
+        rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
+        real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
+        if ctx.params.get("scenario"):
+            ctx.params["scenario"] = _with_implementation(scenario_name(ctx.params["scenario"]), *real)
+        given = {
+            parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in _parameters(ctx)
+        }
+        given = _with_settings(given, dict(ctx.params.pop("settings", ())), _parameters(ctx))
+        textual = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
+        for parameter in _parameters(ctx):
+            if parameter.is_switch and (text := given[parameter.name]):
+                given[parameter.name] = _BOOLEANS.get(text.lower(), text)
+        ctx.params["given"] = {
+            name: text if name in textual else _parse_value(text)
+            for name, text in given.items()
+            if text is not None
+        }
+        return rest
+
+    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write the parameters of the scenario with their defaults, or how to see them."""
+        if ctx.obj is None:
+            formatter.write_paragraph()
+            formatter.write_text(f"Run `{ctx.command_path} SCENARIO --help` for the scenario's parameters.")
+        elif ctx.obj.parameters:
+            defaults = ctx.obj.display_values(ctx.obj.with_defaults(ctx.obj.complete({})))
+            with formatter.section(f"Parameters of {ctx.obj.name}"):
+                formatter.write_dl(
+                    [_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters]
+                )
+
+
+_BOOLEANS = dict.fromkeys(("true", "yes", "on"), "1") | dict.fromkeys(("false", "no", "off"), "0")
+
+
+def _scenario_word(words: list[str]) -> str | None:
+    """Pick the scenario from the arguments, before its own options are known."""
+    after_option = []
+    for before, word in pairwise(["", *words]):
+        if not word.startswith("-"):
+            if not before.startswith("-") or "=" in before:
+                return word
+            after_option.append(word)
+    # A switch takes no value, so the scenario may follow it directly.
+    return next(filter(names_scenario, after_option), None)
+
+
+def _expand_switches(args: list[str], parameters: tuple[Parameter, ...], scenario: str | None) -> list[str]:
+    """Rewrite a bare ``--restarts`` as ``--restarts=1``, and ``--no-restarts`` as ``--restarts=0``."""
+    spellings = {option: p for p in parameters for option in (p.option, _stored_option(p)) if option}
+    switches = {option for option, parameter in spellings.items() if parameter.is_switch}
+    taken = {*spellings, *(f"--{name}" for name in RESERVED_NAMES)}
+    negations = {f"--no-{option[2:]}": f"{option}=0" for option in switches}
+    expanded = []
+    for word, following in pairwise([*args, "--"]):
+        has_value = following != scenario and (not following.startswith("-") or following[1:].isdigit())
+        if word in switches and not has_value:
+            expanded.append(f"{word}=1")
+        else:
+            expanded.append(word if word in taken else negations.get(word, word))
+    return expanded
+
+
+def _parameters(ctx: click.Context) -> tuple[Parameter, ...]:
+    return ctx.obj.parameters if ctx.obj else ()
+
+
+def _stored_option(parameter: Parameter) -> str | None:
+    """Return the option that a parameter would have without its label, unless that is ``--set``."""
+    option = evolve(parameter, label=None).option
+    return None if option.startswith("--set ") else option
+
+
+def _with_settings(
+    given: Mapping[str, Any], settings: Mapping[str, str], parameters: tuple[Parameter, ...]
+) -> dict[str, Any]:
+    """Add the values of ``--set``, which may name a parameter by its label."""
+    names = {parameter.label: parameter.name for parameter in parameters if parameter.label}
+    for label, name in names.items():
+        if label in settings and name in settings:
+            raise WrongUsage(f"--set {name} is the former name of --set {label}; give only one of them")
+    return {**given, **{names.get(name, name): text for name, text in settings.items()}}
+
+
+def _option_key(parameter: Parameter) -> str:
+    return f"given_{parameter.name.replace('-', '_')}"
+
+
+def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str]:
+    """Return the usage and the description of a parameter, for ``--help``."""
+    separator = "=" if parameter.option.startswith("--set ") else " "
+    description = f"{parameter.description}; {parameter.range} [{'none' if default is None else default}]"
+    if parameter.is_switch and separator == " ":
+        return f"{parameter.option} [N] / --no-{parameter.option[2:]}", description
+    return f"{parameter.option}{separator}{parameter.metavar}", description
+
+
+def _parse_value(text: str) -> int | str | None:
+    if text.lower() == "none":
+        return None
+    try:
+        return parse_integer(text)
+    except ValueError:
+        return text
