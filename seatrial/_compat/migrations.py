@@ -6,9 +6,13 @@ translated when they are looked up, and today's actions are compared in their ea
 
 import re
 import sys
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
-from seatrial.core.encoding import Json
+from seatrial._compat.table import MODULES, NAMES
+
+Json = Any
 
 MOVED_MODULES = {
     **{
@@ -27,13 +31,36 @@ MOVED_MODULES = {
 def current_reference(name: str) -> str:
     """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
     module, colon, attribute = name.partition(":")
-    if not colon or module not in MOVED_MODULES:
+    if not colon or (module in MOVED_MODULES and _is_users_own(module)):
         return name
-    is_users_own = module in sys.modules or (
+    module = MOVED_MODULES.get(module, module)
+    module = MODULES.get(module, module)
+    if attribute not in NAMES.get(module, ()):
+        return f"{module}:{attribute}"
+    current = NAMES[module][attribute]
+    return current if ":" in current else f"{module}:{current}"
+
+
+def _is_users_own(module: str) -> bool:
+    return module in sys.modules or (
         Path(*module.split(".")).with_suffix(".py").is_file()
         and not Path(module.partition(".")[0]).is_symlink()
     )
-    return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
+
+
+def released_model(scenario: Any) -> Any:
+    """Return a scenario with the states that release 0.1 gave it."""
+    return scenario.with_released_states()
+
+
+def released_encoding(scenario: Any, system: Any, encode: Callable[[Any], Json]) -> Callable[[Any], Json]:
+    """Return a function that encodes an action as earlier releases did, to find it in their traces."""
+    return lambda action: to_format_v1(encode(scenario.as_released(system, action)))
+
+
+def is_former_wording(stored: str, finding: str | None) -> bool:
+    """Return whether a stored message is an earlier wording of today's."""
+    return finding is not None and former_wording(finding) == stored != finding
 
 
 def mentions_instance(text: str) -> bool:

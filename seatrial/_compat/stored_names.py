@@ -1,6 +1,6 @@
 """Translate between the names of rules and properties that text shows, and those in JSON and stored data."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from typing import Any
 
@@ -25,9 +25,76 @@ def group_names(group: str) -> list[str]:
     return [group, *(old for old, new in ENTRY_POINTS.items() if new == group)]
 
 
-def stored_property(name: str) -> str:
-    """Return the name under which a built-in property or lemma is stored."""
-    return _STORED.get(name, name)
+def swap_names(value: Any) -> Any:
+    """Convert the property names in JSON to their stored form, or back.
+
+    Old and new names are exchanged, so that a user's property under either one survives a round trip.
+    """
+    return _replace(value, _STORED | PROPERTIES)
+
+
+def is_same_option(stored: Any, given: Any) -> bool:
+    """Return whether two values of an option are equal, whichever name they use for a property."""
+    return bool(_replace(stored, PROPERTIES) == _replace(given, PROPERTIES))
+
+
+def swap_trace_property(trace: Any) -> Any:
+    """Apply `swap_names` to the property in the JSON of a trace, unless the user has defined it."""
+    scenario, name = trace.get("scenario"), trace.get("property")
+    is_built_in = isinstance(scenario, str) and ":" not in scenario.partition("@")[0]
+    if not is_built_in or not isinstance(name, str) or trace.get("property_source"):
+        return trace
+    return {**trace, "property": swap_names(name)}
+
+
+class _RenamedProperty(str):
+    """Today's name of a property. It equals the old name too, with which released programs compare it."""
+
+    __slots__ = ()
+    __hash__ = str.__hash__
+
+    def __eq__(self, other: object) -> bool:
+        return other in (str(self), _STORED[str(self)])
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+
+def comparable(name: str) -> str:
+    """Return a property's name in a form that equals its old name too, if it has one."""
+    return _RenamedProperty(name) if name in _STORED else name
+
+
+class ByProperty(dict[str, str]):
+    """A dictionary in which a property can also be looked up under its old name."""
+
+    def __getitem__(self, name: str) -> str:
+        return super().__getitem__(self._key(name))
+
+    def __contains__(self, name: Any) -> bool:
+        return super().__contains__(self._key(name))
+
+    def get(self, name: str, default: Any = None) -> Any:
+        return super().get(self._key(name), default)
+
+    def _key(self, name: str) -> str:
+        return name if super().__contains__(name) else PROPERTIES.get(name, name)
+
+
+def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
+    """Return the JSON of a search, a simulation or a mutant, with the released names of the scenario."""
+    rule, report = partial(stored_rule, scenario.protocol), dict(report)
+    conversions: dict[str, Callable[[Any], Any]] = {
+        "rule": rule,
+        "mutant_rule": lambda calls: {**calls, "name": rule(calls["name"])},
+        "rules_called": lambda counts: {rule(name): count for name, count in counts.items()},
+        "rules_never_called": lambda names: list(map(rule, names)),
+    }
+    rename = partial(stored_names, properties=scenario.all_properties)
+    for key, value in report.items():
+        if value and key not in {"name", "mutant", "scenario", "parameters"}:
+            report[key] = conversions.get(key, rename)(value)
+    return report
 
 
 def stored_names(value: Any, properties: Iterable[Any]) -> Any:
@@ -60,5 +127,6 @@ def _replace(value: Any, names: Mapping[str, str]) -> Any:
     if isinstance(value, dict):
         return {_replace(key, names): _replace(item, names) for key, item in value.items()}
     if isinstance(value, list | tuple):
-        return type(value)(_replace(item, names) for item in value)
+        items = [_replace(item, names) for item in value]
+        return items if isinstance(value, list) else tuple(items)
     return value

@@ -11,7 +11,7 @@ from pickle import Unpickler, UnpicklingError
 from pickletools import genops
 from typing import Any, Self
 
-from seatrial.core.encoding import Json
+Json = Any
 
 RECORDS = {
     "seatrial.checker.zoo.Hunted",

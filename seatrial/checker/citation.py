@@ -7,6 +7,7 @@ from pathlib import Path
 
 from attrs import evolve, frozen
 
+from seatrial._compat.migrations import released_model
 from seatrial.checker.reproduction import options_of, reproducing_command, search_command
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import is_shipped
@@ -18,7 +19,7 @@ from seatrial.checker.trace.replay import (
     has_same_values,
     mismatches,
     replay,
-    steps_as_released,
+    steps_on,
 )
 from seatrial.checker.trace.step import Step
 from seatrial.core.errors import WrongUsage
@@ -52,7 +53,7 @@ def make_citation(trace: Trace, path: Path) -> Citation:
         reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
     steps_differ = tuple(_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps))
-    released = steps_as_released(trace) if steps_differ else None
+    released = steps_on(released_model, trace) if steps_differ else None
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
         steps_differ = ()  # the same actions had other effects before the model was corrected
     for difference in (*steps_differ, *contradictions):

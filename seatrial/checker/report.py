@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from attrs import asdict, frozen
 
+from seatrial._compat.stored_names import ByProperty, stored_report
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
@@ -117,7 +118,7 @@ class Report:
             if not prop.is_witness and prop is not no_failure
         ]
         statuses = {name: "holds" if name in holding else "unchecked" for name in names}
-        return statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness)
+        return ByProperty(statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness))
 
     def answers(self) -> dict[str, str]:
         """Return ``yes``, ``no`` or ``open`` for each question that the scenario reports separately.
@@ -166,7 +167,7 @@ class Report:
         """Return the object that ``seatrial check --format json`` prints."""
         case, result, coverage = self.case, self.result, self.case.coverage
         reached = {case.witness.name} if case.witness is not None and self.is_reached else set[str]()
-        return {
+        report = {
             "verdict": self.verdict,
             "scenario": case.name,
             "parameters": case.scenario.display_values(case.parameters),
@@ -183,7 +184,7 @@ class Report:
             "collision_probability": result.collision_probability,
             "answers": self.answers(),
             "remarks": case.remarks(),
-            "properties": self.property_statuses(),
+            "properties": dict(self.property_statuses()),
             "fairness": self.fairness(),
             "never_called_for": list(result.untriggered),
             "mutant_rule": None if self.rule_calls is None else self.rule_calls.as_json(),
@@ -198,3 +199,4 @@ class Report:
             "deepened": self.deepened and asdict(self.deepened),
             "trace": self.trace.as_json() if self.trace else None,
         }
+        return stored_report(report, case.scenario)

@@ -47,7 +47,8 @@ def _file_argument(trace: Trace, path: Path | None) -> str:
     """Name a trace for ``seatrial replay``, without the directories that only its author has."""
     if is_shipped(trace.id):  # the id covers neither the property nor the title
         shipped = find_trace(trace.id)
-        if (shipped["property"], shipped.get("title")) == (trace.property, trace.title):
+        stored = trace.as_json()
+        if all(shipped.get(key) == stored.get(key) for key in ("property", "title")):
             return trace.id
     if path is None:
         return f"{trace.id}.json"

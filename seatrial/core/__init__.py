@@ -9,7 +9,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.process import Bound, Message, Outcome, Passed, ProcessId, Receive
 from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.rule import mutant, rule
-from seatrial.core.scenario import Box, Description, Figure, Scenario, hunt, mutation_test
+from seatrial.core.scenario import Box, Description, Figure, Scenario, mutation_test
 from seatrial.core.system import Action, ActionKind, System
 
 __all__ = [
@@ -35,7 +35,6 @@ __all__ = [
     "each_step",
     "eventually",
     "eventually_always",
-    "hunt",
     "leads_to",
     "mutant",
     "mutation_test",

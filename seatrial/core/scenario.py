@@ -17,7 +17,7 @@ from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant, mutant_of
-from seatrial.core.system import Action, System
+from seatrial.core.system import System
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
 
@@ -280,9 +280,6 @@ def mutation_test(
     return MutationTest(mutant, killed_by.name, {**parameters, **extra}, weights or {}, late)
 
 
-hunt = mutation_test  # its name in release 0.1
-
-
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
@@ -363,20 +360,12 @@ class Scenario:
         return ()
 
     def for_trace(self, actions: Sequence[Json]) -> "Scenario":
-        """Return the scenario on which to replay these stored actions, which may be in an earlier format."""
+        """Return the scenario on which to replay these stored actions."""
         return self
 
     def reproduce_command(self) -> str | None:
         """Return the command that reproduces a trace, if ``seatrial check`` cannot."""
         return None
-
-    def with_released_states(self) -> "Scenario":
-        """Return the scenario with the states that release 0.1 gave it; itself, if those are the same."""
-        return self
-
-    def as_released(self, system: System, action: Action) -> Action:
-        """Return an action with its values as earlier releases recorded them, to find it in their traces."""
-        return action
 
     def is_stable_text(self, text: str) -> bool:
         """Return whether a replay must reproduce the values in this text of a stored trace."""
@@ -390,11 +379,6 @@ class Scenario:
     def all_properties(self) -> tuple[AnyProperty, ...]:
         """The safety properties, witnesses and liveness properties, including ``no-failure``."""
         return (*self.properties, no_failure, *self.liveness)
-
-    @property
-    def promises(self) -> tuple[LivenessProperty, ...]:
-        """An alias of `liveness`, from the first release."""
-        return self.liveness
 
     @property
     def has_property(self) -> bool:
@@ -421,7 +405,8 @@ class Scenario:
 
     def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""
-        return next((prop.kind for prop in self.all_properties if prop.name == name), None)
+        kinds = {prop.name: prop.kind for prop in self.all_properties}
+        return kinds.get(name) or kinds.get(current_property(name))
 
     def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
         """Return the `given` parameter values, completed with defaults, but see `OptionalParameter`.

@@ -12,8 +12,8 @@ from itertools import count
 from types import CodeType
 from typing import Any, Never
 
+from seatrial._compat.snapshots import describe_contents
 from seatrial.core.errors import ModelError
-from seatrial.objects.legacy import describe_contents
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.values import Constant, Reference
 

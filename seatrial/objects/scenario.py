@@ -8,9 +8,8 @@ from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
-from attrs import evolve, field, frozen
+from attrs import field, frozen
 
-from seatrial._compat.migrations import mentions_instance
 from seatrial.core import system as core
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
@@ -26,7 +25,6 @@ from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.events import Dequeue, Do, With, call_of
 from seatrial.objects.history import linearizable
-from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.origin import is_generated, is_user_module, user_location
 from seatrial.objects.process import MUTANT, Process, handler_names
@@ -89,15 +87,6 @@ class Scenario:
         self.enables: Mapping[str, Collection[str]] = {}
         self.never: Collection[str] = ()
         self.description: Description = ObjectDescription()
-
-    @property
-    def statements(self) -> list[PropertyDefinition]:
-        """An alias of `definitions`, from release 0.1."""
-        return self.definitions
-
-    @statements.setter
-    def statements(self, definitions: list[PropertyDefinition]) -> None:
-        self.definitions = definitions
 
     def always(self, function: F = _OMITTED) -> F:
         """Add an invariant, which must hold in every reachable state."""
@@ -366,44 +355,6 @@ class _Compiled(CoreScenario):
 
     def at(self, values: Mapping[str, Any]) -> CoreScenario:
         return _compile(self.source, self.parameters, values)
-
-    def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
-        for action in actions:
-            match action:
-                case {"message": {"payload": {"number": int()}}}:
-                    return self.with_released_states()
-        return self
-
-    def with_released_states(self) -> CoreScenario:
-        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
-            system = self.source.system(given, mutant, self.scope)
-            system.use_sequence_numbers()
-            return compile_system(system)
-
-        return evolve(self, build=build) if self.is_ordered else self
-
-    def as_released(self, system: core.System, action: core.Action) -> core.Action:
-        references = _objects_of(system).references
-
-        def convert(event: Any) -> Any:
-            if isinstance(event, With):
-                return evolve(event, event=convert(event.event))
-            if not isinstance(event, Call):
-                return event
-            thaw, freeze = Thawer(references.__getitem__).thaw, LegacyFreezer().freeze
-            try:
-                return evolve(
-                    event, arguments=tuple((name, freeze(thaw(value))) for name, value in event.arguments)
-                )
-            except UNSUPPORTED:
-                return event
-
-        if action.message is not None:
-            return evolve(action, message=evolve(action.message, payload=convert(action.message.payload)))
-        return evolve(action, parts=tuple((process, convert(event)) for process, event in action.parts))
-
-    def is_stable_text(self, text: str) -> bool:
-        return not mentions_instance(text)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}

@@ -203,13 +203,6 @@ class System:
 
     # Construction
 
-    def use_sequence_numbers(self) -> None:
-        """Order links by numbering their messages, as the traces and checkpoints of release 0.1 do."""
-        capacity = self.limits.get("messages", self.limits.get("in-flight"))
-        if not isinstance(capacity, int):
-            raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
-        self.sequence_modulus, self.records_messages = capacity + 1, False
-
     def _add(self, group: str, given: object) -> None:
         members: dict[str, object] = {group: given}
         if isinstance(given, list | tuple):

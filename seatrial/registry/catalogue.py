@@ -399,7 +399,7 @@ def _property_hint(name: str, own_names: list[str]) -> str:
         return f"it belongs to {', '.join(owners[:3])}{more}"
     all_names = dict.fromkeys(prop.name for scenario in scenarios() for prop in scenario.all_properties)
     similar = closest_match(name, own_names) or closest_match(name, all_names)
-    return f"did you mean {' or '.join(similar)}?" if similar else "see seatrial list"
+    return f"did you mean {' or '.join(similar)}?" if similar else "see seatrial list --all"
 
 
 def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]]:

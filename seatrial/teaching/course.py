@@ -16,6 +16,7 @@ from typing import Any
 from attrs import Factory, frozen
 from cattrs import BaseValidationError, Converter, transform_error
 
+from seatrial._compat.stored_names import current_property
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -237,11 +238,10 @@ def _answer(quiz: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
         if narrative.divergence is None:
             raise WrongUsage(f"{quiz.trace} has no step at which the correct protocol diverges")
         return narrative.divergence.at, to_bilingual(narrative.bug)
-    status = narrative.moments[-1].status_of(quiz.property)
+    last = narrative.moments[-1]
+    status = last.status_of(quiz.property) or last.status_of(current_property(quiz.property))
     if status is None:
-        raise unknown_name(
-            "property", quiz.property, (other.property for other in narrative.moments[-1].statuses)
-        )
+        raise unknown_name("property", quiz.property, (other.property for other in last.statuses))
     if not status.since:
         raise WrongUsage(f"{quiz.trace} has no step that violates or reaches {quiz.property}")
     return status.since, to_bilingual(status.message)

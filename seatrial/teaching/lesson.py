@@ -6,6 +6,7 @@ from itertools import pairwise
 from attrs import frozen
 from markupsafe import Markup
 
+from seatrial._compat.stored_names import current_property
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import lemmas
@@ -112,9 +113,10 @@ def prove_theorem(theorem: Theorem) -> str:
     from seatrial.checker.proof.lemmas import ProofOutcome, prove  # noqa: PLC0415  # Z3 is slow to import
 
     known = {lemma.name: lemma for lemma in lemmas()}  # not `find_lemma`, which can import a module
-    if theorem.lemma not in known:
+    lemma = known.get(theorem.lemma) or known.get(current_property(theorem.lemma))
+    if lemma is None:
         raise unknown_name("lemma", theorem.lemma, known)
-    proof = prove(known[theorem.lemma])
+    proof = prove(lemma)
     if proof.outcome is not ProofOutcome.PROVED:
         raise WrongUsage(f"the lemma {proof}; a lesson can list only lemmas that are proved")
     return str(proof.lemma.claim())

@@ -7,10 +7,10 @@ from collections.abc import Hashable, Sequence
 from itertools import groupby
 from typing import TypeVar
 
+from seatrial._compat.hooks import picture_of
 from seatrial.checker.case import Case
 from seatrial.checker.search.verdict import Limits, ProgressCallback
 from seatrial.core.encoding import Json
-from seatrial.core.hooks import picture_of
 from seatrial.core.picture import Picture
 from seatrial.render.html.bilingual import HTML_LANGUAGES
 from seatrial.render.language import localize

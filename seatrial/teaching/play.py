@@ -12,6 +12,8 @@ from zlib import compress
 from attrs import frozen
 from numpy import base_repr
 
+from seatrial._compat.hooks import picture_of
+from seatrial._compat.stored_names import current_property
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, ProgressCallback, ignore_progress
@@ -19,7 +21,6 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
-from seatrial.core.hooks import picture_of
 from seatrial.core.property import Property
 from seatrial.render.html.bilingual import Bilingual, to_bilingual
 from seatrial.render.html.page import render
@@ -75,9 +76,10 @@ def play_html(
     data = build_page_data(case, on_progress, max_states)
     if goal is not None:
         names = [prop["name"] for prop in data["models"][0]["properties"]]
-        if goal.property not in names:
+        target = goal.property if goal.property in names else current_property(goal.property)
+        if target not in names:
             raise unknown_name("property or witness", goal.property, names, owner=case.name)
-        data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.lesson_url}
+        data["goal"] = {"property": target, "description": len(data["texts"]), "back": goal.lesson_url}
         data["texts"].append([goal.text.english, goal.text.chinese])
     page = _page(case, data, language, goal)
     if len(page) > MAX_BYTES:  # the page can be played without its pictures

@@ -18,13 +18,12 @@ from hypothesis.stateful import run_state_machine_as_test
 from hypothesis.strategies import SearchStrategy
 
 from seatrial.checker.added import AddedProperty
+from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.state_machine import (
     DrawingMachine,
     Machine,
     NotRecovered,
     Run,
-    Violated,
-    make_state_machine,  # noqa: F401  # released in this module
 )
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.encoding import Json

@@ -224,7 +224,7 @@ def test_every_entry_is_found_by_name() -> None:
         (find_table, "there is no table 'zzz'"),
         (
             partial(find_property, RAFT),
-            "raft has no property 'zzz'; see seatrial list",
+            "raft has no property 'zzz'; see seatrial list --all",
         ),
         (partial(find_mutant, RAFT), "raft has no mutant 'zzz'; expected one of 23, such as "),
     ],

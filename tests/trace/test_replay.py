@@ -23,6 +23,7 @@ from trace_files import (
     write,
 )
 
+from seatrial._compat.stored_names import current_property
 from seatrial._compat.table import PROPERTY_ALIASES
 from seatrial.article import catalogue as plugin
 from seatrial.checker.check import check
@@ -80,7 +81,7 @@ def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> 
 def test_renamed_properties_exist() -> None:
     """Every rename points to a property of a built-in or plugin scenario."""
     names = {prop.name for scenario in (*scenarios(), *plugin.SCENARIOS) for prop in scenario.all_properties}
-    assert set(PROPERTY_ALIASES.values()) <= names
+    assert set(map(current_property, PROPERTY_ALIASES)) <= names
 
 
 def test_step_descriptions_are_regenerated_from_actions(run: Run, file: Path) -> None:

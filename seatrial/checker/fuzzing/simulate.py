@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial._compat.stored_names import stored_report
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
@@ -124,7 +125,7 @@ class SimulationReport:
     def as_json(self) -> Json:
         """Return the report as one JSON object."""
         simulation, shortened = self.simulation, self.shortened
-        return {
+        report = {
             "verdict": self.verdict.value,
             "scenario": self.case.name,
             "parameters": self.case.scenario.display_values(self.case.parameters),
@@ -166,6 +167,7 @@ class SimulationReport:
             "shortest": shortened and shortened.shortest,
             "trace": self.trace.as_json() if self.trace else None,
         }
+        return stored_report(report, self.case.scenario)
 
 
 def simulate(

@@ -15,8 +15,7 @@ from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from seatrial.checker.fuzzing.execution import Execution
-from seatrial.checker.fuzzing.execution import Violated as Violated  # noqa: PLC0414  # released under this name
+from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import Explorer
 from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery
 from seatrial.checker.fuzzing.table import Table

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
+from seatrial._compat.stored_names import stored_report
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
@@ -82,7 +83,7 @@ class ZooEntry:
     def as_json(self) -> dict[str, Json]:
         """Return the mutant's metadata as a JSON object."""
         mutant = self.test.mutant
-        return {
+        entry = {
             "name": mutant.name,
             "scenario": self.found_as,
             "sentence": mutant.description,
@@ -91,6 +92,7 @@ class ZooEntry:
             "cites": mutant.cites,
             "parameters": self.scenario.display_values(self.parameters),
         }
+        return stored_report(entry, self.scenario)
 
 
 @frozen
@@ -157,8 +159,7 @@ class MutationResult:
     def as_json(self) -> Json:
         """Return the result as a JSON object."""
         result, control, trace = self.report.result, self.control, self.trace
-        return {
-            **self.entry.as_json(),
+        outcome = {
             "verdict": self.verdict,
             "control": control and control.verdict.value,
             "control_states": control and control.states,
@@ -171,6 +172,7 @@ class MutationResult:
             "found_by": self.found_by,
             "trace": trace and trace.as_json(),
         }
+        return self.entry.as_json() | stored_report(outcome, self.entry.scenario)
 
 
 def zoo_entries(scenario: str | None = None) -> tuple[ZooEntry, ...]:

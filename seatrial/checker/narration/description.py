@@ -7,13 +7,13 @@ from typing import Any, get_args
 import attrs
 from attrs import evolve
 
+from seatrial._compat.hooks import hook, picture_of
 from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
-from seatrial.core.hooks import hook, picture_of
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario

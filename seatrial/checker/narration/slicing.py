@@ -11,12 +11,12 @@ from itertools import pairwise
 
 from attrs import evolve, frozen
 
+from seatrial._compat.hooks import hook
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.runs import normalizer, states_of
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
-from seatrial.core.hooks import hook
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System

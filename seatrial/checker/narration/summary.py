@@ -10,6 +10,7 @@ from itertools import pairwise
 
 from attrs import frozen
 
+from seatrial._compat.hooks import hook
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.narration.description import Describer
@@ -19,7 +20,6 @@ from seatrial.checker.narration.narrator import Narrator, chapters_of, explanati
 from seatrial.checker.narration.slicing import slice_of, take_unbounded
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.replay import Replay
-from seatrial.core.hooks import hook
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind

@@ -25,6 +25,7 @@ from tempfile import TemporaryDirectory
 from time import monotonic
 from typing import Any
 
+from seatrial._compat.stored_names import is_same_option, swap_names
 from seatrial.checker.search.records import Header, InvalidRecordError, parse
 from seatrial.checker.search.source import seatrial_digest, source_digest
 from seatrial.core.encoding import Json
@@ -34,7 +35,7 @@ from seatrial.support.files import read_text
 from seatrial.support.platform import sync_directory
 
 FORMAT = 2
-"""The format that is written. Format 1, of seatrial 0.1, has no ``format`` key."""
+"""The format that is written. Format 1 has no ``format`` key."""
 
 HEADER_FILE = "checkpoint.json"
 LOCK = "lock"
@@ -185,7 +186,7 @@ class Checkpoint(CheckpointPart):
         header = read_header(self.root)
         self._compare_options(header["of"])
         self.resume_point, self.progress, self.format = (
-            header["mark"],
+            swap_names(header["mark"]),
             header["told"],
             header.get("format", 1),
         )
@@ -201,7 +202,7 @@ class Checkpoint(CheckpointPart):
         options = [("command", _infer_command(stored), _infer_command(self.options))]
         options += [(name, stored[name], new) for name, new in self.options.items() if name in stored]
         for name, old, new in options:
-            if old != new:
+            if not is_same_option(old, new):
                 old_text, new_text = ("none" if value is None else json.dumps(value) for value in (old, new))
                 raise WrongUsage(
                     f"invalid --resume: {self.root} was started with {name} {old_text}, not {new_text}. "
@@ -230,7 +231,7 @@ class Checkpoint(CheckpointPart):
             "generation": self._generation,
             "of": {**self._origin, **self.options},
             "told": {**progress},
-            "mark": resume_point,
+            "mark": swap_names(resume_point),
         }
         with self.writing():
             _write_header(self.path if self._is_rebuilding else self.root, header)
@@ -262,7 +263,7 @@ class Checkpoint(CheckpointPart):
         self._is_rebuilding = True
         if (self.path / HEADER_FILE).exists():
             header = read_header(self.path)
-            self.resume_point, self.format = header["mark"], header.get("format", 1)
+            self.resume_point, self.format = swap_names(header["mark"]), header.get("format", 1)
         else:
             self.restart_rebuild()
 
@@ -298,7 +299,7 @@ class Checkpoint(CheckpointPart):
         self.finish_rebuild()
         self._is_from_other_seatrial = False
         rebuilt = read_header(self.path) if self.resume_point else {"mark": None, "told": {}}
-        self.write(rebuilt["mark"], rebuilt["told"])
+        self.write(swap_names(rebuilt["mark"]), rebuilt["told"])
         getLogger("seatrial").warning(
             "%s",
             printable(

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, get_args
 import attrs
 from attrs import frozen
 
+from seatrial._compat.stored_names import comparable, swap_trace_property
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.library import find_trace, is_trace_id
@@ -35,13 +36,13 @@ FORMAT_VERSION = 4
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
-"""A trace that uses none of these fields is written as version 3, so that earlier releases can read it."""
+"""A trace that uses none of these fields is written as version 3, which more readers accept."""
 
 SCRIPTED = "scripted-run"
 """In place of a property: the trace is a script that violates none."""
 
 NO_VIOLATION = ("holds", "survived", "not reached", "never seen", "incomplete")
-"""The verdicts of reports that contain no trace. Only older releases write ``never seen``."""
+"""The verdicts of reports that contain no trace."""
 
 
 @frozen
@@ -71,7 +72,7 @@ class Trace:
     scenario: str
     parameters: Mapping[str, int | None]
     mutant: str | None
-    property: str
+    property: str = attrs.field(converter=comparable)
     finding: str
     actions: tuple[Mapping[str, Any], ...]
     steps: tuple[Step, ...]
@@ -88,7 +89,10 @@ class Trace:
         unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
         omitted = unused if self.loop is not None else ["loop", "returns", "fair", *unused]
         fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
-        return {"format_version": 3 if len(unused) == len(SINCE_VERSION_4) else 4, **fields}
+        return {
+            "format_version": 3 if len(unused) == len(SINCE_VERSION_4) else 4,
+            **swap_trace_property(fields),
+        }
 
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays, or None if the model cannot replay it."""
@@ -98,7 +102,7 @@ class Trace:
 def trace_id(
     scenario: str, parameters: Mapping[str, Any], mutant: str | None, actions: Sequence[Json]
 ) -> str:
-    """Return the id of a trace. A mutant's ``seatrial.`` prefix is dropped, so that old ids stay valid."""
+    """Return the id of a trace. A mutant's ``seatrial.`` prefix is not part of it."""
     content = {
         "scenario": scenario,
         "parameters": dict(parameters),
@@ -220,7 +224,7 @@ def structure_trace(content: Json) -> Trace:
         return cattrs.v.format_exception(error, kind).replace("expected Union", f"expected {kind}")
 
     try:
-        trace = _strict_converter().structure(_with_numeric_parameters(content), Trace)
+        trace = _strict_converter().structure(swap_trace_property(_with_numeric_parameters(content)), Trace)
         actual_id = trace_id(trace.scenario, trace.parameters, trace.mutant, trace.actions)
     except cattrs.BaseValidationError as error:
         first, *more = cattrs.transform_error(error, format_exception=format_error)

@@ -7,6 +7,7 @@ from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
+from seatrial._compat.stored_names import current_property
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.support.files import read_text
@@ -53,7 +54,11 @@ def is_shipped(identifier: str) -> bool:
 def search_results() -> frozenset[tuple[str, str]]:
     """Return the id and the property of each built-in trace that is the result of a search."""
     files = (*SHIPPED.glob("zoo/*.json"), *SHIPPED.glob("claims/*.json"), CLAIM_EVIDENCE, QUESTION_EVIDENCE)
-    return frozenset((content["id"], content["property"]) for file in files for content in traces_in(file))
+    return frozenset(
+        (content["id"], current_property(content["property"]))
+        for file in files
+        for content in traces_in(file)
+    )
 
 
 def traces_in(file: Path) -> list[Json]:

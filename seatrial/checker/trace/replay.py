@@ -1,13 +1,13 @@
 """Replay a trace on the current model, and check whether its violation still occurs."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.migrations import former_wording, to_format_v1
+from seatrial._compat.migrations import is_former_wording, released_encoding
 from seatrial.checker.added import AddedProperty, allow_properties, recorded_property, with_properties
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
@@ -75,8 +75,6 @@ class Replay:
         """Whether the trace demonstrates a reachability property rather than a violation."""
         return self.kind is PropertyKind.SOMETIMES
 
-    is_reachability = is_witness  # its name in the first release
-
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays."""
         return figure_of(self)
@@ -125,11 +123,7 @@ def replay(
         replayed = replay(stored)
         for difference in differences(stored, replayed):
             raise WrongUsage(f"{trace}: {difference}; {MISMATCH_HINT}")
-        if (
-            is_embedded
-            and replayed.finding
-            and former_wording(replayed.finding) == stored.finding != replayed.finding
-        ):
+        if is_embedded and is_former_wording(stored.finding, replayed.finding):
             return evolve(replayed, finding=stored.finding)  # a generated test compares the two exactly
         return replayed
     try:
@@ -168,20 +162,20 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
     return None, message
 
 
-def steps_as_released(trace: Trace) -> tuple[Step, ...] | None:
-    """Return the steps of a trace on the model of release 0.1, or None if they are not possible there."""
+def steps_on(variant: Callable[[Scenario], Scenario], trace: Trace) -> tuple[Step, ...] | None:
+    """Return the steps of a trace on a variant of its scenario, or None if they are not possible there."""
     try:
-        return _replay(trace, as_released=True).trace.steps
+        return _replay(trace, variant).trace.steps
     except WrongUsage:
         return None
 
 
-def _replay(trace: Trace, *, as_released: bool = False) -> Replay:
+def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None) -> Replay:
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(trace.parameters)
     model = scenario.at(parameters)
-    model = model.with_released_states() if as_released else model.for_trace(trace.actions)
+    model = variant(model) if variant else model.for_trace(trace.actions)
     scenario = evolve(model, mutation_tests=scenario.mutation_tests)
     system = build_system(scenario, parameters, mutant)[0]
     if trace.property == SCRIPTED:
@@ -197,7 +191,7 @@ def _replay(trace: Trace, *, as_released: bool = False) -> Replay:
             replays, key=lambda replayed: (replayed.finding == trace.finding, replayed.finding is not None)
         )
     prop = candidates[0]
-    trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # resolves an old name
+    trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # as the scenario spells it
     return _replay_system(trace, scenario, system, prop)
 
 
@@ -266,10 +260,7 @@ def _find_action(
     scenario: Scenario, system: System, state: GlobalState, encoded: Mapping[str, Any]
 ) -> Action | None:
     text = canonical(encoded)  # compared as text, since in Python 1 == 1.0 == True
-    for encoding in (
-        encode_action,
-        lambda action: to_format_v1(encode_action(scenario.as_released(system, action))),
-    ):
+    for encoding in (encode_action, released_encoding(scenario, system, encode_action)):
         for action in system.candidates(state):
             if canonical(encoding(action)) == text:
                 return action
@@ -351,7 +342,7 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
 
 
 def has_same_values(stored: str, actual: str) -> bool:
-    """Return whether two texts have the same digit-containing tokens; older files may differ in wording."""
+    """Return whether two texts have the same digit-containing tokens, whatever their wording."""
     tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", text)) for text in (stored, actual)]
     return tokens[0] == tokens[1]
 

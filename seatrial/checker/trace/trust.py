@@ -12,8 +12,9 @@ from importlib import import_module
 from pathlib import Path
 from shlex import quote
 
+from seatrial._compat.migrations import current_reference
 from seatrial.core.errors import WrongUsage
-from seatrial.registry.catalogue import built_in_scenario, current_reference, is_command, scenarios
+from seatrial.registry.catalogue import built_in_scenario, is_command, scenarios
 from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import as_typed, is_path, split_reference
 
@@ -29,7 +30,7 @@ def check_names(
     """
     model = scenario.partition("@")[0]
     references = [split_reference(current_reference(name)) for name in (model, mutant or "") if ":" in name]
-    references += [_outermost(name) for name in (added,) if name is not None]
+    references += [_outermost(current_reference(name)) for name in (added,) if name is not None]
     for module, attribute in references:
         if is_path(module) or not module or not attribute:
             raise WrongUsage(

@@ -163,7 +163,7 @@ def _describe_violation(
 ) -> GoalResult:
     """Return the violation message of a lasso, or None if it satisfies the property.
 
-    Generated regression tests compare these messages exactly; see `seatrial._compat.migrations.former_wording`.
+    Generated regression tests compare these messages exactly, so their wording is stored data.
     """
     reaches_goal = None in unmet[loop:]
     missing = next((message for message in unmet[loop:] if message is not None), None)
