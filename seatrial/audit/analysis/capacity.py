@@ -24,7 +24,7 @@ class Capacity:
         self._nodes, self._demand = problem.nodes, demand
         self._unusable = problem.down | mask_of(problem.drain)
         self.may_fill = cache(self._may_fill)
-        self._rivals = cache(self._rivals_on)
+        self._competitors = cache(self._competitors_on)
 
     def room_for(self, requests: Requests, nodes: Mask) -> float:
         """Return how many equal pods fit on those of some nodes that stay in use."""
@@ -46,14 +46,17 @@ class Capacity:
         choices = [choice for choice in choices if choice[1] > 0]
         if not choices:
             return True
-        rivals = self._rivals(sum(nodes for nodes, _ in choices)) - Counter([requests])  # not the pod itself
-        if sum(count for _, count in choices) > rivals.total():
+        competitors = self._competitors(sum(nodes for nodes, _ in choices)) - Counter(
+            [requests]
+        )  # not the pod itself
+        if sum(count for _, count in choices) > competitors.total():
             return False
         resources, amounts = map(list, zip(*requests, strict=True))
         taken = np.array(
-            [[dict(rival).get(resource, 0) for resource in resources] for rival in rivals], float
+            [[dict(competitor).get(resource, 0) for resource in resources] for competitor in competitors],
+            float,
         )
-        copies = np.array(list(rivals.values()), float)
+        copies = np.array(list(competitors.values()), float)
         slack = [_free(self._nodes)[self._indexes(nodes)][:, resources] - amounts + 1 for nodes, _ in choices]
         totals = sum(part.sum(axis=0) for part in slack)
         slack = [np.where(part > (copies @ taken) * _MARGIN, np.inf, part) for part in slack]
@@ -71,12 +74,12 @@ class Capacity:
                     return False
         return True
 
-    def _rivals_on(self, nodes: Mask) -> Counter[Requests]:
-        rivals = Counter[Requests]()
+    def _competitors_on(self, nodes: Mask) -> Counter[Requests]:
+        competitors = Counter[Requests]()
         for (requests, candidates), count in self._demand.items():
             if candidates & nodes:
-                rivals[requests] += count
-        return rivals
+                competitors[requests] += count
+        return competitors
 
     def _indexes(self, nodes: Mask) -> NDArray[np.intp]:
         packed = np.frombuffer(nodes.to_bytes(len(self._nodes.names) // 8 + 1, "little"), np.uint8)

@@ -79,10 +79,10 @@ def solve(problem: Problem, max_states: int) -> Solution:
         possible = [loose_bounds(group.problem) for group in groups]
         _Refinement(problem, possible, max_states, preemptors).add_to(parts)
     else:
-        for rivals in _rivals(problem, groups, bounds):
-            replicas = [replica for number in rivals for replica in members[number]]
-            part = restrict(problem, replicas) if len(rivals) > 1 else groups[rivals[0]].problem
-            _Refinement(part, [bounds[number].possible for number in rivals], max_states).add_to(parts)
+        for competitors in _competitors(problem, groups, bounds):
+            replicas = [replica for number in competitors for replica in members[number]]
+            part = restrict(problem, replicas) if len(competitors) > 1 else groups[competitors[0]].problem
+            _Refinement(part, [bounds[number].possible for number in competitors], max_states).add_to(parts)
 
     examples = {name: run for part in parts.seen for (_, name), run in part.worst.items()}
     doubtful = [
@@ -115,7 +115,7 @@ def _has_doubt(problem: Problem) -> bool:
     )
 
 
-def _rivals(problem: Problem, groups: Sequence[Group], bounds: Sequence[Bounds]) -> list[list[int]]:
+def _competitors(problem: Problem, groups: Sequence[Group], bounds: Sequence[Bounds]) -> list[list[int]]:
     """Join each undecided group that may lack room with all groups that can reach its nodes, transitively."""
     undecided = {
         number for number, bound in enumerate(bounds) if bound.is_contended and not bound.possible.is_single

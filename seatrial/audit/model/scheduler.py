@@ -33,7 +33,7 @@ class Scheduler:
         for place, sign in ((before, -1), (after, 1)):
             self._count(spec, place, sign)
             for node in (place.node, place.terminating):
-                if node != NOWHERE and spec.requests and not self._holds_for_ever(place):
+                if node != NOWHERE and spec.requests and not self._never_releases_node(place):
                     self._changes.append(node)
                     taken = self._taken[node]
                     for resource, amount in spec.requests:
@@ -67,7 +67,7 @@ class Scheduler:
         taken = self._taken.get(node)
         return self._problem.nodes.free[node][resource] - (taken[resource] if taken else 0)
 
-    def _holds_for_ever(self, place: Place) -> bool:
+    def _never_releases_node(self, place: Place) -> bool:
         """Return whether a pod stays on its node even if it is evicted, since no kubelet confirms its end."""
         return place.phase is Phase.UNREACHABLE and not contains(self._problem.fenced, place.node)
 
@@ -75,7 +75,7 @@ class Scheduler:
         for tally in spec.counted_in:
             nodes: tuple[int, ...] = (place.node,)
             if self._problem.tallies[tally].counts_terminating:
-                nodes = () if self._holds_for_ever(place) else (place.node, place.terminating)
+                nodes = () if self._never_releases_node(place) else (place.node, place.terminating)
             for node in nodes:
                 if node != NOWHERE:
                     self._counts[tally][node] = self._counts[tally].get(node, 0) + sign

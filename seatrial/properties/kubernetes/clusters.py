@@ -214,7 +214,7 @@ def older_pending(values: Values) -> Spec:
 
 
 def silent_workers(values: Values) -> Spec:
-    """Every worker is silent, and the control-plane nodes are Ready. One pod is on the first worker."""
+    """Every worker is unreachable, and the control-plane nodes are Ready. One pod is on the first worker."""
     workers = [NodeName(f"w{number}") for number in range(1, values["silent"] + 1)]
     control_planes = [NodeName(f"cp{number}") for number in range(1, values["ready"] + 1)]
     zone, excluded = "control" if values["separate-zone"] else "", bool(values["excluded"])
@@ -233,7 +233,7 @@ def silent_workers(values: Values) -> Spec:
 
 
 def staggered_silence(values: Values) -> Spec:
-    """The first of two nodes is silent from the start, and the second may fall silent later."""
+    """The first of two nodes is unreachable from the start, and the second may become so later."""
     return Spec(
         components=(Role.NODE_LIFECYCLE,),
         workers=(Worker(W2),),

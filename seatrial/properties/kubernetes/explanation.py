@@ -131,11 +131,11 @@ def explain_duplicate(run: Sequence[Locals]) -> str | None:
         removal = say(
             "the Pod object {} was removed while its containers were still on {}", sandbox.pod, node
         )
-        return joined("; ", filter(None, (removal, _silence(node, run[: step + 1], run[-1]))))
+        return joined("; ", filter(None, (removal, _explain_unreachability(node, run[: step + 1], run[-1]))))
     return None
 
 
-def _silence(node: str, until_removal: Sequence[Locals], last: Locals) -> str | None:
+def _explain_unreachability(node: str, until_removal: Sequence[Locals], last: Locals) -> str | None:
     """Return why the control plane lost touch with a node, if it ever tainted it."""
     hosts = [host for states in (*until_removal, last) for host in view_of(states).hosts if host.name == node]
     if all(host.node is None or host.node.is_ready for host in hosts):

@@ -24,7 +24,7 @@ from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
-from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
+from seatrial.properties.kubernetes.parameters import DESCRIPTIONS, LABELS
 from seatrial.properties.kubernetes.wording import with_host_names
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
@@ -180,8 +180,10 @@ def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes
         parameters=(
             Parameter("terms", "the highest term", 12, minimum=1, maximum=MAX_SIZE),
             Parameter("batches", "log entries, each with a batch of write requests", 100, maximum=MAX_SIZE),
-            Parameter("deaths", DESCRIPTIONS["deaths"], 4, enables=("host-died", "return")),
-            Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100),
+            Parameter(
+                "deaths", DESCRIPTIONS["deaths"], 4, enables=("host-died", "return"), label=LABELS["deaths"]
+            ),
+            Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100, label=LABELS["returns"]),
             Parameter("cuts", DESCRIPTIONS["cuts"], 4),
             Parameter("failures", DESCRIPTIONS["failures"], 1),
             *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),

@@ -44,11 +44,14 @@ DESCRIPTIONS = {
     "control-planes": "control-plane nodes",
     "dead": "the control-plane and etcd hosts that are down, such as cp1,cp2 or cp1,db2",
     "requests": "user requests",
-    "silent": "workers, all of them silent",
+    "silent": "workers, all of them unreachable",
     "ready": "Ready control-plane nodes; 0 for a managed control plane, which has no Node objects",
     "separate-zone": "1: the control-plane nodes are in another zone than the workers",
     "excluded": "1: the control-plane nodes have the label node.kubernetes.io/exclude-disruption",
 }
+
+LABELS = {"deaths": "host-failures", "returns": "host-recoveries", "give-ups": "request-timeouts"}
+"""The names that users see for parameters whose own names are part of trace ids."""
 
 EXTERNAL_MEMBERS = "external etcd hosts; with 0, each control-plane node runs a member (stacked)"
 
@@ -106,6 +109,9 @@ MAXIMUMS = {
     "control-planes": 256,
     **dict.fromkeys(("revisions", "returns", "crashes", "requests"), MAX_SIZE),
 }
+"""Switches are 0 or 1. `clusters` has three names each for nodes and pods. The other limits reject sizes at
+which merely building the cluster's actions would be slow.
+"""
 
 NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
     "dead": lambda values: topology_of(values).hosts,
@@ -154,6 +160,7 @@ def scenario(
                 minimums.get(key, 0),
                 MAXIMUMS.get(key),
                 enables=ENABLES.get(key, ()),
+                label=LABELS.get(key),
             )
             for key, value in defaults.items()
         ),

@@ -58,11 +58,11 @@ class _Cluster:
         return is_ahead or self.store.snapshot is not None
 
     @cached_property
-    def has_things(self) -> bool:
+    def has_objects(self) -> bool:
         """Whether each member's data matters: it has generic objects, or the user has no pods to work on."""
         view = self.view
         is_store_only = bool(self.users) and not (view.nodes or view.pods) and view.balancer is None
-        return is_store_only or any(map(_things, self.store.members))
+        return is_store_only or any(map(_object_names, self.store.members))
 
     @cached_property
     def silent(self) -> list[NodeView]:
@@ -188,8 +188,8 @@ class _Cluster:
             member = next(member for member in self.store.members if member.id == host.name)
             if self.has_backup:
                 yield say("revision {}", member.data.revision)
-            if self.has_things:
-                yield say("data: {}", joined(", ", _things(member)) or say("empty"))
+            if self.has_objects:
+                yield say("data: {}", joined(", ", _object_names(member)) or say("empty"))
 
     def _is_behind(self, revision: int) -> bool:
         """Return whether a cache lacks writes, where clients choose between several API servers."""
@@ -292,7 +292,7 @@ def _revision(process: Apiserver | Kubelet) -> int | None:
     return None if process.memory is None else process.memory.seen
 
 
-def _things(member: Member) -> list[str]:
+def _object_names(member: Member) -> list[str]:
     """Return the names of the generic objects on a member's disk, committed or not."""
     names: list[str] = [Identifier(thing.name) for thing in member.data.values(Thing)]
     if member.tail is not None and isinstance(member.tail.value, Thing):

@@ -1,7 +1,7 @@
 """The controllers' reconcile functions, which move the current state towards the desired state.
 
 Between calls, the ReplicaSet controller keeps its expectations (creations and deletions not yet observed).
-The node lifecycle controller keeps the node leases that it last observed, and whether all nodes were silent.
+The node lifecycle controller keeps the node leases that it last observed, and any ongoing full disruption.
 """
 
 from collections.abc import Collection
