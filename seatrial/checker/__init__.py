@@ -1,18 +1,17 @@
-"""The checker: exhaustive search, fuzzing and proof for any model.
+"""The checker: exhaustive search, fuzzing and proof for any model. It knows no protocol.
 
-==============  ==============================================================
-`check`         Run an exhaustive search on a `case` and return a `report`.
-`search`        Search engines, checkpoints and liveness checking.
-`fuzzing`       Hypothesis state machines, random simulation and shrinking.
-`proof`         Proofs with Z3.
-`mutation`      Mutation testing of protocol rules.
-`jit`           Compilation of the search kernels with Numba.
-`trace`         Counterexample files, replay and citation.
-`render`        Output formats for reports and traces.
-`teaching`      Interactive pages and the trace gallery.
-`cli`           The command line.
-==============  ==============================================================
+A check has four stages. `case` resolves a scenario, its parameters and a mutant into a system with
+properties. An engine looks for a violation: `search` visits every state, and `fuzzing` takes random runs. The
+actions that lead to a violation become a `trace`, and the outcome a `report`. `narration` replays a trace and
+explains it, for the renderers above this package. `proof` stands apart: it asks Z3 about every size at once.
 
-Nothing here is specific to Raft or Kubernetes. The checker imports neither `model` nor `properties`, and
-looks up scenarios through `seatrial.registry.catalogue`.
+A false pass is the worst possible bug, which gives these invariants:
+
+- HOLDS needs an exhausted state space. A search that a limit stops, and any random run, is INCOMPLETE at
+  best.
+- An exhausted search in which a required witness, property or action never occurred is VACUOUS.
+- The fast engines work on memoized tables, so each violation is confirmed on the plain model.
+- Verdicts, counts and traces of a search are the same for every engine, machine and number of workers.
+
+Start at `check.check`, which runs the stages in order, and then read `search.reference`.
 """

@@ -1,6 +1,20 @@
 """The low-level modelling API: a system as a pure transition function over immutable values.
 
-All engines work on this representation, and models built from `seatrial.Process` are compiled to it.
+A process is a function ``react(process, local, event)``. It returns a new local state and the messages to
+send, or None if the event is disabled. A global state is every local state plus the messages in flight. All
+nondeterminism, such as a timeout, a delivery or a crash, is an `Action` that an engine chooses, so a run is
+just a list of actions. Models built from `seatrial.Process` are compiled to this form, and every engine works
+on it.
+
+The engines rely on four things:
+
+- `react` and the properties are pure, and all values are immutable, because their results are memoized.
+- The actions of a state have a fixed order. It breaks ties between equally short traces.
+- A `Bound` prunes successors and is never visible to `react`, so a bound cannot change the protocol.
+- Trace ids hash action kinds and the class and field names of events and messages. Never rename those.
+
+A `Scenario` builds a `System` from parameters, and adds its properties, its mutants and a `Description` for
+display. Read `process`, then `system`, whose `System.actions` and `System.step` define the semantics.
 """
 
 from seatrial.core.liveness import Fairness, always_eventually, eventually, eventually_always, leads_to

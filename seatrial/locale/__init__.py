@@ -1,7 +1,14 @@
 """Translate messages.
 
-Translations are keyed by English template. The built-in ones are in ``zh_TW.po``; plugins add their own
-through ``PHRASES`` (see `seatrial.registry.catalogue.phrases`).
+Code builds a message in English with `seatrial.support.text.say`, which keeps its template and arguments.
+`translated` looks the template up, translates the arguments recursively, and formats the result. Translation
+thus happens only on display, and cannot affect a state, a verdict or a trace id.
+
+A message is translated as a whole or not at all: if its template or a nested message is missing, the result
+is None and the caller shows English. An `Identifier` is never translated.
+
+Translations are keyed by English template, so rewording a message needs a new entry. The built-in ones are in
+``zh_TW.po``; plugins add their own through ``PHRASES``. See docs/development/translations.md.
 """
 
 import re

@@ -1,4 +1,11 @@
-"""The article's claims in their original order, with one module per section."""
+"""The article's claims in their original order, with one module per section.
+
+A module defines `Claim` objects at its top level, and they are collected from there: adding one needs no
+registration. A claim has its statement and its evidence, but no verdict; `seatrial.article.evaluation`
+computes that. The scenarios and properties that it needs belong in `seatrial.article.evidence`.
+
+Users type a claim's id, so it must stay. Read `election` for examples.
+"""
 
 from types import ModuleType
 

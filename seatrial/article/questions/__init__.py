@@ -1,4 +1,11 @@
-"""Cluster operators' questions in display order, with one module per topic."""
+"""Cluster operators' questions in display order, with one module per topic.
+
+A module defines `Question` objects at its top level, and they are collected from there. Their answers are
+computed from evidence: see `seatrial.article.question`.
+
+`find_question` accepts a name, a number, or keywords in English or Chinese. It never guesses: unless exactly
+one question matches, it raises an error that offers the `nearest` questions and claims.
+"""
 
 import re
 from collections.abc import Iterable, Sequence

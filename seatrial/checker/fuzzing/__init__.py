@@ -1,1 +1,16 @@
-"""Random testing: the Hypothesis state machine behind `Fuzz`, simulation, and shrinking."""
+"""Random testing: the runs behind `Fuzz` and ``seatrial simulate``, and their shrinking.
+
+There is no visited set, so a model may be too large to exhaust, and a result without a violation proves
+nothing. The layers are, from the bottom:
+
+1. `table` memoizes the reactions and property results that runs actually need.
+2. `execution` takes one action at a time, checks the properties, and rewinds to snapshots.
+3. `scheduler` picks actions and delivers messages, and `explorer` combines those steps into failures.
+4. `state_machine` lets Hypothesis choose the failures and their seeds. `walks` chooses them for ``simulate``.
+
+Every step is an ordinary action of the model, so a failing run is an ordinary trace. Hypothesis could shrink
+only the seeds, so `shrink` removes actions instead.
+
+A run depends only on its seed. Users' seeds and stored simulations rely on that, so any change to a rate, or
+to the order of random draws, changes their runs. Start at `explorer`.
+"""

@@ -1,1 +1,13 @@
-"""Proofs with Z3: lemmas that hold for every cluster size, and inductive invariants of protocols."""
+"""Proofs with Z3: lemmas that hold for every cluster size, and inductive invariants of protocols.
+
+A statement is proved by showing that its negation is unsatisfiable. An answer of ``unknown`` is never a
+proof. `lemmas` does this for single formulas, and also checks that their premises can be met, since anything
+follows from a contradiction.
+
+`induction` proves that each step of an abstract transition system preserves each conjunct of an invariant.
+Stored `hints` select the assumptions of each query. They only remove assumptions, so a wrong hint can make a
+proof fail but never succeed. Such a proof is about the abstraction: `conformance` checks that the executable
+model's reactions refine it, and `mutant` finds where a broken protocol leaves it.
+
+Every query goes through `solver.solve`, so that Ctrl-C is not mistaken for ``unknown``. Start at `lemmas`.
+"""

@@ -1,7 +1,16 @@
 """The compiled engine: the reference search's algorithm, run in machine code over integer tables.
 
-`tables` interns local states, messages and actions, and memoizes the model's reactions, so a global state
-becomes a row of integer ids. The `kernels` compute successor rows. `search` drives them level by level and
-calls the model only on a table miss, and `monitor` evaluates the properties. `fingerprints` are hashes of
-content, so they are equal on every machine. See docs/development/engine.md.
+The model itself is never compiled. It has far fewer local states than global ones, and its reactions are
+pure. So `tables` interns local states, messages and actions, and calls the model once per local state and
+event. A global state becomes a row of integer ids, from which the `kernels` compute successors. On a table
+miss a kernel skips the row; Python fills the table and retries. `monitor` likewise evaluates each property
+once per distinct argument.
+
+- When several steps reach a state, the first by row and then by action wins. States are thus numbered as in
+  the reference search, with any number of threads.
+- The visited set holds only `fingerprints`, so a collision could hide a state; reports estimate that
+  probability. Fingerprints hash content rather than ids, so they are equal on every machine.
+- A system that would overflow a packed field is refused: see `limits`.
+
+Start at `search`, with `kernels.program` for the layout. See also docs/development/engine.md.
 """

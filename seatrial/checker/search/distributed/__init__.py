@@ -5,4 +5,7 @@ each successor's fingerprint to the owning node, with the step key ``row << 16 |
 keeps the smallest key for each new fingerprint, and the node that sent that key builds the state. The next
 level is therefore in contiguous ranges again, and in the order of a single-process search, so the trace is
 the same. Rows move only for load balancing.
+
+Small levels are searched locally, and a level is retried if a node is lost. Only `ray_transport` imports Ray,
+so the tests can run nodes in one process. Start at `coordinator`.
 """

@@ -1,6 +1,13 @@
 """Liveness checking: decide on the complete state graph whether every fair run satisfies a property.
 
-`graph` stores the states and transitions as arrays. `fairness` finds the components in which a fair run can
-stay forever, and `lasso` builds a counterexample from one. `decision` combines them for each property, and
-`validation` confirms the counterexample against the model.
+In a finite graph, an infinite run ends up in one strongly connected component. A property is therefore
+violated if a run that owes its goal can reach a component in which it can stay forever, fairly, without the
+goal. `fairness` finds such components, and `lasso` turns one into a stem and a loop. Stopping counts as a run
+too, if no fair action is enabled.
+
+Bounds must not decide the verdict. A pruned action counts as enabled, so a lasso is fair without the bounds
+too. If there is no lasso, but a bound prunes a fair action while the property is still open, the result is
+*undetermined* instead of HOLDS.
+
+`validation` confirms each lasso against the model, without the graph. Start at `decision`.
 """

@@ -1,7 +1,12 @@
 """The engine's inner loops: functions over integer arrays, compiled by `seatrial.checker.jit`.
 
+A batch of rows passes through three kernels. `expand` tries each action and fingerprints the successor
+without building it, `deduplicate` keeps the new fingerprints, and `build` writes the rows of only those.
+
 Kernels never call Python. When a table entry is missing or a buffer is full, they record that and return, and
-the caller retries. `program` describes their data layout.
+the caller retries. Indexes are not checked, so a wrong one corrupts memory: debug with
+``SEATRIAL_KERNELS=python``. Use code and constants only from here and from `jit`, because the key of the
+cached machine code covers nothing else. Start at `program`, which describes the data layout.
 """
 
 from seatrial.checker.jit.dispatch import can_share_cache, is_cached
