@@ -39,7 +39,8 @@ from seatrial.core.guard import no_failure
 from seatrial.core.scenario import Scenario
 
 VACUITY_LIMITS = Limits(states=5_000)
-"""Limits for the short search in `confirm_vacuity`."""
+"""Limits for the search in `confirm_vacuity`. It follows random runs, so it must stay short. The figure is
+arbitrary: a larger one detects vacuity in larger models."""
 
 
 def check(  # noqa: C901  # the phases of a check, in order

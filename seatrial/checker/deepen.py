@@ -31,7 +31,10 @@ DEFAULT_SECONDS = 60.0
 """The default time limit. It does not apply to the first search."""
 
 ASSUMED_GROWTH = 8.0
-"""Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0."""
+"""Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0.
+
+This and `COST_PENALTY` are rough estimates. They only decide which bounds are tried next.
+"""
 
 COST_PENALTY = 4.0
 """Cost factor for each added fault after the first, and for a bound that added no states last time."""

@@ -23,7 +23,10 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.registry.modules import typed_reference
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
-"""The limits of the search that tests whether ``seatrial check`` finds a trace."""
+"""The limits of the search that tests whether ``seatrial check`` finds a trace.
+
+They are arbitrary, and keep citing quick. Beyond them, the citation gives another command.
+"""
 
 
 def reproducing_command(replayed: Replay, path: Path | None = None) -> str:

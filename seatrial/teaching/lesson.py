@@ -21,6 +21,7 @@ from seatrial.support.text import Identifier, say
 from seatrial.teaching.course import Lesson, Picture, Theorem, Walkthrough, match_pictures
 
 LEGEND_WIDTH = 900
+"""The width available to a legend, in SVG units. It affects only the layout."""
 
 
 @frozen

@@ -33,10 +33,10 @@ from seatrial.teaching.property_table import PropertyTable, tabulate_property
 from seatrial.teaching.transition_table import TransitionTable, transition_table
 
 MAX_STATES = 6_000_000
-"""State limit for a static page."""
+"""State limit for a static page. It bounds the time to build one; the page stores no global states."""
 
 MAX_BYTES = 1_000_000
-"""Size limit for a static page."""
+"""Size limit for a static page: a round figure for a file that is easy to hand out."""
 
 SCRIPTS = (
     "engine.js",

@@ -13,6 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.support.printable import display_json
 
 MAX_REQUEST_BYTES = 10_000_000
+"""Bounds the memory that one request can take. The figure is arbitrary, and meant to be generous."""
 
 
 class PageServer(ThreadingHTTPServer):
@@ -35,7 +36,7 @@ class PageServer(ThreadingHTTPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     server: PageServer
-    timeout = 60
+    timeout = 60  # seconds, so that a silent connection does not hold its thread forever
 
     def do_GET(self) -> None:
         """Send the page."""

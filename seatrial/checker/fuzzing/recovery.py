@@ -183,6 +183,7 @@ def _shrink_lasso(system: System, prop: LivenessProperty, best: Violation) -> Vi
     while size:
         assert best.loop is not None
         actions, loop = best.actions, best.loop
+        # As in `shrink`: large chunks are aligned and halved, and the smallest are tried at every offset.
         attempts = (
             _as_violation(
                 system,

@@ -21,6 +21,7 @@ MAX_REJECTIONS = 48
 """Attempts at rejection sampling before all actions are enumerated."""
 
 GOLDEN, MASK = 0x9E3779B97F4A7C15, 2**64 - 1
+"""The increment of SplitMix64, which is 2^64 divided by the golden ratio, and the mask of its word."""
 
 
 class Sampler:
@@ -122,4 +123,5 @@ def _mix(number: int) -> int:
 
 
 def _fraction(number: int) -> float:
+    """Map 64 bits to [0, 1), using the 53 that a float holds exactly."""
     return (number >> 11) * 2.0**-53

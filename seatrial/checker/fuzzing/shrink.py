@@ -21,7 +21,7 @@ MAX_PAIRWISE = 50
 """Removing pairs of steps takes cubic time, so it is tried only on runs up to this length."""
 
 MAX_SEARCH_STEPS = 20_000
-"""The effort of each search for a shorter ending."""
+"""The effort of each search for a shorter ending. It is not a time, so that every machine agrees."""
 
 
 def shrink(
@@ -73,6 +73,7 @@ class _Shrinker:
         """Remove runs of adjacent steps, down to single steps. Return whether the run became shorter."""
         length = len(self._best)
         size = max(1, length // 2)
+        # Large chunks are aligned and halved, for speed. The few smallest sizes are tried at every offset.
         while size:
             for start in range(len(self._best) - size, -1, -1 if size < 4 else -size):
                 rest = self._best[start + size :]
@@ -91,7 +92,7 @@ class _Shrinker:
         ]
         for group in groups:
             indexes = [index for index, move in enumerate(best) if move in group]
-            for index in indexes[:: 1 + len(indexes) // 10]:
+            for index in indexes[:: 1 + len(indexes) // 10]:  # at most ten points, to bound the replays
                 early = [move for move in best[: index + 1] if move not in group]
                 late = [move for move in best[index:] if move not in group]
                 if self._improves(0, [*early, *best[index + 1 :]]) or self._improves(index, late):

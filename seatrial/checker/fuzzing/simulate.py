@@ -52,7 +52,7 @@ MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
 """Limits for each macro-step search when no time limit is given."""
 
 CONFIRM = Limits(states=3_000_000, seconds=5)
-"""Limits for the search for a shorter trace."""
+"""Limits for the search for a shorter trace. A violation is already known, so it gets only a few seconds."""
 
 
 @frozen

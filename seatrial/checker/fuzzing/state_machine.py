@@ -26,6 +26,7 @@ from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)
+"""A seed for one rule. 64 bits are ample; another size would change the runs of every stored example."""
 
 DUELS = 4
 """The runs in one ``duel`` rule. Duels mix all failures, so they get about a third of all runs."""
@@ -185,6 +186,8 @@ def combined_weights(
     system: System, rests: Mapping[str, int], bursts: Mapping[str, int], weights: Mapping[str, float]
 ) -> dict[str, float]:
     """Return the weight of each action kind. `weights` override what `rests` and `bursts` imply."""
+    # This is a heuristic: the square root damps long bursts, and four rests halve a weight. Neither figure is
+    # derived, but others would change the runs of existing seeds. A burst of 0 counts as no setting.
     implied = {
         kind.name: bursts.get(kind.name, 1) ** 0.5 / (1 + rests.get(kind.name, 0) / 4) or 1.0
         for kind in system.kinds

@@ -6,6 +6,7 @@ process takes over. All states are those of the reduced run, which consists of t
 """
 
 from collections.abc import Iterator, Sequence
+from enum import IntEnum
 from itertools import pairwise
 
 from attrs import frozen
@@ -272,26 +273,48 @@ def _fails(before: Moment, after: Moment) -> bool:
     return before.cuts != after.cuts or any(old.down != new.down for old, new in pairs)
 
 
+class _Split(IntEnum):
+    """Places to split a phase, from the worst to the best. Only their order matters."""
+
+    ANYWHERE = 0
+    NEW_ACTION_KIND = 1
+    NEW_ACTOR = 2
+    BETWEEN_KEY_STEPS = 3
+    AFTER_KEY_STEPS = 4
+    AFTER_FAULTY_STEP = 5
+    AFTER_HIGHLIGHT = 6
+
+
+def _routine_split(last: _Event, following: _Event) -> _Split:
+    """Rate a split of a long phase at a place that no key step suggests."""
+    if last.step.actors != following.step.actors:
+        return _Split.NEW_ACTOR
+    return _Split.NEW_ACTION_KIND if last.kind != following.kind else _Split.ANYWHERE
+
+
 def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
     """Return the index at which each phase starts, and the length. Split at the best place, repeatedly."""
     has_milestones = any(event.milestone for event in events)
     long_phase = LONG_PHASE_WITH_MILESTONES if has_milestones else LONG_PHASE
 
-    def splits(start: int, end: int) -> Iterator[tuple[int, int, int]]:
+    def splits(start: int, end: int) -> Iterator[tuple[_Split, int, int]]:
         """Yield (priority, steps on the shorter side, index) for each place to split a phase."""
         headlines = [event.headline for event in events[start:end] if event.is_key]
         is_crowded = len("; ".join(headlines)) > MAX_TITLE_LENGTH
         for index in range(start + 1, end):
             last, following, shorter = events[index - 1], events[index], min(index - start, end - index)
             if last.is_highlight:
-                yield 5, shorter, index
+                yield _Split.AFTER_HIGHLIGHT, shorter, index
             elif last.is_key and not following.is_key:
-                yield 4 if last.step.is_faulty else 3, shorter, index
+                yield (
+                    _Split.AFTER_FAULTY_STEP if last.step.is_faulty else _Split.AFTER_KEY_STEPS,
+                    shorter,
+                    index,
+                )
             elif last.is_key and is_crowded:
-                yield 2, shorter, index
+                yield _Split.BETWEEN_KEY_STEPS, shorter, index
             elif end - start > long_phase and shorter > 1:
-                is_handover = last.step.actors != following.step.actors
-                yield 1 if is_handover else 0 if last.kind != following.kind else -1, shorter, index
+                yield _routine_split(last, following), shorter, index
 
     boundaries = sorted({0, loop_start, len(events)})
     while len(boundaries) <= MAX_PHASES:

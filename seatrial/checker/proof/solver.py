@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from typing import Any
 
 POLL_SECONDS = 0.05
+"""How often a running query is checked for Ctrl-C. Any delay too short to notice would do."""
 
 _interrupted = threading.Event()
 

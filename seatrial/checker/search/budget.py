@@ -52,6 +52,7 @@ def stop_reason(error: BaseException) -> str:
 
 def memory_limit(requested: int | None = None) -> int:
     """Return the memory limit in bytes: the requested one if the machine allows it, or a default."""
+    # The fractions are round figures that leave room for other programs, and for growth between two polls.
     usable = usable_memory()
     if requested is not None:
         return min(requested, usable * 9 // 10)

@@ -19,11 +19,13 @@ FingerprintBatch = tuple[Array, Array, Array]
 """Fingerprints, their buckets, and an all-False array in which the new ones will be flagged."""
 
 INITIAL_KEYS = 1 << 12
+"""Initial slots of the other hash tables. They grow on demand, so the power of two is arbitrary."""
 
 INITIAL_SLOTS = 256
 """Initial slots per bucket of the visited set."""
 
 LARGE_PAGE = 1 << 21
+"""Bytes in a huge page on x86-64, to which the visited set is aligned."""
 
 MAX_LOAD = 0.7
 """The load factor above which the visited set grows, to keep probe sequences short."""

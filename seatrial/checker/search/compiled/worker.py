@@ -205,6 +205,7 @@ class WorkerPool:
         is_first_pass = all(worker.is_unstarted for worker in self.workers)
         speeds = remaining / self.parallel_map(expand, self.workers)
         if is_first_pass and remaining.sum() >= ROWS // 2:
+            # A moving average, so that one slow batch moves little work. The weights only need to sum to 1.
             # The constant term leaves every worker enough work to measure its speed again.
             self._fractions = 0.6 * self._fractions + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
 

@@ -60,6 +60,7 @@ class Candidates:
             new += count
         keys[:new].sort()
         slots = self.fingerprints.shape[1]
+        # Halve a table that was at most an eighth full, which leaves room for the same load again.
         self._allocate(slots if self.used * 8 > self.fingerprints.size else max(slots // 2, INITIAL_SLOTS))
         return keys[:new]
 
