@@ -97,7 +97,7 @@ def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
 
 @pytest.mark.slow_except(
     "kubernetes-intruder-no-authoriser-unauthorised-is-refused-3",
-    "kubernetes-intruder-store-open-to-all-nothing-is-deleted-4",
+    "kubernetes-intruder-store-open-to-all-no-unauthorized-deletion-4",
 )
 @pytest.mark.parametrize(
     ("scenario", "mutant", "property_name", "steps"),
