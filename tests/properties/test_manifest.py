@@ -33,7 +33,7 @@ VIOLATED_ELSEWHERE = {
     "term-begins-with-a-candidate",  # test_raft_stability
     "commit-index-within-log",  # test_ongaro_safety
     # test_scenarios
-    *("acknowledged-on-majority-of-disks", "created-once", "nothing-is-deleted", "unbound-never-runs"),
+    *("acknowledged-on-majority-of-disks", "created-once", "no-unauthorized-deletion", "unbound-never-runs"),
 }
 """Properties that no search in the manifest violates. Other tests have a mutant for each."""
 
