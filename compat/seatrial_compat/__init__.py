@@ -15,7 +15,7 @@ PACKAGES = ("checker", "model", "properties")
 
 
 class AliasImporter:
-    """Finder and loader of the modules in `seatrial_compat.aliases.MODULES`, and of their packages."""
+    """Finder and loader of the modules in `seatrial._compat.first_release`, and of their packages."""
 
     def find_spec(self, name: str, _path: object = None, _target: object = None) -> ModuleSpec | None:
         package, dot, _ = name.partition(".")
@@ -27,7 +27,7 @@ class AliasImporter:
             return None
         if name == "checker.__main__":  # python -m needs real code to run
             return PathFinder.find_spec(name, import_module("seatrial").__path__)
-        from seatrial_compat.aliases import MODULES  # noqa: PLC0415  # keeps start-up quick
+        from seatrial._compat.first_release.aliases import MODULES  # noqa: PLC0415  # keeps start-up quick
 
         is_package = any(module.startswith(f"{name}.") for module in MODULES)
         if is_package or name in MODULES:
@@ -38,7 +38,7 @@ class AliasImporter:
         """Let Python create an empty module."""
 
     def exec_module(self, module: ModuleType) -> None:
-        from seatrial_compat.aliases import contents  # noqa: PLC0415  # as above
+        from seatrial._compat.first_release.aliases import contents  # noqa: PLC0415  # as above
 
         vars(module).update(contents(module.__name__))
 

@@ -6,6 +6,7 @@ to the same class in every method resolution order, also through ``super()``. On
 assignments to a class, so a protocol with renamed rules is replaced by a copy that has one.
 """
 
+import sys
 from collections.abc import Callable, Iterator, Mapping
 from functools import wraps
 from inspect import signature
@@ -29,6 +30,8 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
     __subclasscheck__ = type.__subclasscheck__
 
     def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any], **keywords: Any) -> Any:
+        caller = sys._getframe(1).f_globals.get("__name__")  # noqa: SLF001  # `type` would take this module
+        namespace = {"__module__": caller, **namespace}
         is_abstract = any(hasattr(base, "_abc_impl") for base in bases)
         return (super().__new__ if is_abstract else type.__new__)(cls, name, bases, namespace, **keywords)
 
@@ -82,7 +85,7 @@ def _copy(cls: type, bases: tuple[type, ...], additions: Mapping[str, object]) -
 
 def _is_ours(cls: type) -> bool:
     """Return whether a class is part of seatrial. Those that it creates at run time copy a user's module."""
-    return cls.__module__.startswith("seatrial.")
+    return str(cls.__module__).startswith("seatrial.")
 
 
 def _renamed_rules(cls: Any) -> dict[str, str]:
@@ -113,9 +116,8 @@ def _pair_names(protocol: RenamedRules) -> None:
 
 
 def _is_paired(own: Mapping[str, Any], old: str, new: str) -> bool:
-    if old in own and new in own:
-        return own[old] is own[new] or _is_forwarder(own[old]) or _is_forwarder(own[new])
-    return old not in own and new not in own
+    members = [own[name] for name in (old, new) if name in own]
+    return not members or any(map(_is_forwarder, members)) or (len(members) == 2 and own[old] is own[new])
 
 
 def _is_forwarder(member: object) -> bool:
@@ -146,15 +148,18 @@ def _watch_mixins(protocol: Any) -> None:
         return
 
     def new(cls: Any, /, *args: Any, **kwargs: Any) -> Any:
-        size = sum(len(vars(base)) for base in cls.__mro__)  # models create instances often
-        if size != vars(cls).get("__paired_size__"):
-            type.__setattr__(cls, "__paired_size__", None)
+        if _members_of_mixins(cls) != vars(cls).get("__paired__"):  # models create instances often
             _pair_names(cls)
-            type.__setattr__(cls, "__paired_size__", sum(len(vars(base)) for base in cls.__mro__))
+            cls.__paired__ = _members_of_mixins(cls)
         return create(cls) if create is object.__new__ else create(cls, *args, **kwargs)
 
     vars(new)["watches_mixins"] = True
     protocol.__new__ = staticmethod(new)
+
+
+def _members_of_mixins(protocol: type) -> list[int]:
+    mixins = (base for base in protocol.__mro__[:-1] if not isinstance(base, RenamedRules))
+    return [id(member) for mixin in mixins for member in vars(mixin).values()]
 
 
 def _refuse_helpers(cls: type, protocol: RenamedRules, unpaired: Mapping[str, str]) -> None:

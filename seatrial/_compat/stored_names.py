@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
+from types import FunctionType
 from typing import Any
 
 from seatrial._compat.table import ENTRY_POINTS, PROPERTIES, PROPERTY_ALIASES
@@ -116,9 +117,19 @@ def stored_rule(protocol: type | None, name: str) -> str:
 
 def _is_built_in(prop: Any) -> bool:
     function = getattr(prop, "check", None) or getattr(prop, "unmet_goal", None)
+    return function is None or _is_built_in_function(function)
+
+
+def _is_built_in_function(function: Any) -> bool:
     while isinstance(function, partial):
         function = function.func
-    return function is None or getattr(function, "__module__", "").startswith(_BUILT_IN)
+    module = getattr(function, "__module__", None) or ""
+    if module.startswith("seatrial.core."):  # a decorator's wrapper
+        inner = (cell.cell_contents for cell in getattr(function, "__closure__", None) or ())
+        return any(
+            _is_built_in_function(value) for value in inner if isinstance(value, FunctionType | partial)
+        )
+    return module.startswith(_BUILT_IN)
 
 
 def _replace(value: Any, names: Mapping[str, str]) -> Any:

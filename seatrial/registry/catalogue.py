@@ -45,6 +45,8 @@ _BUILT_IN = {
 
 EXAMPLES = COMPONENTS["examples"]
 
+LIST_ALL = "seatrial list --all"
+
 NO_PROTOCOL = "the scenario declares no protocol class, so set Scenario(protocol=...)"
 
 COMMAND = "a command with a space or a slash"
@@ -148,7 +150,7 @@ def built_in_scenario(name: str) -> Scenario:
     known = {scenario.name: scenario for scenario in _all("SCENARIOS", PLUGIN_GROUP)}
     if name not in known:
         raise unknown_name(
-            "scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples())
+            "scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples()), LIST_ALL
         )
     return known[name]
 
@@ -399,7 +401,7 @@ def _property_hint(name: str, own_names: list[str]) -> str:
         return f"it belongs to {', '.join(owners[:3])}{more}"
     all_names = dict.fromkeys(prop.name for scenario in scenarios() for prop in scenario.all_properties)
     similar = closest_match(name, own_names) or closest_match(name, all_names)
-    return f"did you mean {' or '.join(similar)}?" if similar else "see seatrial list --all"
+    return f"did you mean {' or '.join(similar)}?" if similar else f"see {LIST_ALL}"
 
 
 def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]]:
@@ -435,7 +437,7 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     if modules:
         raise WrongUsage(f"{scenario.name} has no mutant {name!r}; did you mean {modules[0]}:{name}?")
     raise unknown_name(
-        "mutant", name, (test.mutant.name for test in scenario.mutation_tests), owner=scenario.name
+        "mutant", name, (test.mutant.name for test in scenario.mutation_tests), LIST_ALL, owner=scenario.name
     )
 
 
@@ -448,14 +450,14 @@ def find_protocol(name: str) -> type:
         return protocol
     known = {test.mutant.name: test.mutant for scenario in scenarios() for test in scenario.mutation_tests}
     if name not in known:
-        raise unknown_name("mutant", name, known)
+        raise unknown_name("mutant", name, known, LIST_ALL)
     return known[name].protocol
 
 
 def _find(noun: str, name: str, items: Iterable[N]) -> N:
     by_name = {item.name: item for item in items}
     if name not in by_name:
-        raise unknown_name(noun, name, by_name)
+        raise unknown_name(noun, name, by_name, LIST_ALL)
     return by_name[name]
 
 

@@ -130,7 +130,7 @@ def test_differences_are_found():
 def test_every_alias_resolves_in_a_checkout(aliases):
     """The links at the top of the checkout do not shadow the aliases, so each class exists once."""
     program = """
-from seatrial_compat.aliases import KEYWORDS, MODULES, NAMES, resolve_name
+from seatrial._compat.first_release.aliases import KEYWORDS, MODULES, NAMES, resolve_name
 for name in (*MODULES, *NAMES, *KEYWORDS):
     resolve_name(name if ":" in name else f"{name}:")
 print(resolve_name("model.raft.rules:Raft") is resolve_name("seatrial.model.raft.rules:Raft"))

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from functools import wraps
 
+from seatrial._compat.first_release.running import optional_names
 from seatrial.checker.case import make_case
 from seatrial.testing import fuzz
-from seatrial_compat.running import optional_names
 
 
 class Fuzz(fuzz.Fuzz):

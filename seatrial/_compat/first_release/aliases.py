@@ -5,7 +5,7 @@ from importlib import import_module
 from pkgutil import resolve_name
 from typing import Any
 
-from seatrial._compat import aliases
+from seatrial._compat import table
 
 MODULES = {
     "checker.case": "checker.case",
@@ -154,19 +154,19 @@ MODULES = {
 """For each old module, the modules of `seatrial` that hold its contents, separated by spaces."""
 
 NAMES = {
-    "checker.catalogue:claims": "seatrial_compat.running:claims",
+    "checker.catalogue:claims": "seatrial._compat.first_release.running:claims",
     "checker.catalogue:complete": "seatrial.core:Scenario.complete",
     "checker.catalogue:find_claim": "seatrial.article.claims:find_claim",
     **{
         f"checker.{module}:Tell": "seatrial.checker.search.verdict:ProgressCallback"
         for module in ("claims", "compiled.search", "reference", "table", "zoo")
     },
-    "checker.check:check": "seatrial_compat.running:check",
-    "checker.simulation:run_simulation": "seatrial_compat.running:run_simulation",
-    "checker.stateful:Fuzz": "seatrial_compat.fuzzing:Fuzz",
+    "checker.check:check": "seatrial._compat.first_release.running:check",
+    "checker.simulation:run_simulation": "seatrial._compat.first_release.running:run_simulation",
+    "checker.stateful:Fuzz": "seatrial._compat.first_release.fuzzing:Fuzz",
     "checker.story:Story": "seatrial.checker.narration.narrative:Narrative",
     "checker.storyteller:story_of": "seatrial.checker.narration.narrator:narrate",
-    "checker.trace:read": "seatrial_compat.running:read",
+    "checker.trace:read": "seatrial._compat.first_release.running:read",
     "checker.trace:tell": "seatrial.checker.trace.step:steps_of",
     "checker.verdict:BROKEN_PROMISE": "seatrial.checker.search.verdict:LIVENESS_VIOLATED",
     "checker.verdict:WRONG_USAGE": "seatrial.cli.main:WRONG_USAGE",
@@ -176,12 +176,12 @@ NAMES = {
     "properties.raft_progress_scenarios:PROGRESS_SCENARIOS": (
         "seatrial.properties.raft.liveness_scenarios:LIVENESS_SCENARIOS"
     ),
-    "properties.statement:Parameter": "seatrial_compat.statements:Parameter",
-    "properties.statement:Property": "seatrial_compat.statements:Property",
-    "properties.statement:Scenario": "seatrial_compat.statements:Scenario",
-    "properties.statement:always": "seatrial_compat.statements:always",
-    "properties.statement:promises_in": "seatrial_compat.statements:promises_in",
-    "properties.statement:sometimes": "seatrial_compat.statements:sometimes",
+    "properties.statement:Parameter": "seatrial._compat.first_release.statements:Parameter",
+    "properties.statement:Property": "seatrial._compat.first_release.statements:Property",
+    "properties.statement:Scenario": "seatrial._compat.first_release.statements:Scenario",
+    "properties.statement:always": "seatrial._compat.first_release.statements:always",
+    "properties.statement:promises_in": "seatrial._compat.first_release.statements:promises_in",
+    "properties.statement:sometimes": "seatrial._compat.first_release.statements:sometimes",
 }
 """Names that were renamed, or whose old behaviour needs an adapter."""
 
@@ -204,7 +204,7 @@ def contents(module: str) -> dict[str, Any]:
     for source in MODULES.get(module, "").split():
         current = import_module(f"seatrial.{source}")
         found |= vars(current)
-        found |= {name: getattr(current, name) for name in aliases.NAMES.get(current.__name__, ())}
+        found |= {name: getattr(current, name) for name in table.NAMES.get(current.__name__, ())}
     for alias in (*NAMES, *KEYWORDS):
         owner, _, name = alias.partition(":")
         if owner == module:

@@ -1,0 +1,76 @@
+"""Renamed properties, rules and classes are accepted under their old names, and stored under them."""
+
+import json
+
+import pytest
+from attrs import evolve
+from seatrial import check, replay
+from seatrial._compat.migrations import current_reference
+from seatrial._compat.stored_names import stored_names, swap_names
+from seatrial._compat.table import PROPERTIES, merge
+from seatrial.article import catalogue as article
+from seatrial.checker.trace.file import read
+from seatrial.checker.trace.library import SHIPPED
+from seatrial.checker.trace.trust import check_names
+from seatrial.core.property import Shape, always
+from seatrial.registry.catalogue import find_lemma, find_properties, lemmas, scenarios
+
+OLD_NAMES = {new: old for old, new in PROPERTIES.items()}
+TRACES = {path.stem: json.loads(path.read_bytes()) for path in SHIPPED.glob("zoo/*.json")}
+
+
+def test_old_name_finds_the_property_and_is_stored():
+    for scenario in (*scenarios(), *article.SCENARIOS):
+        for prop in scenario.all_properties:
+            if old := OLD_NAMES.get(prop.name):
+                assert find_properties(scenario, old) == scenario.named(old.replace("-", "_")) == (prop,)
+                assert stored_names({prop.name: [prop.name]}, [prop]) == {old: [old]}
+
+
+def test_old_name_finds_the_lemma():
+    renamed = [lemma for lemma in lemmas() if lemma.name in OLD_NAMES]
+    assert renamed
+    assert renamed == [find_lemma(OLD_NAMES[lemma.name]) for lemma in renamed]
+
+
+def test_users_property_keeps_a_name_that_equals_a_new_one():
+    old, new = next(iter(PROPERTIES.items()))
+    mine = evolve(always(Shape.ONE, int, cites="")(lambda _: None), name=new)
+    assert stored_names(new, [mine]) == new
+    assert swap_names(swap_names({old: 1, new: 2})) == {old: 1, new: 2}
+
+
+def test_trace_shows_the_new_name_and_stores_the_old():
+    content = TRACES["watch-skips-one"]
+    trace = read(content, "trace")
+    assert f"{trace.property}" == PROPERTIES[content["property"]]
+    assert trace.property == content["property"] == replay(trace).trace.as_json()["property"]
+
+
+@pytest.mark.slow
+def test_report_answers_to_the_old_name():
+    content = TRACES["watch-skips-one"]
+    old = content["property"]
+    report = check(content["scenario"], mutant="watch-skips-one", violates=old, **content["parameters"])
+    assert report.property_statuses()[old] == report.as_json()["properties"][old] == "violated"
+    assert PROPERTIES[old] not in json.dumps(report.as_json())
+
+
+@pytest.mark.parametrize(
+    "reference",
+    [
+        "seatrial.model.raft.variants.transfer.rules:Transfer",
+        "seatrial.model.raft.variants.new_leader:Prompt",
+    ],
+)
+def test_trace_may_name_a_moved_or_renamed_class(reference):
+    assert current_reference(reference) != reference
+    check_names("trace", "raft", reference)
+
+
+def test_tables_may_not_contradict_each_other():
+    table = {"names": {"m": {"a": "b"}}}
+    merge(table, {"names": {"m": {"a": "b", "c": "d"}}}, "second")
+    assert table == {"names": {"m": {"a": "b", "c": "d"}}}
+    with pytest.raises(ValueError, match="third maps a to e"):
+        merge(table, {"names": {"m": {"a": "e"}}}, "third")
