@@ -115,7 +115,7 @@ def test_vacuous_search_is_not_reported_as_safe() -> None:
     assert {"is it safe?": "open", "is it the model?": "open"} == report.answers()
 
 
-class VotesUnderLeader(Etcd):
+class VotesDespiteLeader(Etcd):
     """A server that knows the leader of its term may vote, as in the paper."""
 
     may_vote_given_leader = Raft.may_vote_given_leader
@@ -143,7 +143,7 @@ class ComparesAgain(Etcd):
     ("paper_variant", "parameters", "steps"),
     [
         (AnswersOldTerms, {"in-flight": 4}, 4),
-        (VotesUnderLeader, {"in-flight": 5}, 6),
+        (VotesDespiteLeader, {"in-flight": 5}, 6),
         (ForgetsCommits, {"crashes": 1}, 6),
         (ComparesAgain, {"in-flight": 4}, 10),
     ],

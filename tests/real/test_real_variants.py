@@ -176,7 +176,7 @@ def test_the_library_matches_each_rule_and_not_its_mutant(
     assert difference in " ".join(play(name, script, parameters, type("Mutant", (correct,), {rule: body})))
 
 
-class NeverSettled(Etcd):
+class AlwaysChecksConsistency(Etcd):
     """A follower compares committed entries again, as in the paper."""
 
     skips_consistency_check = Raft.skips_consistency_check
@@ -186,7 +186,10 @@ def test_a_variant_is_added_to_other_rules() -> None:
     """A variant's rules go before etcd's, and a mutant's before both."""
     assert EtcdTransfer.ignores is combine(EtcdPreVote, EtcdTransfer).ignores
     assert issubclass(combine(EtcdPreVote, EtcdTransfer), EtcdPreVote)
-    assert Raft.skips_consistency_check is combine(NeverSettled, EtcdSnapshots).skips_consistency_check
+    assert (
+        Raft.skips_consistency_check
+        is combine(AlwaysChecksConsistency, EtcdSnapshots).skips_consistency_check
+    )
 
 
 @pytest.mark.slow
