@@ -343,10 +343,10 @@ def test_wrong_return_type_is_rejected(
 
 def test_kubernetes_rules_are_monitored(run: Run, write_mutant: WriteMutant) -> None:
     """Kubernetes rules get the same checks, including those called with keyword arguments."""
-    name = write_mutant("def may_evict(self, silent, nodes): return 'always'", "Kubernetes")
+    name = write_mutant("def may_evict(self, not_ready, nodes): return 'always'", "Kubernetes")
     result = run("check", "kubernetes-all-silent", "--mutant", name)
     assert_usage_error(
-        result, f"may_evict of the mutant {name} returned 'always' (expected bool) (called with silent"
+        result, f"may_evict of the mutant {name} returned 'always' (expected bool) (called with not_ready"
     )
     name = write_mutant(
         "def may_restore(self, *, apiserver_runs): return next(numbers) % 2 == 0", "Kubernetes"
