@@ -36,7 +36,7 @@ from seatrial.render.text.next_step import after_check, with_next_step
 from seatrial.render.text.report import render_report
 
 if TYPE_CHECKING:
-    from seatrial.checker.trace.narrative import Narrative
+    from seatrial.checker.narration.narrative import Narrative
 
 
 @click.command(cls=LimitedCommand)

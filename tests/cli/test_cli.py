@@ -27,6 +27,8 @@ from console import (
     wait_for_exit,
 )
 
+from seatrial._compat.cli import FORMER_COMMANDS
+from seatrial._compat.table import PROPERTIES
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.cli import list as catalogue_command
 from seatrial.cli import main as cli
@@ -77,7 +79,8 @@ def test_list_prints_one_line_per_item(run: Run) -> None:
     *sections, _hint = run("list", "--all").out.split("\n\n")
     names = [line.split()[0] for section in sections for line in section.splitlines()[1:]]
     kinds = ("scenarios", "properties", "liveness", "mutants", "lemmas", "tables")
-    items = {(kind, item["name"]) for kind in kinds for item in listing[kind]}
+    # JSON keeps the stored names of properties and lemmas, and text shows the current ones.
+    items = {(kind, PROPERTIES.get(item["name"], item["name"])) for kind in kinds for item in listing[kind]}
     assert sorted([*(name for _, name in items), *listing["examples"]]) == sorted(names)
     assert re.search(r"^  raft-election +Three servers elect a leader, ", sections[0], re.MULTILINE)
 
@@ -189,7 +192,9 @@ def test_help_groups_commands_and_shows_examples(run: Run) -> None:
     groups = ["Checking", "Models", "Traces", "Proofs", "Cluster design", "Teaching"]
     assert ["Options", *groups, "Examples"] == list(sections)
     commands = [line.split()[0] for group in groups for line in sections[group].splitlines()]
-    assert sorted(cli.seatrial.list_commands(click.Context(cli.seatrial))) == sorted(commands)
+    assert sorted(cli.seatrial.list_commands(click.Context(cli.seatrial))) == sorted(
+        [*commands, *FORMER_COMMANDS]
+    )
     assert sections["Examples"].startswith("  seatrial check raft ")
 
 
@@ -1051,9 +1056,9 @@ def test_missing_trace_file(run: Run, command: str, tmp_path: Path) -> None:
 
 
 def test_prove(run: Run) -> None:
-    result = run("prove", "majority-is-least")
+    result = run("prove", "majority-is-smallest-quorum")
     assert (result.code, result.err) == (0, "")
-    assert result.out.startswith("majority-is-least: PROVED\n  ")
+    assert result.out.startswith("majority-is-smallest-quorum: PROVED\n  ")
     assert result.out.endswith("\n\n1 lemma: 1 proved, 0 refuted by a counterexample, all as expected\n")
 
 

@@ -76,6 +76,6 @@ def _larger_models(report: Report) -> Iterator[str]:
 
 def _mutant(case: Case) -> str | None:
     """Return the option for the scenario's first mutant that violates one of the checked properties."""
-    checked = {prop.name for prop in (*case.checked, *case.liveness)}
+    checked = {prop.name for prop in case.checked} | {prop.name for prop in case.liveness}
     names = (test.mutant.name for test in case.scenario.mutation_tests if test.killed_by in checked)
     return next((Identifier(f"--mutant {name}") for name in names), None)

@@ -7,11 +7,12 @@ from itertools import groupby
 
 from attrs import evolve
 
+from seatrial.checker.changes import FieldChange
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.narrative import NONE, Divergence, Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import kind_of
-from seatrial.checker.trace.step import FieldChange, Step
+from seatrial.checker.trace.step import Step
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render import phrases

@@ -1,0 +1,79 @@
+"""What ``list``, ``check`` and ``simulate`` print by default, and what needs ``--all`` or ``--verbose``."""
+
+import re
+import shlex
+
+import dining
+import pytest
+from attrs import evolve
+from console import run_in_process
+
+from seatrial.cli.help import help_data
+from seatrial.registry import catalogue
+
+CHECK = ("check", "dining:scenario", "--engine", "reference")
+
+
+def unwrapped(text):
+    return " ".join(text.split())
+
+
+@pytest.mark.slow
+def test_list_fits_one_screen(capsys):
+    lines = run_in_process(capsys, "list").out.splitlines()
+    starters = [name for names in help_data()["starters"].values() for name in names]
+    assert starters == [line.split()[0] for line in lines if re.match(r"  (?!seatrial )", line)]
+    assert len(lines) < 24
+    assert "seatrial list --all" in lines[-1]
+
+
+@pytest.mark.slow
+def test_list_names_the_scenarios_of_plugins(capsys, monkeypatch):
+    scenarios = (*catalogue.scenarios(), evolve(dining.scenario, name="raft-of-a-plugin"))
+    monkeypatch.setattr(catalogue, "scenarios", lambda: scenarios)
+    assert "\nFrom plugins\n  raft-of-a-plugin\n" in run_in_process(capsys, "list").out
+
+
+@pytest.mark.slow
+def test_statistics_need_verbose(capsys):
+    """The default report lacks only lines that have no bearing on the verdict."""
+    brief, verbose = (
+        run_in_process(capsys, "check", "lease-lock", *flag).out for flag in ((), ["--verbose"])
+    )
+    added = [line for line in verbose.splitlines() if line not in brief.splitlines()]
+    assert re.fullmatch(
+        r"3,388 distinct states, [^:]* \(compiled engine\) probability of a missed state [^:]*: \S+ "
+        r"actions taken: [^:]*",
+        unwrapped("\n".join(added)),
+    )
+    assert "\n  3,388 distinct states, " in brief
+    assert "\n  bounds reached: " in brief
+
+
+@pytest.mark.slow
+def test_frequencies_of_a_simulation_need_verbose(capsys):
+    command = ("simulate", "raft", "--runs", 20)
+    brief, verbose = (run_in_process(capsys, *command, *flag).out for flag in ((), ["--verbose"]))
+    for fragment in ("actions taken: ", "% of the runs", " steps/s"):
+        assert (fragment in brief, fragment in verbose) == (False, True)
+    assert "\n  witnesses reached: leader-elected, " in brief
+    assert "\n  next: try another --seed" in brief
+
+
+@pytest.mark.slow
+def test_following_the_next_steps_finds_a_bug_and_saves_it(capsys, tmp_path):
+    holds = run_in_process(capsys, "check", "lease-lock").out
+    larger, bug = re.search(r"next: .* with (.*), or .* with (.*)", unwrapped(holds)).groups()
+    assert ("--leases 3", "--mutant trusting") == (larger, bug)
+    found = run_in_process(capsys, "check", "lease-lock", *shlex.split(bug))
+    assert 12 == found.code
+    assert "next: add -o trace.json" in found.out
+    saved = run_in_process(capsys, "check", "lease-lock", *shlex.split(bug), "-o", tmp_path / "trace.json")
+    assert "next:" not in saved.out
+    assert "seatrial replay" in saved.out
+
+
+def test_next_step_after_a_limit(capsys):
+    result = run_in_process(capsys, *CHECK, "--max-states", 2)
+    assert 20 == result.code
+    assert "next: allow a longer search" in result.out
