@@ -20,7 +20,6 @@ from seatrial.cli.main import WRONG_USAGE, main
 ROOT = Path(__file__).parents[2]
 
 SLOW = (
-    "seatrial prove raft-single-change",
     "seatrial check raft --real",  # this and the next need Go and etcd's Raft library
     "seatrial check raft-single-change --real",
     "seatrial check ongaro --cluster",  # it needs Ray
@@ -29,7 +28,6 @@ SLOW = (
     "seatrial sizing",
     "seatrial prove raft --",
     "seatrial simulate raft --mutant commit-old-term-by-count",
-    "seatrial table topology",
 )
 """Commands too slow for ``make test-all``. ``make deep`` checks them."""
 
