@@ -93,7 +93,7 @@ hints: $(READY)
 traces: $(READY)
 	rm -rf build/gallery && mkdir -p build
 	$(BIN)/seatrial claims --traces seatrial/traces
-	$(BIN)/seatrial gallery build/gallery --hunt
+	$(BIN)/seatrial gallery build/gallery --regenerate
 
 clean:
 	rm -rf .venv build *.egg-info .hypothesis .mypy_cache .pytest_cache .ruff_cache seatrial-traces

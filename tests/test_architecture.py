@@ -170,7 +170,6 @@ PROTOCOL_WORDS = {
 PROTOCOL_COMMANDS = ("seatrial/cli/article/", "seatrial/cli/audit.py", "seatrial/cli/driver.py")
 
 EXEMPT_WORDS = {
-    "seatrial/checker/__init__.py": {"raft", "kubernetes"},
     "seatrial/testing/fuzz.py": {"raft"},
     "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "raft", "voted"},
 }
