@@ -2,6 +2,7 @@
 
 from pathlib import Path
 from time import thread_time
+from types import SimpleNamespace
 
 import pytest
 from attrs import evolve
@@ -25,7 +26,7 @@ from seatrial.model.raft.state import Log, last_index, term_at
 from seatrial.model.raft.variants.etcd import EtcdPreVote
 from seatrial.properties.raft.proof import RAFT_IS_SAFE as PROOF
 from seatrial.registry.catalogue import find_scenario
-from seatrial.render.text.induction import render_analysis
+from seatrial.render.text.induction import induction_json, render_analysis
 
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
@@ -255,3 +256,10 @@ def test_custom_rule_is_not_reported_as_proved(name: str, expected: str) -> None
     assert "INCOMPLETE" in text
     assert "PROVED" not in text
     assert expected in text
+
+
+def test_json_keeps_the_released_name_of_a_conjunct() -> None:
+    obligation = SimpleNamespace(after="adopt", name="terms-are-monotonic")
+    unproved = [(obligation, SimpleNamespace(value="unknown"))]
+    result = SimpleNamespace(induction=PROOF, unproved=unproved, obligations=1, seconds=0)
+    assert [item["what"] for item in induction_json(result)["open"]] == ["terms-are-left-for-good"]

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from seatrial._compat.stored_names import stored_names
 from seatrial.checker.proof.conformance import Nonconformance
 from seatrial.checker.proof.induction import ALWAYS, FIRST, InductionResult, Obligation, ObligationResult
 from seatrial.checker.proof.mutant import MutantAnalysis
@@ -53,12 +54,17 @@ def _section(title: str, items: Iterable[Conjunct | AbstractStep]) -> Iterator[s
 def induction_json(result: InductionResult) -> Json:
     """Return the result of an inductive proof as a JSON object."""
     induction = result.induction
+    conjuncts = (*induction.invariant, *induction.conclusions, *induction.preserved)
     return {
         "name": induction.name,
         "sentence": induction.description,
         "outcome": "not proved" if result.unproved else "proved",
         "open": [
-            {"after": obligation.after, "what": obligation.name, "answer": status.value}
+            {
+                "after": obligation.after,
+                "what": stored_names(obligation.name, conjuncts),
+                "answer": status.value,
+            }
             for obligation, status in result.unproved
         ],
         "questions": result.obligations,
@@ -154,13 +160,14 @@ def _describe_step(analysis: MutantAnalysis, deviation: Nonconformance) -> str:
 def analysis_json(analysis: MutantAnalysis) -> Json:
     """Return the comparison of a mutant with a proof as a JSON object."""
     deviation, counterexample = analysis.deviation, analysis.counterexample
+    broken = None if counterexample is None else counterexample.conjunct
     return {
         "mutant": analysis.mutant.name,
         "outcome": "incomplete" if deviation is None else "not proved",
         "parameters": dict(analysis.parameters),
         "step": analysis.step_number,
         "condition": None if deviation is None else str(deviation),
-        "breaks": None if counterexample is None else counterexample.conjunct.name,
+        "breaks": None if broken is None else stored_names(broken.name, [broken]),
         "state": None if counterexample is None else list(counterexample.state_lines),
         "reactions": analysis.reactions,
         "stopped_by": analysis.stopped_by,
