@@ -20,6 +20,8 @@ from seatrial.cli.main import WRONG_USAGE, main
 ROOT = Path(__file__).parents[2]
 
 SLOW = (
+    "seatrial prove raft-single-change",
+    "seatrial table topology",
     "seatrial check raft --real",  # this and the next need Go and etcd's Raft library
     "seatrial check raft-single-change --real",
     "seatrial check ongaro --cluster",  # it needs Ray
