@@ -91,8 +91,8 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
             "larger sizes: --control-planes, --members, --dead seatrial",
         ),
         (
-            "kubernetes-partition --mutant read-without-quorum --cuts 0 --members 1 --give-ups 0",
-            "larger bounds may reach it (at 0: --deaths, --cuts, --give-ups; larger sizes: --members)",
+            "kubernetes-partition --mutant read-without-quorum --cuts 0 --members 1 --request-timeouts 0",
+            "(at 0: --host-failures, --cuts, --request-timeouts; larger sizes: --members)",
         ),
     ],
     ids=["size", "largest size", "bounds", "all in a set", "not all in a set", "hyphenated names"],
