@@ -95,6 +95,8 @@ def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
     for key, value in report.items():
         if value and key not in {"name", "mutant", "scenario", "parameters"}:
             report[key] = conversions.get(key, rename)(value)
+    if isinstance(report.get("witnesses"), list):
+        report["witnesses"].sort()
     return report
 
 

@@ -1,6 +1,9 @@
 """Renamed properties, rules and classes are accepted under their old names, and stored under them."""
 
 import json
+import sys
+from importlib.metadata import EntryPoint
+from types import ModuleType
 
 import pytest
 from attrs import evolve
@@ -13,6 +16,7 @@ from seatrial.checker.trace.file import read
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.property import Shape, always
+from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_lemma, find_properties, lemmas, scenarios
 
 OLD_NAMES = {new: old for old, new in PROPERTIES.items()}
@@ -74,3 +78,14 @@ def test_tables_may_not_contradict_each_other():
     assert table == {"names": {"m": {"a": "b", "c": "d"}}}
     with pytest.raises(ValueError, match="third maps a to e"):
         merge(table, {"names": {"m": {"a": "e"}}}, "third")
+
+
+def test_plugin_of_the_old_group_is_loaded_once(monkeypatch):
+    plugin = ModuleType("my_plugin")
+    monkeypatch.setitem(sys.modules, "my_plugin", plugin)
+    for groups in ({"seatrial.guests"}, {"seatrial.guests", "seatrial.plugins"}):
+        points = {group: [EntryPoint("mine", "my_plugin", group)] for group in groups}
+        monkeypatch.setattr(
+            "importlib.metadata.entry_points", lambda group, known=points: known.get(group, ())
+        )
+        assert catalogue._modules.__wrapped__(catalogue.PLUGIN_GROUP).count(plugin) == 1

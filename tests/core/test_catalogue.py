@@ -331,7 +331,8 @@ def test_catalogue_loads_without_entry_points(monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: ())
     modules = catalogue._modules.__wrapped__
     assert [module.__name__ for module in modules(catalogue.CATALOGUE_GROUP)] == [
-        "seatrial.properties.catalogue"
+        "seatrial.properties.catalogue",
+        "seatrial.real.catalogue",
     ]
     assert [module.__name__ for module in modules(catalogue.PLUGIN_GROUP)] == [
         "seatrial.article.catalogue",
@@ -347,7 +348,7 @@ def test_plugin_entry_points_are_loaded_once(monkeypatch: pytest.MonkeyPatch) ->
         EntryPoint(str(number), name, "seatrial.catalogue") for number, name in enumerate(module_names)
     )
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: entry_points)
-    first, second = catalogue._modules.__wrapped__("seatrial.catalogue")
+    first, _, second = catalogue._modules.__wrapped__("seatrial.catalogue")
     assert (first.__name__, second) == ("seatrial.properties.catalogue", other)
 
 
