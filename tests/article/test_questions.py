@@ -26,7 +26,6 @@ from seatrial.locale.zh_tw import CHINESE
 from seatrial.registry.catalogue import find_protocol
 from seatrial.support.text import say
 
-
 BY_ID = {question.id: question for question in QUESTIONS}
 
 english, chinese = Formatter(), Formatter("zh-TW")

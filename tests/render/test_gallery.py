@@ -182,7 +182,9 @@ def test_other_traces_are_grouped_by_directory_after_mutants(tmp_path: Path) -> 
     (tmp_path / "what-is-claimed").mkdir()
     shutil.copy(TRACES / "zoo" / "vote-twice.json", tmp_path)
     shutil.copy(TRACES / "claims" / "heartbeats.json", tmp_path / "what-is-claimed")
-    _, last = re.findall(r'<h2 id="topic-\d+">.*?</section>', build_gallery(tmp_path)["index.html"], re.DOTALL)
+    _, last = re.findall(
+        r'<h2 id="topic-\d+">.*?</section>', build_gallery(tmp_path)["index.html"], re.DOTALL
+    )
     assert "What is claimed" in last
     assert 'href="heartbeats.html"' in last
 

@@ -161,8 +161,10 @@ def test_fixed_deadlock(run: Run, file: Path) -> None:
     result = run("replay", file)
     assert (result.code, result.out) == (
         0,
-        f"{id_of(load_json(file))}: no longer reproduces: "
-        "every step is possible, and there is no deadlock.\n",
+        (
+            f"{id_of(load_json(file))}: no longer reproduces: "
+            "every step is possible, and there is no deadlock.\n"
+        ),
     )
 
 

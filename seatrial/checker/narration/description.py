@@ -8,10 +8,11 @@ import attrs
 from attrs import evolve
 
 from seatrial._compat.hooks import hook, picture_of
+from seatrial.checker.changes import FieldChange
 from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
-from seatrial.checker.trace.step import FieldChange, Step
+from seatrial.checker.trace.step import Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
