@@ -1,9 +1,12 @@
 """Released members that are more than another name. The import hook calls each function with its module."""
 
+from collections.abc import Callable
+from functools import wraps
 from types import ModuleType
 from typing import Any
 
 from seatrial._compat.migrations import released_model
+from seatrial._compat.stored_names import comparable, stored_rule
 
 
 def patch_core(module: ModuleType) -> None:
@@ -34,3 +37,34 @@ def patch_python_system(module: ModuleType) -> None:
         self.sequence_modulus, self.records_messages = capacity + 1, False
 
     module.System.use_sequence_numbers = use_sequence_numbers
+
+
+def patch_property(module: ModuleType) -> None:
+    _convert_field(module.Property, "name", lambda prop: comparable(prop.name))
+
+
+def patch_liveness(module: ModuleType) -> None:
+    _convert_field(module.LivenessProperty, "name", lambda prop: comparable(prop.name))
+
+
+def patch_lemma(module: ModuleType) -> None:
+    _convert_field(module.Lemma, "name", lambda lemma: comparable(lemma.name))
+
+
+def patch_rule(module: ModuleType) -> None:
+    def rule(mutant: Any) -> str:
+        return comparable(mutant.rule, stored_rule(mutant.protocol, mutant.rule))
+
+    _convert_field(module.Mutant, "rule", rule)
+
+
+def _convert_field(record: Any, field: str, convert: Callable[[Any], str]) -> None:
+    """Replace a field of each new instance of a frozen class."""
+    original = record.__init__
+
+    @wraps(original)
+    def init(self: Any, /, *args: Any, **kwargs: Any) -> None:
+        original(self, *args, **kwargs)
+        object.__setattr__(self, field, convert(self))
+
+    record.__init__ = init

@@ -31,7 +31,7 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
 
     def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any], **keywords: Any) -> Any:
         caller = sys._getframe(1).f_globals.get("__name__")  # noqa: SLF001  # `type` would take this module
-        namespace = {"__module__": caller, **namespace}
+        namespace = {"__module__": caller} | {str(key): value for key, value in namespace.items()}
         is_abstract = any(hasattr(base, "_abc_impl") for base in bases)
         return (super().__new__ if is_abstract else type.__new__)(cls, name, bases, namespace, **keywords)
 

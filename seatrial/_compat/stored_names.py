@@ -48,22 +48,31 @@ def swap_trace_property(trace: Any) -> Any:
     return {**trace, "property": swap_names(name)}
 
 
-class _RenamedProperty(str):
-    """Today's name of a property. It equals the old name too, with which released programs compare it."""
+class _Renamed(str):
+    """Today's name of a rule, property or lemma. It equals the `old` one too, as released programs expect.
 
-    __slots__ = ()
+    It can have only one hash, so a set or a dictionary finds it under today's name alone.
+    """
+
+    __slots__ = ("old",)
     __hash__ = str.__hash__
+    old: str
 
     def __eq__(self, other: object) -> bool:
-        return other in (str(self), _STORED[str(self)])
+        return other in (str(self), self.old)
 
     def __ne__(self, other: object) -> bool:
         return not self == other
 
 
-def comparable(name: str) -> str:
-    """Return a property's name in a form that equals its old name too, if it has one."""
-    return _RenamedProperty(name) if name in _STORED else name
+def comparable(name: str, old: str | None = None) -> str:
+    """Return a name in a form that also equals `old`, by default the old name of such a property."""
+    old = old or _STORED.get(name, name)
+    if old is name or old == str(name):
+        return name
+    renamed = _Renamed(name)
+    renamed.old = old
+    return renamed
 
 
 class ByProperty(dict[str, str]):

@@ -348,7 +348,7 @@ def _is_decorated(value: object) -> bool:
 def find_lemma(name: str) -> "Lemma | Induction":
     """Look up a lemma or an inductive proof."""
     known: tuple[Lemma | Induction, ...] = (*lemmas(), *inductions())
-    is_known = any(lemma.name == name for lemma in known)
+    is_known = name in {lemma.name for lemma in known}
     return _find("lemma", name if is_known else current_property(name), known)
 
 

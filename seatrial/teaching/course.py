@@ -16,7 +16,6 @@ from typing import Any
 from attrs import Factory, frozen
 from cattrs import BaseValidationError, Converter, transform_error
 
-from seatrial._compat.stored_names import current_property
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -239,7 +238,7 @@ def _answer(quiz: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
             raise WrongUsage(f"{quiz.trace} has no step at which the correct protocol diverges")
         return narrative.divergence.at, to_bilingual(narrative.bug)
     last = narrative.moments[-1]
-    status = last.status_of(quiz.property) or last.status_of(current_property(quiz.property))
+    status = last.status_of(quiz.property)
     if status is None:
         raise unknown_name("property", quiz.property, (other.property for other in last.statuses))
     if not status.since:

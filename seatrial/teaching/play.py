@@ -76,7 +76,7 @@ def play_html(
     data = build_page_data(case, on_progress, max_states)
     if goal is not None:
         names = [prop["name"] for prop in data["models"][0]["properties"]]
-        target = goal.property if goal.property in names else current_property(goal.property)
+        target = goal.property if goal.property in {*names} else current_property(goal.property)
         if target not in names:
             raise unknown_name("property or witness", goal.property, names, owner=case.name)
         data["goal"] = {"property": target, "description": len(data["texts"]), "back": goal.lesson_url}

@@ -76,7 +76,8 @@ class Coverage:
     def assert_reached(self) -> None:
         """Fail unless each witness in ``reaches`` was reached."""
         __tracebackhide__ = True
-        if missed := sorted(self._expected - self._reached):
+        reached = list(self._reached)  # not a set: a name may equal several spellings
+        if missed := sorted(name for name in self._expected if name not in reached):
             when = "" if self._models.sizes.start is None else " after the starting run"
             raise CheckFailed(
                 f"no run reached {listed(missed)}{when}; fuzz for longer, or raise the scenario's bounds"

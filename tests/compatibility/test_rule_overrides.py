@@ -112,7 +112,9 @@ def test_super_reaches_every_class_once(model, is_mixin):
 
 def test_mutant_counts_one_rule(model, name):
     mine = mutant("mine", cites="")(type("Mine", (model.Voting,), {name: always}))
-    assert mine.__mutant__.rule == "quorum"
+    rule = pickle.loads(pickle.dumps(mine.__mutant__.rule))  # noqa: S301
+    assert (f"{rule}", rule, rule) == ("quorum", "quorum", "wins")
+    assert rule != "outcome"
     mixed = type("Mixed", (type("Mixin", (), {name: always}), model.Voting), {})
     assert mutant_of(mixed, name="", correct=model.Voting).rule == "quorum"
 

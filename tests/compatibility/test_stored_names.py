@@ -5,9 +5,10 @@ import sys
 from importlib.metadata import EntryPoint
 from types import ModuleType
 
+import hypothesis
 import pytest
 from attrs import evolve
-from seatrial import check, replay
+from seatrial import Fuzz, check, replay
 from seatrial._compat.migrations import current_reference
 from seatrial._compat.stored_names import stored_names, swap_names
 from seatrial._compat.table import PROPERTIES, merge
@@ -28,12 +29,14 @@ def test_old_name_finds_the_property_and_is_stored():
         for prop in scenario.all_properties:
             if old := OLD_NAMES.get(prop.name):
                 assert find_properties(scenario, old) == scenario.named(old.replace("-", "_")) == (prop,)
+                assert prop.name == old != prop.name.upper()
                 assert stored_names({prop.name: [prop.name]}, [prop]) == {old: [old]}
 
 
 def test_old_name_finds_the_lemma():
     renamed = [lemma for lemma in lemmas() if lemma.name in OLD_NAMES]
     assert renamed
+    assert [lemma.name for lemma in renamed] == [OLD_NAMES[lemma.name] for lemma in renamed]
     assert renamed == [find_lemma(OLD_NAMES[lemma.name]) for lemma in renamed]
 
 
@@ -57,6 +60,7 @@ def test_report_answers_to_the_old_name():
     old = content["property"]
     report = check(content["scenario"], mutant="watch-skips-one", violates=old, **content["parameters"])
     assert report.property_statuses()[old] == report.as_json()["properties"][old] == "violated"
+    assert report.result.violation.property == report.trace.property == old
     assert PROPERTIES[old] not in json.dumps(report.as_json())
 
 
@@ -89,3 +93,13 @@ def test_plugin_of_the_old_group_is_loaded_once(monkeypatch):
             "importlib.metadata.entry_points", lambda group, known=points: known.get(group, ())
         )
         assert catalogue._modules.__wrapped__(catalogue.PLUGIN_GROUP).count(plugin) == 1
+
+
+@pytest.mark.slow
+def test_fuzz_reaches_a_witness_under_its_old_name():
+    class Partition(Fuzz):
+        scenario = "raft-split-check-quorum"
+        settings = hypothesis.settings(max_examples=20, derandomize=True, database=None)
+        reaches = ("leader-gives-up",)
+
+    Partition().test_keeps_its_properties()

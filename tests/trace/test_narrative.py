@@ -380,8 +380,8 @@ def test_kubernetes_components_are_described() -> None:
 
 # Actions that a mutant prevents
 
-NO_STORE = Deviation("reaches_store", (("members_up", "[no, yes, yes]"),), "False", "True", "etcd")
-NO_RESTART = Deviation("restarts", (("state", "failed"),), "False", "True", "kubelet-w1")
+NO_STORE = Deviation("can_reach_etcd", (("members_up", "[no, yes, yes]"),), "False", "True", "etcd")
+NO_RESTART = Deviation("should_restart_container", (("state", "failed"),), "False", "True", "kubelet-w1")
 
 
 @pytest.mark.parametrize(
@@ -394,12 +394,12 @@ NO_RESTART = Deviation("restarts", (("state", "failed"),), "False", "True", "kub
                 Prevented(1, "scheduler-cp1 lists through apiserver-cp1", (NO_STORE,)),
                 Prevented(1, "kubelet-w1 lists through apiserver-cp1", (NO_STORE,)),
             ),
-            "reaches_store (members_up [no, yes, yes]) returned False; the correct rule returns True",
+            "can_reach_etcd (members_up [no, yes, yes]) returned False; the correct rule returns True",
         ),
         (
             "leave-what-failed",
             (Prevented(4, "kubelet-w1 restarts container 1 of p1 by itself", (NO_RESTART,)),),
-            "restarts (state failed) returned False; the correct rule returns True",
+            "should_restart_container (state failed) returned False; the correct rule returns True",
         ),
     ],
 )
