@@ -97,7 +97,7 @@ def publish(
         is_written &= save(output, f"{in_file}\n")
         if is_written:
             hinted = trace if form in {None, "json"} else None
-            print_result(f"\n{describe_saved(output, hinted, language or ENGLISH)}")
+            print_result(f"\n{describe_saved(output, hinted, language or ENGLISH, form)}")
     return 0 if is_written else WRONG_USAGE
 
 

@@ -57,7 +57,7 @@ def test_frequencies_of_a_simulation_need_verbose(capsys):
     for fragment in ("actions taken: ", "% of the runs", " steps/s"):
         assert (fragment in brief, fragment in verbose) == (False, True)
     assert "\n  witnesses reached: leader-elected, " in brief
-    assert "\n  next: try another --seed" in brief
+    assert "\n  next: raise the bounds that are 0" in brief
 
 
 @pytest.mark.slow

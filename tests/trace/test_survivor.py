@@ -1,6 +1,7 @@
 """Report statistics for a mutated rule, and hints on how to kill a surviving mutant."""
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -30,8 +31,8 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert result.code == 0
     assert (
         "the mutated rule vote_is_free was called with 3 different sets of arguments, and always agreed "
-        "with the correct rule larger bounds may reach it (reached: --terms, --in-flight; at 0: "
-        "--requests, --crashes, --losses, --duplicates, --cuts; larger sizes: --servers, --batch, --down) "
+        "with the correct rule try raising a parameter (limited the search: --terms, --in-flight; set to 0: "
+        "--requests, --crashes, --losses, --duplicates, --cuts; sizes: --servers, --batch, --down) "
         "seatrial zoo vote-twice finds a mutant of the same rule with "
     ) in output_of(result)
     expected = {"name": "vote_is_free", "asked": 3, "otherwise": 0, "first": None}
@@ -59,7 +60,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
         "with 2 different sets of arguments, and differed from the correct rule 1 time, "
         "but no checked property is violated "
         "first difference: the mutated rule role_after_term_update (role leader) "
-        "returned leader; the correct rule returns follower larger bounds"
+        "returned leader; the correct rule returns follower try raising"
     ) in output_of(result)
     expected: dict[str, Any] = {
         "name": "role_in_adopted_term",
@@ -75,7 +76,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
     [
         (
             "kubernetes-one-scheduler --mutant forget-assumed --pods 1",
-            "larger sizes: --schedulers, --nodes, --pods seatrial zoo forget-assumed finds it with pods 3",
+            "sizes: --schedulers, --nodes, --pods seatrial zoo forget-assumed finds it with pods 3",
         ),
         ("kubernetes-one-scheduler --mutant forget-assumed --pods 1 --nodes 3", "--schedulers, --pods sea"),
         (
@@ -84,15 +85,15 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
         ),
         (
             "kubernetes-topology --mutant first-endpoint-only --property at-most-one --dead cp1,db1,db2,db3",
-            "larger sizes: --control-planes, --members seatrial zoo first-endpoint-only finds it with dead",
+            "sizes: --control-planes, --members seatrial zoo first-endpoint-only finds it with dead",
         ),
         (
             "kubernetes-topology --mutant first-endpoint-only --property at-most-one --dead cp1,db1,db2",
-            "larger sizes: --control-planes, --members, --dead seatrial",
+            "sizes: --control-planes, --members, --dead seatrial",
         ),
         (
             "kubernetes-partition --mutant read-without-quorum --cuts 0 --members 1 --request-timeouts 0",
-            "(at 0: --host-failures, --cuts, --request-timeouts; larger sizes: --members)",
+            "(set to 0: --host-failures, --cuts, --request-timeouts; sizes: --members)",
         ),
     ],
     ids=["size", "largest size", "bounds", "all in a set", "not all in a set", "hyphenated names"],
@@ -128,7 +129,7 @@ def test_violation_caused_by_the_rule(run: Run) -> None:
     result = run("check", "raft", "--mutant", "vote-twice")
     assert result.code == 12
     assert "the mutated rule vote_is_free (voted_for n" in output_of(result)
-    assert "different set" not in result.out
+    assert "of arguments" not in result.out
     assert run("check", "raft", "--mutant", "vote-twice", "--format", "markdown").err == ""
 
 
@@ -141,7 +142,7 @@ def test_deadlock_kills_the_mutant(run: Run, monkeypatch: pytest.MonkeyPatch) ->
         result
     )
     assert "no checked property" not in output_of(result)
-    assert "may reach it" not in output_of(result)
+    assert "try raising" not in output_of(result)
 
 
 def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
@@ -149,8 +150,8 @@ def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     result = run(*arguments)
     assert result.code == 20
     assert (
-        "free_addresses was never called in the visited states, so it did not cause the trace below larger "
-        "bounds may reach it (reached: --revisions; larger sizes: --requests) "
+        "free_addresses was never called in the visited states, so it did not cause the trace below "
+        "try raising a parameter (limited the search: --revisions; sizes: --requests) "
         "seatrial zoo reuse-address-early finds it with revisions 12"
     ) in output_of(result)
     report = run(*arguments, "--format", "json").json
@@ -192,3 +193,19 @@ def test_monitoring_does_not_change_the_state_space() -> None:
     monitored, plain = (Engine().search(system, case.checked) for system in (case.system, unmonitored))
     assert (monitored.states, monitored.transitions) == (plain.states, plain.transitions)
     assert monitored.violation == plain.violation
+
+
+@pytest.mark.slow
+def test_other_scenarios_of_the_rule(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A scenario that cannot expose a mutant names one that can."""
+    (tmp_path / "admission_bug.py").write_text(
+        "from seatrial.model.kubernetes.rules import Kubernetes\n"
+        "class OffByOne(Kubernetes):\n"
+        "    def can_admit_pod(self, sandboxes, capacity): return len(sandboxes) <= capacity\n"
+    )
+    monkeypatch.syspath_prepend(str(tmp_path))
+    mutant = ("--mutant", "admission_bug:OffByOne")
+    result = run("check", "kubernetes-one-scheduler", *mutant)
+    assert result.code == 0
+    assert "built-in mutants of this rule are caught in: kubernetes-two-schedulers" in output_of(result)
+    assert run("check", "kubernetes-two-schedulers", *mutant).code == 12

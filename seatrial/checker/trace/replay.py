@@ -15,7 +15,7 @@ from seatrial.checker.search.liveness.validation import validate_lasso, without_
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, load, read
-from seatrial.checker.trace.step import Step, steps_of
+from seatrial.checker.trace.step import Step, Step, steps_of
 from seatrial.checker.trace.vocabulary import check_known
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -218,7 +218,9 @@ def _replay_system(
     trace: Trace, scenario: Scenario, system: System, prop: Property | LivenessProperty | None
 ) -> Replay:
     try:
-        run, states = _decode_run(scenario, system, trace.actions, is_bounded=not trace.unbounded)
+        run, states = _decode_run(
+            scenario, system, trace.actions, trace.steps, is_bounded=not trace.unbounded
+        )
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
@@ -233,9 +235,14 @@ def _replay_system(
 
 
 def _decode_run(
-    scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]], *, is_bounded: bool = True
+    scenario: Scenario,
+    system: System,
+    actions: Sequence[Mapping[str, Any]],
+    steps: Sequence[Step] = (),
+    *,
+    is_bounded: bool = True,
 ) -> tuple[tuple[Action, ...], list[GlobalState]]:
-    """Return the actions that a trace names, and the states between them."""
+    """Return the actions that a trace names, and the states between them. Errors quote its `steps`."""
     run, states = [], [system.initial()]
     for number, encoded in enumerate(actions, start=1):
         action = _find_action(scenario, system, states[-1], encoded)
@@ -245,7 +252,13 @@ def _decode_run(
             if action is None and "choices" in encoded:
                 reason = f"it cannot choose {canonical(encoded['choices'])} now"
             elif action is None:
-                reason = f"its message is not in flight: {canonical(encoded.get('message'))}"
+                sentence = steps[number - 1].sentence if len(steps) == len(actions) else None
+                recorded = (
+                    f'the step was recorded as "{sentence}"'
+                    if sentence
+                    else canonical(encoded.get("message"))
+                )
+                reason = f"its message is not in flight: {recorded}"
             elif after is None:
                 reason = str(system.disabled_reason(states[-1], action))
             else:

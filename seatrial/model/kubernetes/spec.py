@@ -104,7 +104,7 @@ class Spec:
         partitions_kubelets: Whether kubelets can be partitioned even if the cluster has proxies.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
         bare_pods: The names of the pods that `KUBECTL` creates, in order.
-        variant: A subclass of the rules whose methods take precedence, even over a mutant's.
+        variant: A subclass of the rules whose methods take precedence over those of any other subclass.
 
     Example:
         ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``

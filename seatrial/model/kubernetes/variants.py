@@ -1,4 +1,4 @@
-"""Variants of the rules, which belong to a cluster's `Spec` and apply to its mutants too."""
+"""Variants of the rules, which belong to a cluster's `Spec` and apply to any subclass of its rules too."""
 
 from seatrial.model.kubernetes.rules import Kubernetes
 

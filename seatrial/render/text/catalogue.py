@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from importlib import import_module
-from itertools import starmap
 from textwrap import shorten
 from typing import Any, TypeVar
 
@@ -15,7 +14,7 @@ from seatrial.render.lines import format_parameters, paragraph, terminal_width
 T = TypeVar("T")
 
 NAME_WIDTH = 30
-"""The width of the column of names. Nearly all built-in names fit, and a longer one shifts its own line."""
+"""The minimum width of the column of names. A longer name widens the column of its section."""
 
 EXAMPLES_TITLE = "Examples (seatrial new --help)"
 
@@ -121,9 +120,9 @@ def render_starters(groups: Mapping[str, Sequence[str]], suggestions: Mapping[st
     return "\n\n".join(map("\n".join, sections))
 
 
-def _row(name: str, description: str) -> str:
+def _row(name: str, description: str, name_width: int = NAME_WIDTH) -> str:
     """Return a name and its description as one line, truncated to fit if the output is a terminal."""
-    label, width = f"  {name:{NAME_WIDTH}}  ", terminal_width()
+    label, width = f"  {name:{name_width}}  ", terminal_width()
     available = width - len(label) if width else len(description)
     return (label + shorten(description, max(available, 1), placeholder="…")).rstrip()
 
@@ -158,7 +157,8 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         descriptions: dict[str, str] = {}
         for item in items:  # scenarios may word the same property differently
             descriptions.setdefault(item["name"], item["sentence"])
-        yield from starmap(_row, descriptions.items())
+        name_width = max(NAME_WIDTH, *map(len, descriptions))
+        yield from (_row(name, description, name_width) for name, description in descriptions.items())
         yield ""
     yield "Use `seatrial list SCENARIO` for one scenario, and --verbose for details."
 

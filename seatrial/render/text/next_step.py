@@ -53,7 +53,24 @@ def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | Non
         return None
     if not report.plan.runs:
         return say("search every state with seatrial check")
-    return say("try another --seed or more --runs, or search every state with seatrial check")
+    step = say("try another --seed or more --runs, or search every state with seatrial check")
+    disabled = _bounds_at_zero(report.case)
+    return (
+        say("raise the bounds that are 0 ({}), {}", Identifier(", ".join(disabled)), step)
+        if disabled
+        else step
+    )
+
+
+def _bounds_at_zero(case: Case) -> list[str]:
+    """Return the options of the bounds that are 0, which typically rule out a kind of failure."""
+    bounds = {bound.name.replace("_", "-") for bound in case.system.bounds}
+    values = case.scenario.with_defaults(case.parameters)
+    return [
+        parameter.option
+        for parameter in case.scenario.parameters
+        if parameter.name in bounds and values[parameter.name] == 0
+    ]
 
 
 def _larger_models(report: Report) -> Iterator[str]:

@@ -11,7 +11,8 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
 from seatrial.core.parameter import Parameter
-from seatrial.core.scenario import MutationTest
+from seatrial.core.scenario import MutationTest, Scenario
+from seatrial.registry import catalogue
 from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
 from seatrial.support.text import Identifier, clauses, joined, listed, say
@@ -149,7 +150,7 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
         field, values = varied[0], f"{varied[1]:,}"
         yield say("most values so far: {}, with {}; a limit on it makes the search smaller", field, values)
     if result.verdict is Verdict.VACUOUS:
-        remedy = say("if it is not meant to occur, pass --never {}", Identifier(report.unexercised[0]))
+        remedy = suggest_never(report.unexercised)
         # For a mutant, rule_lines suggests bounds.
         yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
     if result.taken and verbose:
@@ -190,11 +191,11 @@ def _deepening_lines(report: Report) -> Iterator[str]:
         changed = {
             label_of(scenario, name): value for name, value in values.items() if value != current[name]
         }
-        return format_pairs(changed) or say("as above")
+        return format_pairs(changed) or say("the parameters above")
 
     clean = joined("; or ", map(differences, deepened.clean)) or say("nothing")
     if deepened.next is not None:
-        clean = say("{}; next: {}", clean, differences(deepened.next))
+        clean = say("{}; the next step up: {}", clean, differences(deepened.next))
     yield say("smaller bounds without a violation: {} (other parameters as above)", clean)
     widened = say("the bounds were widened step by step")
     if deepened.random_runs:
@@ -314,6 +315,26 @@ def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
         hint = _zoo_hint(report, calls, test)
         if hint is not None:
             yield from wrap(hint, "  ")
+    elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
+    if elsewhere:
+        yield from wrap(say("built-in mutants of this rule are caught in: {}", _names(elsewhere)), "  ")
+
+
+def _scenarios_testing(rule: str, scenario: Scenario) -> list[str]:
+    """Return the scenarios that detect a mutant of a rule, unless `scenario` does so itself."""
+
+    protocol = scenario.protocol
+
+    def tests_rule(candidate: Scenario) -> bool:
+        mutants = (test.mutant for test in candidate.mutation_tests)
+        return any(
+            mutant.rule == rule and protocol is not None and issubclass(mutant.protocol, protocol)
+            for mutant in mutants
+        )
+
+    if tests_rule(scenario):
+        return []
+    return [other.name for other in catalogue.scenarios() if tests_rule(other)]
 
 
 def _survived(report: Report) -> bool:
@@ -326,7 +347,7 @@ def _describe_calls(calls: RuleCalls) -> str:
     rule = Identifier(calls.rule)
     if not calls.calls:
         return say("the mutated rule {} was never called in the visited states", rule)
-    sets = say("{} different set" if calls.calls == 1 else "{} different sets", f"{calls.calls:,}")
+    sets = say("{} set" if calls.calls == 1 else "{} different sets", f"{calls.calls:,}")
     called = say("the mutated rule {} was called with {} of arguments", rule, sets)
     if not calls.deviations:
         return say("{}, and always agreed with the correct rule", called)
@@ -341,6 +362,14 @@ def _conclusion(report: Report, calls: RuleCalls) -> str:
     if not calls.calls:
         return say("so the mutation had no effect")
     return say("but no checked property is violated") if calls.deviations and _survived(report) else ""
+
+
+def suggest_never(unexercised: Sequence[str]) -> str:
+    """Suggest the options that exempt everything that never occurred."""
+    options = Identifier(" ".join(f"--never {name}" for name in unexercised))
+    if len(unexercised) == 1:
+        return say("if it is not meant to occur, pass {}", options)
+    return say("if they are not meant to occur, pass {}", options)
 
 
 def suggest_bounds(report: Report) -> str:
@@ -363,15 +392,15 @@ def suggest_bounds(report: Report) -> str:
     ]
     reached_options = [*_options(at_limit), *sorted(without_option)]
     hints = (
-        say("reached: {}", _names(reached_options)) if reached_options else None,
-        say("at 0: {}", _names(_options(at_zero))) if at_zero else None,
-        say("larger sizes: {}", _names(_options(sizes))) if sizes else None,
+        say("limited the search: {}", _names(reached_options)) if reached_options else None,
+        say("set to 0: {}", _names(_options(at_zero))) if at_zero else None,
+        say("sizes: {}", _names(_options(sizes))) if sizes else None,
     )
     advice = joined("; ", filter(None, hints))
     if at_limit or at_zero or without_option:
-        return say("larger bounds may reach it ({})", advice)
+        return say("try raising a parameter ({})", advice)
     unbounded = say("no bound was reached, and none is 0")
-    return say("{}; try {}", unbounded, advice) if advice else unbounded
+    return say("{}; try larger {}", unbounded, advice) if advice else unbounded
 
 
 def _options(parameters: Iterable[Parameter]) -> list[str]:

@@ -9,9 +9,11 @@ from seatrial.render.language import localize
 from seatrial.support.text import say
 
 
-def describe_saved(path: Path, trace: Trace | None, language: str) -> str:
-    """Say where a report is, and how to replay its trace if the file has one."""
+def describe_saved(path: Path, trace: Trace | None, language: str, form: str | None = None) -> str:
+    """Say where a report or figure is, and how to replay its trace if the file has one."""
     # Paths are inserted after translation, which adjusts the spaces around Chinese characters.
+    if form == "svg":
+        return localize(say("The figure is in {}", "{}"), language).format(path)
     if trace is None:
         return localize(say("The report is in {}", "{}"), language).format(path)
     options = trust_options(trace.scenario, trace.mutant, trace.property_source)

@@ -13,7 +13,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
 from seatrial.render.lines import format_parameters, paragraph, render_rich, terminal_width
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import scope_lines
+from seatrial.render.text.report import scope_lines, suggest_never
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import listed
 
@@ -52,8 +52,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
         )
     if report.verdict is Verdict.VACUOUS:
         yield from paragraph(
-            "run seatrial check to see which bounds may be too small; if it is not meant to occur, "
-            f"pass --never {report.unexercised[0]}",
+            f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}",
             "  ",
         )
     if report.case.liveness and report.trace is None and simulation.unmet is None:
