@@ -15,7 +15,7 @@ from seatrial.checker.search.liveness.validation import validate_lasso, without_
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, load, read
-from seatrial.checker.trace.step import Step, Step, steps_of
+from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.vocabulary import check_known
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure

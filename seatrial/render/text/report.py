@@ -322,7 +322,6 @@ def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
 
 def _scenarios_testing(rule: str, scenario: Scenario) -> list[str]:
     """Return the scenarios that detect a mutant of a rule, unless `scenario` does so itself."""
-
     protocol = scenario.protocol
 
     def tests_rule(candidate: Scenario) -> bool:
