@@ -1,12 +1,14 @@
 """Released members that are more than another name. The import hook calls each function with its module."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import wraps
 from types import ModuleType
 from typing import Any
 
 from seatrial._compat.migrations import released_model
-from seatrial._compat.stored_names import comparable, stored_rule
+from seatrial._compat.stored_names import ByProperty, PropertyNames, comparable, current_property, stored_rule
+
+RENDERER = "seatrial.render.svg.notebook:notebook_svg"
 
 
 def patch_core(module: ModuleType) -> None:
@@ -18,6 +20,31 @@ def patch_scenario(module: ModuleType) -> None:
     module.Scenario.promises = property(lambda scenario: scenario.liveness)
     module.Scenario.with_released_states = lambda self: self
     module.Scenario.as_released = lambda self, system, action: action  # noqa: ARG005  # released keywords
+    _convert_field(module.Scenario, "independent_properties", _current_questions)
+    module.Scenario.__attrs_post_init__ = _convert_questions  # attrs gives each subclass its own __init__
+
+
+def _current_questions(scenario: Any) -> ByProperty:
+    known, questions = {prop.name for prop in scenario.properties}, scenario.independent_properties
+    return ByProperty({key if key in known else current_property(key): questions[key] for key in questions})
+
+
+def _convert_questions(scenario: Any) -> None:
+    object.__setattr__(scenario, "independent_properties", _current_questions(scenario))
+
+
+def patch_verdict(module: ModuleType) -> None:
+    """Let a result answer to old names, whichever engine, process or checkpoint its names come from."""
+    _convert_field(module.Violation, "property", lambda violation: comparable(violation.property))
+    _convert_field(module.Result, "violated", lambda result: tuple(map(comparable, result.violated)))
+    _convert_field(module.Result, "untriggered", lambda result: tuple(map(comparable, result.untriggered)))
+    _convert_field(module.Result, "witnesses", lambda result: _by_property(result.witnesses))
+    _convert_field(module.Result, "liveness", lambda result: _by_property(result.liveness))
+    _convert_field(module.Result, "evaluated", lambda result: PropertyNames(result.evaluated))
+
+
+def _by_property(texts: Mapping[str, str]) -> ByProperty:
+    return ByProperty({comparable(name): text for name, text in texts.items()})
 
 
 def patch_replay(module: ModuleType) -> None:
@@ -58,7 +85,7 @@ def patch_rule(module: ModuleType) -> None:
     _convert_field(module.Mutant, "rule", rule)
 
 
-def _convert_field(record: Any, field: str, convert: Callable[[Any], str]) -> None:
+def _convert_field(record: Any, field: str, convert: Callable[[Any], object]) -> None:
     """Replace a field of each new instance of a frozen class."""
     original = record.__init__
 

@@ -4,13 +4,16 @@ The model calls a rule by its new name, as a plain method. So whichever class de
 is given the other name too, when the class is created or the attribute is assigned. Both names then resolve
 to the same class in every method resolution order, also through ``super()``. Only a metaclass sees
 assignments to a class, so a protocol with renamed rules is replaced by a copy that has one.
+
+An instance's own overrides get both names once it is constructed. Only a class that may add some later, or
+that has a ``__getattribute__``, pays for a check at each lookup.
 """
 
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from functools import wraps
-from inspect import signature
-from types import CodeType, FunctionType, ModuleType
+from inspect import Signature, signature
+from types import CodeType, FunctionType, MemberDescriptorType, MethodType, ModuleType
 from typing import Any, Protocol
 
 _ProtocolMeta: Any = type(Protocol)
@@ -41,13 +44,29 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
         _pair_names(cls)
         if any(not isinstance(base, RenamedRules) and not _is_ours(base) for base in cls.__mro__[:-1]):
             _watch_mixins(cls)
+        if any("__getattribute__" in vars(base) for base in cls.__mro__[:-1]) or _may_assign_old_names(cls):
+            _watch_lookups(cls)
+
+    def __call__(cls, /, *args: Any, **kwargs: Any) -> Any:
+        """Create an instance, and give both names to the rules that it overrides itself."""
+        instance = type.__call__(cls, *args, **kwargs)
+        if cls.__dictoffset__ and (own := vars(instance)):
+            renames = cls.__renamed_rules__
+            own.update({renames[old]: own[old] for old in own if old in renames})
+        return instance
+
+    @property
+    def __signature__(cls: Any) -> Signature:
+        """The signature of the constructor, which `__call__` would hide from `inspect`."""
+        return signature(MethodType(cls.__init__, cls))
 
     def __setattr__(cls, name: str, value: object) -> None:
         for spelling in _spellings(cls, name):
             type.__setattr__(cls, spelling, value)
 
     def __delattr__(cls, name: str) -> None:
-        for spelling in _spellings(cls, name):
+        type.__delattr__(cls, name)
+        for spelling in vars(cls).keys() & _spellings(cls, name):
             type.__delattr__(cls, spelling)
 
     def __dir__(cls) -> list[str]:
@@ -106,6 +125,9 @@ def _pair_names(protocol: RenamedRules) -> None:
     renames = protocol.__renamed_rules__
     for cls in protocol.__mro__[:-1]:
         own = vars(cls)
+        for old in own.keys() & renames.keys():
+            if isinstance(own[old], MemberDescriptorType):  # a field in a slot, which replaces its default
+                type.__setattr__(cls, renames[old], own[old])
         unpaired = {old: new for old, new in renames.items() if not _is_paired(own, old, new)}
         if unpaired and not _is_ours(cls):
             _refuse_helpers(cls, protocol, unpaired)
@@ -116,6 +138,8 @@ def _pair_names(protocol: RenamedRules) -> None:
 
 
 def _is_paired(own: Mapping[str, Any], old: str, new: str) -> bool:
+    if type(own.get(old)).__module__ in {"attr._make", "dataclasses"}:
+        return True  # the declaration of a field; a copy would declare a second one
     members = [own[name] for name in (old, new) if name in own]
     return not members or any(map(_is_forwarder, members)) or (len(members) == 2 and own[old] is own[new])
 
@@ -155,6 +179,32 @@ def _watch_mixins(protocol: Any) -> None:
 
     vars(new)["watches_mixins"] = True
     protocol.__new__ = staticmethod(new)
+
+
+def _may_assign_old_names(protocol: RenamedRules) -> bool:
+    """Return whether a user's method has an old name in a string, as ``object.__setattr__`` needs."""
+    namespaces = (vars(cls) for cls in protocol.__mro__[:-1] if not _is_ours(cls))
+    functions = (function for namespace in namespaces for function in _functions(namespace))
+    strings = (text for function in functions for text in _strings_in(function.__code__))
+    return not protocol.__renamed_rules__.keys().isdisjoint(strings)
+
+
+def _watch_lookups(protocol: Any) -> None:
+    """Make a rule's new name yield whatever an instance has put in place of its old name."""
+    look_up = protocol.__getattribute__
+    old_names = {new: old for old, new in protocol.__renamed_rules__.items()}
+    if getattr(look_up, "old_names", None) == old_names:
+        return
+
+    def get(self: object, name: str) -> Any:
+        if old := old_names.get(name):
+            value, inherited = look_up(self, old), getattr(type(self), old, None)
+            if getattr(value, "__func__", value) is not getattr(inherited, "__func__", inherited):
+                return value
+        return look_up(self, name)
+
+    vars(get)["old_names"] = old_names
+    protocol.__getattribute__ = get
 
 
 def _members_of_mixins(protocol: type) -> list[int]:
@@ -224,3 +274,12 @@ def _names_in(code: CodeType) -> Iterator[str]:
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
             yield from _names_in(constant)
+
+
+def _strings_in(code: CodeType) -> Iterator[str]:
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _strings_in(constant)
+        else:
+            items = constant if isinstance(constant, tuple | frozenset) else (constant,)
+            yield from (item for item in items if isinstance(item, str))

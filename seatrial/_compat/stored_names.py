@@ -91,6 +91,13 @@ class ByProperty(dict[str, str]):
         return name if super().__contains__(name) else PROPERTIES.get(name, name)
 
 
+class PropertyNames(frozenset[str]):
+    """A set in which a property is also found under its old name."""
+
+    def __contains__(self, name: Any) -> bool:
+        return super().__contains__(name) or super().__contains__(PROPERTIES.get(name, name))
+
+
 def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
     """Return the JSON of a search, a simulation or a mutant, with the released names of the scenario."""
     rule, report = partial(stored_rule, scenario.protocol), dict(report)

@@ -1,6 +1,7 @@
 """An override of a renamed rule takes effect under either name, however it is made."""
 
 import abc
+import inspect
 import pickle
 import sys
 import typing
@@ -9,7 +10,7 @@ from types import ModuleType
 from unittest import mock
 
 import pytest
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 from seatrial import CheckFailed, check
 from seatrial._compat.rules import rename_rules
 from seatrial._compat.table import RULES
@@ -193,3 +194,47 @@ def test_search_finds_a_bug_that_is_planted_under_an_old_name(form):
 
 def test_a_class_made_by_type_belongs_to_its_caller(model):
     assert type("Mine", (model.Voting,), {}).__module__ == __name__
+
+
+def test_override_on_the_instance_during_construction(model, name):
+    class Bug(model.Voting):
+        def __init__(self):
+            super().__init__()
+            object.__setattr__(self, name, lambda votes: "overridden")
+
+    assert Bug().outcome(1) == "overridden"
+    assert Bug.__getattribute__ is object.__getattribute__
+
+
+def test_override_on_the_instance_by_a_later_method(model):
+    class Bug(model.Voting):
+        def plant(self):
+            object.__setattr__(self, "wins", lambda votes: not super(Bug, self).wins(votes))
+
+    rules = Bug()
+    assert rules.outcome(1) is False
+    rules.plant()
+    assert rules.outcome(1) is True
+
+
+def test_override_by_getattribute(model, name):
+    class Bug(model.Voting):
+        def __getattribute__(self, key):
+            return (lambda votes: "overridden") if key == name else super().__getattribute__(key)
+
+    assert Bug().outcome(1) == "overridden"
+
+
+@pytest.mark.parametrize("slots", [True, False])
+@pytest.mark.parametrize("declare", [lambda default: default, lambda default: field(default=default)])
+def test_override_by_a_field(model, slots, declare):
+    @frozen(slots=slots)
+    class Bug(model.Voting):
+        wins: object = declare(lambda votes: "default")
+
+    assert Bug().outcome(1) == "default"
+    assert Bug(wins=lambda votes: "given").outcome(1) == "given"
+
+
+def test_the_constructor_keeps_its_signature():
+    assert list(inspect.signature(Raft).parameters) == ["servers", "batch"]

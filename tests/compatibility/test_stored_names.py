@@ -1,8 +1,10 @@
 """Renamed properties, rules and classes are accepted under their old names, and stored under them."""
 
 import json
+import pickle
 import sys
 from importlib.metadata import EntryPoint
+from pkgutil import resolve_name
 from types import ModuleType
 
 import hypothesis
@@ -13,10 +15,12 @@ from seatrial._compat.migrations import current_reference
 from seatrial._compat.stored_names import stored_names, swap_names
 from seatrial._compat.table import PROPERTIES, merge
 from seatrial.article import catalogue as article
+from seatrial.checker.search.verdict import Result, Verdict, Violation
 from seatrial.checker.trace.file import read
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.property import Shape, always
+from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_lemma, find_properties, lemmas, scenarios
 
@@ -103,3 +107,36 @@ def test_fuzz_reaches_a_witness_under_its_old_name():
         reaches = ("leader-gives-up",)
 
     Partition().test_keeps_its_properties()
+
+
+def test_result_answers_to_old_names():
+    old, new = "forwards-to-the-living", "forwards-only-to-healthy"
+    names = {"violated": (new,), "untriggered": (new,), "evaluated": frozenset({new})}
+    names |= {"witnesses": {new: ""}, "liveness": {new: "holds"}}
+    created = Result(Verdict.VIOLATED, "", 0, 0, 0, 0.0, Violation(new, "", ()), **names)
+    for result in (created, pickle.loads(pickle.dumps(created))):  # noqa: S301
+        assert result.violation.property == old
+        for collection in (getattr(result, key) for key in names):
+            assert old in collection
+            assert new in collection
+            assert "other" not in collection
+
+
+def test_independent_property_under_its_old_name():
+    old, new = "forwards-to-the-living", "forwards-only-to-healthy"
+    balancer = next(known for known in catalogue.scenarios() if known.name == "kubernetes-balancer")
+    scenario = evolve(balancer, independent_properties={old: "healthy?"})
+    assert scenario.independent_properties == {new: "healthy?"}
+    assert scenario.independent_properties[old] == "healthy?"
+    plain = Scenario("plain", "", (), balancer.build, balancer.properties, apart={old: "healthy?"})
+    assert plain.independent_properties == {new: "healthy?"}
+    mine = evolve(balancer.properties[0], name=old)
+    own = evolve(balancer, properties=(mine,), independent_properties={old: "mine?"})
+    assert own.independent_properties == {old: "mine?"}
+
+
+def test_moved_constants():
+    assert article.RENAMED["nobody-is-elected"] == "leader-elected"
+    assert resolve_name("seatrial.checker.cli.options:LATE").max == 8
+    assert "reaches" in resolve_name("seatrial.checker.fuzzing.fuzz:NEWER_SETTINGS")
+    assert resolve_name(resolve_name("seatrial.checker.trace.display:RENDERER")).__name__ == "notebook_svg"
