@@ -17,7 +17,7 @@ DRIVER = shlex.join([sys.executable, str(ROOT / "examples" / "python" / "toy_raf
 NEVER = "--never leader-replaced --never entry-overwritten"
 
 SOME = {
-    "list": (0, "vote-twice"),
+    "list --all": (0, "vote-twice"),
     "check raft --symmetry --workers 2 --max-memory 4096 --time-limit 3600": (0, "HOLDS"),
     "check raft --mutant quorum-half -o trace.json": (12, "VIOLATED"),
     "show trace.json": (0, "election-safety"),

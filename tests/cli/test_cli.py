@@ -534,10 +534,10 @@ needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="req
     [
         ("check dining:scenario --engine reference", 2, "dining:scenario: HOLDS."),
         ("check raft --mutant quorum-half --engine reference", 12, "raft with the mutant quorum-half: VIOL"),
-        (f"replay {ROOT}/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced"),
+        (f"replay {ROOT}/seatrial/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced"),
         ("prove majorities-intersect", 2, "majorities-intersect"),
         ("list raft", 2, "Scenarios"),
-        (f"show {ROOT}/traces/zoo/create-over.json --format html", 2, "Counterexample: "),
+        (f"show {ROOT}/seatrial/traces/zoo/create-over.json --format html", 2, "Counterexample: "),
     ],
 )
 def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int, expected: str) -> None:
