@@ -1,7 +1,7 @@
 """One run of a model's code, with one iteration order for each set."""
 
 import threading
-from collections.abc import Container, Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Set
 from enum import Enum
 from itertools import islice, permutations
 from math import factorial
@@ -24,11 +24,11 @@ class Attempt:
     plan: Plan = ()
     choices: tuple[tuple[int, str], ...] = ()
     """The number of alternatives and the source location of each choice point so far."""
-    unordered: frozenset[Hashable] = frozenset()
-    """The field and keys of the dicts that are known to be filled in set order."""
+    unordered: frozenset[Hashable] | None = None
+    """The field and keys of the dicts that are known to be filled in set order. None until orders disagree."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
     """The field and keys of each dict that was frozen after a choice point."""
-    external_ids: Container[int] = ()
+    external_ids: Set[int] = frozenset()
     """The ids of the objects outside the state that the code can reach."""
     use_shortcuts = True
     reducing: FrameType | None = None

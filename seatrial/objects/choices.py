@@ -51,6 +51,7 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
                 f"has a parameter {name} whose type cannot be resolved ({error}); define it at module level"
             )
             raise _action_error(cls, method, problem) from None
+        system.arguments += values or ()
         if values is None and is_optional:
             continue
         if values is None:

@@ -1,6 +1,7 @@
 """Nondeterministic choice inside a step. The step is run once for each sequence of choices."""
 
 from collections.abc import Iterable
+from functools import lru_cache
 from itertools import islice
 from typing import Any, TypeVar
 
@@ -8,7 +9,7 @@ from attrs import frozen
 
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
-from seatrial.objects.elements import Elements
+from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.sets import UnorderedDict, members
 from seatrial.objects.snapshot import PLAIN, Freezer
@@ -17,6 +18,12 @@ T = TypeVar("T")
 
 MAX_OUTCOMES = 1_000_000
 """The most results that one step may have. It turns an endless iterable into an error."""
+
+MAX_CHOICES = 500
+"""The most calls of `choose` in one step. It turns a loop that may go on forever into an error."""
+
+_NO_CHOICE: Any = object()
+_UNORDERED = set, frozenset, UnorderedDict
 
 
 @frozen(cache_hash=True)
@@ -60,21 +67,28 @@ def choose(options: Iterable[T]) -> T:
         )
     if STEP.is_disabled:  # the model has caught the exception
         raise StepDisabled
-    if isinstance(options, Elements):
-        options = options.options()
-    is_unordered = isinstance(options, set | frozenset | UnorderedDict)
+    is_unordered = isinstance(options, _UNORDERED)
     items = members(options) if is_unordered else [*islice(options, MAX_OUTCOMES + 1)]
     if len(items) > MAX_OUTCOMES:
         raise ModelError(f"choose() has more than {MAX_OUTCOMES:,} options; pass fewer")
     snapshots = items if PLAIN.issuperset(map(type, items)) else _snapshots(items)
-    if not STEP.choices:
-        STEP.options = frozenset(snapshots)
-    elif STEP.choices[0] in snapshots:
-        choice, STEP.choices = STEP.choices[0], STEP.choices[1:]
-        item: T = items[snapshots.index(choice)]
-        return item
-    STEP.is_disabled = True
-    raise StepDisabled
+    choice = _NO_CHOICE
+    if STEP.choices:
+        if STEP.choices[0] in snapshots:
+            choice, STEP.choices = STEP.choices[0], STEP.choices[1:]
+    elif snapshots and len(STEP.options) <= MAX_CHOICES:
+        STEP.options.append(ordered := _sorted(frozenset(snapshots)))
+        choice = ordered[0]
+    if choice is _NO_CHOICE:
+        STEP.is_disabled = True
+        raise StepDisabled
+    item: T = items[snapshots.index(choice)]
+    return item
+
+
+@lru_cache(1 << 12)
+def _sorted(snapshots: frozenset[Any]) -> tuple[Any, ...]:
+    return tuple(sorted(snapshots, key=order_of))
 
 
 def _snapshots(items: list[Any]) -> list[Any]:

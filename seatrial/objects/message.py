@@ -183,11 +183,9 @@ class Reference:
         """An instance that remains a reference even during the process's own step."""
         object.__setattr__(self.detached, "name_", self._name)
         set_role(self.detached, REFERENCE, partial(self._get, self.detached), self._set)
+        self.attach = partial(set_role, process, REFERENCE, self._get_original, self._set)
+        """Makes the process itself a reference."""
         self.attach()
-
-    def attach(self) -> None:
-        """Make the process itself a reference."""
-        set_role(self._process, REFERENCE, self._get_original, self._set)
 
     def _get_original(self, name: str) -> Any:
         if name == "name_":

@@ -3,9 +3,9 @@
 import builtins
 import gc
 import sys
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Mapping
 from enum import Enum
-from inspect import getargvalues, unwrap
+from inspect import getargvalues
 from random import Random
 from types import CodeType, FrameType, FunctionType
 from typing import Any
@@ -25,6 +25,7 @@ from seatrial.objects.origin import (
     location,
     original_code,
 )
+from seatrial.objects.proof import Proof
 from seatrial.objects.purity import (
     CHOICE_REMEDY,
     GLOBAL_RANDOM,
@@ -54,8 +55,6 @@ class Monitor:
         self._is_seeded: dict[Random, bool] = {}
         self._stale_caches: list[Any] = []
         self._discovered: set[tuple[CodeType, str, str]] = set()
-        code = getattr(unwrap(function), "__code__", None)
-        self.location = location(code) if code else ""
         add_model_package(str(getattr(function, "__module__", None)))
         self._reset()
 
@@ -66,7 +65,7 @@ class Monitor:
         self._discovered.clear()
         self._hook = self._make_hook()
 
-    def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+    def call(self, attempt: Attempt, function: Any, args: Any, kwargs: Mapping[str, Any]) -> Any:
         """Call the function. Raise ModelError if it is impure, whatever else it returns or raises."""
         if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
             self._reset()  # the program changed something between two calls
@@ -76,13 +75,13 @@ class Monitor:
             self._external.refresh_caches()
         if attempt.is_setup:
             _cached_results.clear()
-        self._attempt, attempt.external_ids = attempt, self._external.objects
+        self._attempt, attempt.external_ids = attempt, self._external.objects.keys()
         profiler, was_gc_enabled, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
         try:
             gc.disable()  # unrelated finalizers must not be attributed to the model
             attempt.is_running = True
             sys.setprofile(self._hook)
-            return self._function(*args, **kwargs)
+            return function(*args, **kwargs)
         finally:
             sys.setprofile(None)
             attempt.is_running = was_running
@@ -118,19 +117,7 @@ class Monitor:
         if attempt.model_error:
             raise attempt.model_error
         if name and not attempt.is_setup:
-            subject = name if " " in name else f"global {name}"
-            raise ModelError(
-                f"it changes the {subject}, which is not part of the state; {self._remedy(name)}"
-            )
-
-    def _remedy(self, name: str) -> str:
-        if name == "numpy.random":
-            return CHOICE_REMEDY
-        if name.startswith("cached result"):
-            return "change a copy of it, or remove the decorator"
-        is_lookup = self._external.has_defaultdict(name)
-        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
-        return f"keep it in a field of a process or of a Shared object, or {alternative}"
+            raise _changed(self._external, name)
 
     def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
         codes, caches = self._external.codes, self._external.caches
@@ -253,6 +240,46 @@ class Monitor:
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"
             )
+
+
+class ProvenMonitor:
+    """Guards all calls of code whose `Proof` holds. It needs no hook, and only watches for changes."""
+
+    def __init__(self, proof: Proof) -> None:
+        self.shares_values = not proof.compares_identity
+        self._external = ExternalState()
+        self._external.add(tuple(proof.definitions), "")
+        self._external.undo_changes(restore=False)
+
+    def is_current(self) -> bool:
+        """Return whether the program has left everything that the proof saw as it was."""
+        return self._external.is_unchanged() or not self._external.undo_changes(restore=False)
+
+    def call(self, attempt: Attempt, function: Any, args: Any, kwargs: Mapping[str, Any]) -> Any:
+        """Call a function; see `Monitor.call`."""
+        external = self._external
+        try:
+            attempt.external_ids, attempt.is_running = external.objects.keys(), True
+            return function(*args, **kwargs)
+        finally:
+            attempt.is_running = False
+            name = None if external.is_unchanged() else external.undo_changes()
+            if attempt.model_error or name:
+                raise attempt.model_error or _changed(external, str(name))
+
+
+def _changed(external: ExternalState, name: str) -> ModelError:
+    """Return the error for a change to an object outside the state."""
+    if name == "numpy.random":
+        remedy = CHOICE_REMEDY
+    elif name.startswith("cached result"):
+        remedy = "change a copy of it, or remove the decorator"
+    else:
+        is_lookup = external.has_defaultdict(name)
+        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
+        remedy = f"keep it in a field of a process or of a Shared object, or {alternative}"
+    subject = name if " " in name else f"global {name}"
+    return ModelError(f"it changes the {subject}, which is not part of the state; {remedy}")
 
 
 def _restore_profiler(profiler: Any) -> None:

@@ -11,11 +11,10 @@ from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
-from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
+from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
 from seatrial.objects.bytecode import defined_at
-from seatrial.objects.determinism import evaluate
+from seatrial.objects.determinism import evaluate, prove
 from seatrial.objects.inflight import MessageList, messages_of, view_of
-from seatrial.objects.lazy import NeedsAllFields
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
@@ -27,13 +26,12 @@ from seatrial.objects.read_cache import (
     Read,
     describe_state,
     describe_step,
-    whole_fields,
 )
 from seatrial.objects.reason import under_both_readings
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
-from seatrial.objects.views import LazyViews, Side, Views, read_only_error
+from seatrial.objects.views import LazyViews, NeedsAllFields, Side, Views, read_only_error
 
 States = Mapping[Any, Any]
 """The local states that a check needs, by process name or another key."""
@@ -62,7 +60,14 @@ class Predicate:
         self._callable = function if isinstance(function, Hashable) else partial(function)
         self.preflight = Preflight(function, system)
         self.footprint = FieldFootprint()
+        self._arguments: list[object] = []
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
+
+    def _roots(self) -> list[object]:
+        return [*self._system.roots(), self._callable, *self._arguments]
+
+    def _bind(self, binding: Binding) -> None:
+        self._arguments += [value.value for value in binding.arguments.values() if isinstance(value, Fixed)]
 
     def title(self, subject: str) -> str:
         """Return how messages refer to the property: ``“is free” of lock``."""
@@ -133,6 +138,7 @@ class Predicate:
 
     def message_check(self, binding: Binding) -> Callable[[Message], PropertyResult]:
         """Return a check of one message in flight."""
+        self._bind(binding)
 
         def check(message: Message) -> PropertyResult:
             def attempt(call: Callable[..., Any]) -> _Result:
@@ -143,7 +149,7 @@ class Predicate:
                     raise read_only_error("the message")
                 return result
 
-            return self._message(self._guarded(attempt, [message]), str(message), str)
+            return self._message(self._guarded(attempt, [message], prove(self._roots)), str(message), str)
 
         return check
 
@@ -156,14 +162,14 @@ class Predicate:
         linked: bool,
     ) -> Callable[[States], PropertyResult]:
         """Return a check that is memoized by the fields that it reads."""
+        self._bind(binding)
         memo, keys = Memo(), [key for side in sides for key in side]
         assigned = [*product(keys, self.preflight.assigned)]
         is_lazy = not assigned and LazyViews.supports(self._system, sides)
-        is_path_exact = True  # false once the order of a set may have changed the order of reads
         lazy_views = cache(partial(LazyViews, sides=sides, linked=linked))
 
         def check(states: States) -> PropertyResult:
-            nonlocal is_lazy, is_path_exact
+            nonlocal is_lazy
             gap: tuple[PropertyResult] | Gap = memo.find(states)
             if isinstance(gap, tuple):
                 return gap[0]
@@ -171,21 +177,19 @@ class Predicate:
             result = None
             inputs = [states[key] for key in keys]
             system = inputs[0].system_ if inputs else self._system
+            proven = prove(self._roots) if system is self._system else None
             if is_lazy and not any([state.has_aliases_ for state in inputs]):  # noqa: C419  # quicker
                 try:
-                    result = self._evaluate(
-                        binding, states, lazy_views(system), gap.path if is_path_exact else (), runs
-                    )
+                    views = lazy_views(system, shares=bool(proven and proven.shares_values))
+                    result = self._evaluate(binding, states, views, runs, proven)
                 except NeedsAllFields:
                     is_lazy = False
             if result is None:
                 runs.clear()
-                result = self._evaluate(binding, states, Views(system, sides, linked=linked), (), runs)
-            is_path_exact &= len(runs) == 1
+                result = self._evaluate(binding, states, Views(system, sides, linked=linked), runs, proven)
             reads = [*chain(*runs)]
             text = None
             if result[0] == (self._when is PropertyKind.SOMETIMES):  # violated, or reached
-                reads = whole_fields(reads)  # the text shows their values
                 text = describe(states, result, [read for read in reads if read[1] != UNSEEN])
             self.footprint.add(gap.fill([*reads, *assigned], text))
             return text
@@ -193,13 +197,13 @@ class Predicate:
         return check
 
     def _evaluate(
-        self, binding: Binding, states: States, views: Views, expected: Sequence[Read], runs: list[list[Read]]
+        self, binding: Binding, states: States, views: Views, runs: list[list[Read]], proven: Any
     ) -> _Result:
         """Return the result. `runs` receives what was read under each set order that the monitor tried."""
         networks = {key: state for key, state in states.items() if type(state) is MessageList}
 
         def attempt(call: Callable[..., Any]) -> _Result:
-            objects = views.open(states, expected)
+            objects = views.open(states)
             messages = {key: self._views_of(network.messages) for key, network in networks.items()}
             original = messages and _contents(chain(*messages.values()))
             result = self._call(call, binding, {**objects, **messages} if messages else objects)
@@ -208,14 +212,14 @@ class Predicate:
                 raise read_only_error("a message")
             return result
 
-        return self._guarded(attempt, [*binding.singles, *states.values()])
+        return self._guarded(attempt, [*binding.singles, *states.values()], proven)
 
     def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:
         return [view_of(message, self._system.participants) for message in messages]
 
-    def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
+    def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any], proven: Any) -> _Result:
         try:
-            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs))
+            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs), proven=proven)
         except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 

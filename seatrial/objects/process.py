@@ -52,8 +52,8 @@ class _Step(threading.local):
     is_disabled = False
     choices: tuple[Any, ...] = ()
     """The results of the remaining calls of `choose`."""
-    options: frozenset[Any] | None = None
-    """The options of a call of `choose` that came after those, and ended the step."""
+    options: list[tuple[Any, ...]]
+    """The sorted options of each call of `choose` that came after those, and took its first option."""
     is_formatting = False
 
 
@@ -224,15 +224,16 @@ Participant.__setattr__ = _writer  # type: ignore[method-assign]
 
 name_of: Callable[[Participant], str] = vars(Named)["name_"].__get__
 role_of: Callable[[Participant], str] = _role.__get__
+_set_reader, _set_writer, _set_role = _reader.__set__, _writer.__set__, _role.__set__
 
 
 def set_role(
     process: Participant, role: str, reader: Callable[[str], Any], writer: Callable[[str, Any], None]
 ) -> None:
     """Set the role of an instance and the functions that access its attributes."""
-    _role.__set__(process, role)
-    _reader.__set__(process, reader)
-    _writer.__set__(process, writer)
+    _set_role(process, role)
+    _set_reader(process, reader)
+    _set_writer(process, writer)
 
 
 def _process_name(value: object) -> str:

@@ -18,7 +18,7 @@ from seatrial.objects.bytecode import layers
 from seatrial.objects.inflight import MessageList, messages_of
 from seatrial.objects.message import Call
 from seatrial.objects.predicate import Predicate, States, located, only_links_differ
-from seatrial.objects.system import State, System, with_changes
+from seatrial.objects.system import State, System, with_links
 
 PropertyFunction = Callable[..., Any]
 
@@ -173,7 +173,7 @@ class PropertyDefinition:
 
 def _without_links(state: State) -> State:
     """Project away the messages that a process has in flight, which would multiply a property's arguments."""
-    return with_changes(state, (), ()) if state.links_ else state
+    return with_links(state, ()) if state.links_ else state
 
 
 @cache

@@ -1,6 +1,6 @@
 """The transition function of a system of objects: steps, their choices, shared objects and links."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from inspect import isasyncgenfunction, iscoroutinefunction
 from typing import Any
 
@@ -25,14 +25,12 @@ from seatrial.objects.events import (
 from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
 from seatrial.objects.marks import action_methods
 from seatrial.objects.process import Shared
-from seatrial.objects.step import NOT_PLAIN, Result, StepEffect, Stepper, StepStates
-from seatrial.objects.system import State, System, with_changes
+from seatrial.objects.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
+from seatrial.objects.system import State, System, with_links
 from seatrial.objects.usage import location_of
 
-MAX_CHOICES = 500
-"""The most calls of `choose` in one step. It turns a loop that may go on forever into an error."""
-
-Choices = tuple[Any, ...]
+MAX_KEPT = 1 << 16
+"""How many results of steps with choices are kept, at least. An engine soon asks for each of them."""
 
 _DONE = Become(())
 
@@ -50,6 +48,8 @@ class Reactions:
                 if iscoroutinefunction(method) or isasyncgenfunction(method):
                     raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
         self._steppers = {name: Stepper(system, name) for name in system.participants}
+        self._kept: list[dict[tuple[StepStates, Event], Mapping[Choices, Result]]] = [{}, {}]
+        self._kept_size = 0
         self._shared = {name for name, process in system.participants.items() if isinstance(process, Shared)}
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: PLR0911
@@ -62,9 +62,9 @@ class Reactions:
                 return Outcome(local, (), With(event.event, (*event.seen, local)))
             return self._step((local, *event.seen), event.event)
         if kind is Dequeue:
-            return _with_links(local, dequeue(local.links_, event, ordered=system.ordered))
+            return _relinked(local, dequeue(local.links_, event, ordered=system.ordered))
         if kind is Miss:
-            return _with_links(local, accept(local.links_, event.message, system.sequence_modulus))
+            return _relinked(local, accept(local.links_, event.message, system.sequence_modulus))
         if type(without_choices(event)) is Drop:
             return self._drop(local, event)
         return (
@@ -78,77 +78,72 @@ class Reactions:
         states = (local, *seen)
         return _can_run(local, event) and any(_is_idle(result) for _, result in self.results(states, event))
 
-    def results(
-        self, states: StepStates, event: Event, *, needs_states: bool = False
-    ) -> Iterator[tuple[Choices, StepEffect | Failure]]:
-        """Yield each sequence of choices with which a step is enabled, and its result; see `Stepper.run`."""
-        run, pending, runs = self._steppers[states[0].place_].run, list[Choices]([()]), 0
-        while pending:
-            choices, runs = pending.pop(), runs + 1
-            result = run(states, Chosen(event, choices) if choices else event, needs_states=needs_states)
-            if not isinstance(result, frozenset):
-                if result is not None:
-                    yield choices, result
-            elif len(choices) < MAX_CHOICES and runs + len(pending) <= MAX_OUTCOMES:
-                pending += [(*choices, option) for option in sorted(result, key=order_of, reverse=True)]
-            else:
-                raise WrongUsage(self._too_many(states[0].place_, call_of(event).method))
+    def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
+        """Yield each sequence of choices with which a step is enabled, and its result."""
+        return self._steppers[states[0].place_].results(states, event)
 
-    def _too_many(self, process: str, method: str) -> str:
-        where = location_of(getattr(type(self._system.participants[process]), method))
-        return (
-            f"{process} in {method}: one step calls choose() more than {MAX_CHOICES} times, or has more than "
-            f"{MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several steps{where}"
-        )
+    def _all_results(self, states: StepStates, event: Event, *, is_branch: bool) -> Mapping[Choices, Result]:
+        """Return the `results` of a step. Those of a branch were usually computed just before."""
+        key = states, event
+        if is_branch and (kept := self._kept[0].get(key) or self._kept[1].get(key)):
+            return kept
+        try:
+            results = dict(self._steppers[states[0].place_].results(states, event))
+        except WrongUsage as error:  # an error only if the search gets here
+            return {(): Refusal(str(error))}
+        if results and () not in results:
+            if self._kept_size > MAX_KEPT:
+                self._kept, self._kept_size = [{}, self._kept[0]], 0
+            self._kept[0][key] = results
+            self._kept_size += len(results)
+        return results
 
     def _step(self, states: StepStates, event: Event) -> Outcome | None:
         """Run an event for the first of `states`. The others are its shared objects."""
-        system, local = self._system, states[0]
-        plain = without_choices(event)
-        if not _can_run(local, plain):
+        system, local, choices = self._system, states[0], ()
+        if type(event) is Chosen:
+            event, choices = event.event, event.choices
+        if not _can_run(local, event):
             return None
-        links, is_message = local.links_, isinstance(plain, Receive)
+        links, is_message = local.links_, isinstance(event, Receive)
         if is_message and system.sequence_modulus:
-            advanced = accept(links, plain.message, system.sequence_modulus)
+            advanced = accept(links, event.message, system.sequence_modulus)
             if advanced is None:
                 return None
-            links = links if isinstance(plain, ReceiveOnce) else advanced
-        result: Result = self._steppers[local.place_].run(states, event)
-        if result is None or (type(plain) is Do and _is_idle(result)):
+            links = links if isinstance(event, ReceiveOnce) else advanced
+        results = self._all_results(states, event, is_branch=bool(choices))
+        result = results.get(choices)
+        if result is None:
+            return None if choices or not results else self._branch(states, event, results)
+        if type(event) is Do and _is_idle(result):
             return None
-        if isinstance(result, frozenset):
-            return self._branch(states, event) if event is plain else None
         if is_message:
-            system.received.add((type(system.participants[local.place_]), plain.message.payload.method))
+            system.received.add((type(system.participants[local.place_]), event.message.payload.method))
         if isinstance(result, Failure):
             return Outcome(result, (), _write_back(states))
         return self.outcome(result, links)
 
-    def _branch(self, states: StepStates, event: Event) -> Outcome | None:
+    def _branch(self, states: StepStates, event: Event, results: Mapping[Choices, Result]) -> Outcome | None:
         """Return the branches of a step that calls `choose`."""
-        process = states[0].place_
-        try:
-            results = [*self.results(states, event)]
-        except WrongUsage as error:  # an error only if the search gets here
-            return Outcome(Refusal(str(error)), (), _write_back(states))
-        branches = tuple(
+        process, keeps_idle = states[0].place_, type(event) is not Do
+        branches = [
             self.branch_of(process, event, choices)
-            for choices, result in results
-            if not (type(event) is Do and _is_idle(result))
-        )
-        return Branching(states[0], (), _write_back(states), branches) if branches else None
+            for choices, result in results.items()
+            if keeps_idle or not _is_idle(result)
+        ]
+        return Branching(states[0], (), _write_back(states), tuple(branches)) if branches else None
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
         """Lose a message. If it matters which copy is lost, each position is a branch."""
         plain = without_choices(event)
         results = drop(local.links_, plain.message, ordered=self._system.ordered)
         if isinstance(event, Chosen):
-            return _with_links(local, results.get(event.choices[0]))
+            return _relinked(local, results.get(event.choices[0]))
         if len(results) > 1:
             return Branching(
                 local, branches=tuple(self.branch_of(local.place_, event, (n,)) for n in results)
             )
-        return _with_links(local, next(iter(results.values()), None))
+        return _relinked(local, next(iter(results.values()), None))
 
     def outcome(self, effect: StepEffect, links: Any) -> Outcome:
         """Return the outcome of a step, in which its messages are added to the sender's `links`."""
@@ -157,7 +152,7 @@ class Reactions:
             links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
         elif system.sequence_modulus:
             links, sends = number_messages(links, sends, system.sequence_modulus)
-        local = states[0] if links is states[0].links_ else with_changes(states[0], (), links)
+        local = states[0] if links is states[0].links_ else with_links(states[0], links)
         return Outcome(local, sends, _write_back(states))
 
 
@@ -177,5 +172,5 @@ def _can_run(local: State, event: Event) -> bool:
     )
 
 
-def _with_links(local: State, links: Any) -> Outcome | None:
-    return None if links is None else Outcome(with_changes(local, (), links))
+def _relinked(local: State, links: Any) -> Outcome | None:
+    return None if links is None else Outcome(with_links(local, links))

@@ -1,4 +1,4 @@
-"""Memoize a step or a property by the fields it reads, and describe those fields in violation messages.
+"""Memoize a property by the fields it reads, and describe those fields in violation messages.
 
 Which field a function reads next depends only on the values it has read so far. Its results therefore form a
 decision tree: each node is a field, each branch a value, and each leaf a result.
@@ -10,12 +10,11 @@ from itertools import filterfalse
 from typing import Any
 
 from seatrial.core.encoding import format_value
-from seatrial.objects.elements import part_of
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
 
 Read = tuple[Any, Any]
-"""The key of a local state, such as the name of its process, and an attribute or an `elements.Part`."""
+"""The key of a local state, such as the name of its process, and an attribute."""
 
 MAX_RESULTS = 1 << 18
 """The number of results at which a memo is emptied, which bounds the memory of long runs."""
@@ -28,22 +27,18 @@ WHOLE_OBJECT = {UNSEEN, "__dict__", "__getattribute__", "__getstate__", "__reduc
 
 
 class _Node:
-    """A field or a part of one. For each value, `children` has the next node, or a result in a 1-tuple."""
+    """A field. For each value, `children` has the next node, or a result in a 1-tuple."""
 
-    __slots__ = ("children", "field", "parent", "position", "process", "read")
+    __slots__ = ("children", "field", "parent", "process", "read")
 
     def __init__(self, read: Read, parent: "_Node | None") -> None:
-        self.parent, self.read, (self.process, field) = parent, read, read
-        self.field, self.position = field if type(field) is tuple else (field, None)
+        self.parent, self.read, (self.process, self.field) = parent, read, read
         self.children: dict[Any, Any] = {}
 
     def key(self, states: Any) -> Any:
         """Return the frozen value, or the whole state if the value may refer to another field."""
         state = states[self.process]
-        if state.has_aliases_:
-            return state
-        value = getattr(state, self.field)
-        return value if self.position is None else part_of(value, self.position)
+        return state if state.has_aliases_ else getattr(state, self.field)
 
 
 class Memo:
@@ -58,12 +53,7 @@ class Memo:
         node, key = self._root, None
         while type(child := node.children.get(key)) is _Node:
             node, state = child, states[child.process]  # `child.key`, inlined
-            if state.has_aliases_:
-                key = state
-            elif child.position is None:
-                key = getattr(state, child.field)
-            else:
-                key = part_of(getattr(state, child.field), child.position)
+            key = state if state.has_aliases_ else getattr(state, child.field)
         if child is not None:
             return child  # type: ignore[no-any-return]
         self._size += 1
@@ -112,7 +102,7 @@ class FieldFootprint:
 
     def add(self, reads: Sequence[Read]) -> None:
         """Add the reads that `Gap.fill` returns."""
-        for read in whole_fields(reads):
+        for read in reads:
             if read not in self._reads:
                 self._reads.add(read)
                 self._fields[read[0]].append(read[1])
@@ -124,17 +114,12 @@ class FieldFootprint:
         return tuple([getattr(local, field) for field in self._fields[local.place_]]), None
 
 
-def whole_fields(reads: Sequence[Read]) -> list[Read]:
-    """Return reads with each part replaced by its field."""
-    return [(key, name[0] if type(name) is tuple else name) for key, name in reads]
-
-
 def _fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
     """Return the state fields that were read, each once, in order. Methods and fixed peers are not state."""
     found: dict[Read, None] = {}
     for process, name in dict.fromkeys(reads):
         fields = states[process].names_
-        if name in fields or type(name) is tuple:
+        if name in fields:
             found[process, name] = None
         elif name in {"is_stopped", "is_stopped_"}:
             found[process, "is_stopped_"] = None

@@ -119,7 +119,7 @@ class _Starts:
         states = tuple(initial.locals[other] for other in names)
         for arguments in choices:
             event = Do(method, tuple((argument.name, argument.value) for argument in arguments))
-            for chosen, result in self._reactions.results(states, event, needs_states=True):
+            for chosen, result in self._reactions.results(states, event):
                 if isinstance(result, Failure):
                     raise WrongUsage(f"cannot compute the initial state: {result}")
                 outcome = self._reactions.outcome(result, states[0].links_)

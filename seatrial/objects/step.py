@@ -1,11 +1,11 @@
-"""Run one step: load the states into the processes, call a method, and freeze the result.
+"""Run one step: load the states into the processes, call a method, and find the states that it leaves.
 
-Results are memoized by the fields that the step used, so that a method does not run again for a state that
-differs only in other fields.
+A step that calls `choose` runs once for each sequence of choices. A run takes the first option of every choice
+that it was not given, and records the others for later runs.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import AsyncGenerator, Callable, Container, Coroutine, Generator, Sequence
+from collections import Counter
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterator
 from functools import partial
 from operator import attrgetter
 from types import FunctionType
@@ -17,20 +17,20 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.objects.attempt import current
-from seatrial.objects.determinism import evaluate
-from seatrial.objects.elements import changed_elements
-from seatrial.objects.events import Chosen, Crash, Do, Stop, call_of, without_choices
+from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
+from seatrial.objects.copier import Copier, Copiers, copiers_of
+from seatrial.objects.determinism import OrderError, evaluate, prove
+from seatrial.objects.events import Crash, Do, Stop, call_of
 from seatrial.objects.fields import class_attribute
-from seatrial.objects.lazy import LazyFields, NeedsAllFields, can_be_lazy
 from seatrial.objects.marks import call_action, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
-from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute, name_of
-from seatrial.objects.read_cache import Gap, Memo, Read
-from seatrial.objects.scope import per_check
+from seatrial.objects.process import STEP, StepDisabled, is_method, missing_attribute
+from seatrial.objects.scope import SCOPE, per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
-from seatrial.objects.system import State, System, with_changes
+from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
+from seatrial.objects.values import Truth, Who
 from seatrial.objects.watchdog import CallTimeoutError
 
 NOT_PLAIN = (
@@ -40,8 +40,8 @@ NOT_PLAIN = (
 StepStates = tuple[State, ...]
 """The state of the acting process, then those of its shared objects."""
 
-Changes = Sequence[tuple[int, Any]]
-"""The index of each changed field, and its new snapshot or a list of changed elements."""
+Choices = tuple[Any, ...]
+"""The snapshot of the result of each call of `choose`."""
 
 
 @define(eq=False)
@@ -53,16 +53,12 @@ class StepEffect:
     is_idle: bool
 
 
-@define(eq=False)
-class _Delta:
-    """A `StepEffect` on any states that agree in the fields that the step used, by index of changed state."""
+Result = StepEffect | Failure
 
-    changes: Sequence[tuple[int, Changes]]
-    sends: tuple[Message, ...]
+_Run = tuple[Result | None, list[Choices]]
+"""The result of one run, or None if it is disabled, and the options of the choices that it was not given."""
 
-
-Result = StepEffect | Failure | frozenset[Any] | None
-"""None if the step is disabled. A frozenset has the options of a choice that the event has not made."""
+_Call = Callable[..., Any]
 
 
 class Stepper:
@@ -70,208 +66,202 @@ class Stepper:
 
     def __init__(self, system: System, name: str) -> None:
         self._system, self._name = system, ProcessId(name)
-        self._reads: list[Read] = []
-        self._fields = [
-            LazyFields(system, system.participants[other], index, system.participants, self._reads)
-            if can_be_lazy(system, other)
-            else None
-            for index, other in enumerate((name, *system.shared_objects[name]))
-        ]
-        self._lazy = defaultdict[str, list[LazyFields | None]](self._fields.copy)
-        """By method, `_fields` without those that it has needed in full."""
-        self._memos = defaultdict[Event, Memo](Memo)
+        self._names = (name, *system.shared_objects[name])
+        self._processes = [system.participants[other] for other in self._names]
+        self._activations, self._deactivations = zip(*map(system.switches, self._names), strict=True)
+        self._roots = system.roots
+        self._shares: bool | None = None
+        self._invocations: dict[Event, Callable[[_Call], Any]] = {}
 
-    def run(self, states: StepStates, event: Event, *, needs_states: bool = True) -> Result:
-        """Return the result of an event. Without `needs_states`, an effect may have the old states."""
-        for state in states:
-            if state.has_aliases_ or state.borrowed_:
-                return self._evaluate(states, event, [None] * len(states), ())
-        gap = self._memos[event].find(states)
-        if isinstance(gap, tuple):
-            known: _Delta | Result = gap[0]
-            if not isinstance(known, _Delta):
-                return known
-            after = _apply(states, known) if needs_states else states
-            return StepEffect(after, known.sends, not (known.changes or known.sends))
-        if isinstance(without_choices(event), Crash | Stop):
-            return self._evaluate(states, event, [None] * len(states), ())
-        return self._fill(gap, states, event)
+    def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
+        """Yield each sequence of choices with which a step is enabled, in order, and its result.
 
-    def _fill(self, gap: Gap, states: StepStates, event: Event) -> Result:
-        """Run a step whose result is not known, and memoize that."""
-        lazy = self._lazy[call_of(event).method]
-        while True:
+        Raises WrongUsage if there are too many.
+        """
+        proven = prove(self._roots)
+        if self._shares is not (shares := bool(proven and proven.shares_values)):
+            self._use(copiers_of(self._system, shares=shares), shares)
+        self._all_copiers.trim()
+
+        def run(choices: Choices) -> _Run:
+            attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                result = self._evaluate(states, event, lazy, gap.path)
-                break
-            except NeedsAllFields:
-                abandoned = [fields is not None and fields.is_abandoned for fields in lazy]
-                lazy[:] = [
-                    None if is_abandoned or not any(abandoned) else fields
-                    for fields, is_abandoned in zip(lazy, abandoned, strict=True)
-                ]
-        if type(result) is StepEffect:
-            if (delta := _delta(states, result, {*self._reads})) is not None:
-                gap.fill(self._reads, delta)
-        elif not isinstance(result, Failure):
-            gap.fill(self._reads, result)
-        return result
+                return evaluate(attempt, key, cache_key=(event, states, choices), proven=proven)
+            except OrderError:
+                raise
+            except (ModelError, WrongUsage) as error:
+                return self._refusal(event, error), STEP.options
 
-    def _evaluate(
-        self, states: StepStates, event: Event, lazy: Sequence[LazyFields | None], expected: Sequence[Read]
-    ) -> Result:
-        """Run a step under the determinism guard. Afterwards, `_reads` has the fields that it used."""
-        self._reads.clear()
+        done = 0
         try:
-            attempt = partial(self._attempt, states, event, lazy, expected)
-            result: Result = evaluate(attempt, partial(self._comparable, event), cache_key=(event, states))
-        except (ModelError, WrongUsage) as error:
-            method = call_of(event).method
-            reason = f"{self._name} in {method}: {error}"
-            if ", line " not in reason:
-                reason += location_of(class_attribute(type(self._system.participants[self._name]), method))
-            return Refusal(reason)
-        return result
+            for result in self._explore(run, event):
+                yield result
+                done += 1
+        except OrderError:
+            try:
+                yield from self._results_in_any_order(states, event, proven)[done:]
+            except (ModelError, WrongUsage) as error:
+                yield (), self._refusal(event, error)
 
-    def _comparable(self, event: Event, result: Result) -> object:
+    def _use(self, copiers: Copiers, shares: bool) -> None:  # noqa: FBT001  # private
+        self._all_copiers, self._shares = copiers, shares
+        self._copiers = [copiers.of[name] for name in self._names]
+
+    def _explore(self, run: Callable[[Choices], _Run], event: Event) -> Iterator[tuple[Choices, Result]]:
+        """Traverse the tree of choices, depth first."""
+        pending, runs = list[Choices]([()]), 0
+        while pending:
+            choices, runs = pending.pop(), runs + 1
+            result, further = run(choices)
+            for options in further:
+                pending += [(*choices, option) for option in options[:0:-1]]
+                choices += options[:1]
+            if len(choices) > MAX_CHOICES or runs + len(pending) > MAX_OUTCOMES:
+                method = call_of(event).method
+                raise WrongUsage(
+                    f"{self._name} in {method}: one step calls choose() more than {MAX_CHOICES} times, or has "
+                    f"more than {MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several "
+                    f"steps{location_of(getattr(type(self._processes[0]), method))}"
+                )
+            if result is not None:
+                yield choices, result
+
+    def _results_in_any_order(
+        self, states: StepStates, event: Event, proven: Any
+    ) -> list[tuple[Choices, Result]]:
+        """Allow the order of a set to decide which choices lead to which result, but not the results."""
+
+        def attempt(call: _Call) -> list[tuple[Choices, Result]]:
+            return [*self._explore(lambda choices: self._attempt(states, event, choices, call), event)]
+
+        def outcomes(results: list[tuple[Choices, Result]]) -> object:
+            return {self._outcome(event, result) for _, result in results} - {None}
+
+        return evaluate(attempt, outcomes, proven=proven)
+
+    def _refusal(self, event: Event, error: BaseException) -> Refusal:
+        method = call_of(event).method
+        reason = f"{self._name} in {method}: {error}"
+        if ", line " not in reason:
+            reason += location_of(class_attribute(type(self._processes[0]), method))
+        return Refusal(reason)
+
+    def _comparable(self, event: Event, run: _Run) -> object:
+        return self._outcome(event, run[0]), run[1]
+
+    def _outcome(self, event: Event, result: Result | None) -> object:
         """Return what must not depend on the order of a set. It excludes the text of an error."""
         if not isinstance(result, StepEffect):
-            return Failure if isinstance(result, Failure) else result
+            return result and Failure
         if isinstance(event, Do) and result.is_idle:
             return None  # the same as being disabled
         if self._system.ordered:
-            return result.states, sorted(result.sends, key=attrgetter("destination"))
-        return result.states, Counter(result.sends)
+            return result.states, tuple(sorted(result.sends, key=attrgetter("destination")))
+        return result.states, result.sends and frozenset(Counter(result.sends).items())
 
-    def _attempt(  # noqa: C901  # one branch for each way in which a step can end
-        self,
-        states: StepStates,
-        event: Event,
-        lazy: Sequence[LazyFields | None],
-        expected: Sequence[Read],
-        call: Callable[..., Any],
-    ) -> Result:
-        system, outbox, choices = self._system, list[tuple[ProcessId, Call]](), ()
-        if type(event) is Chosen:
-            event, choices = event.event, event.choices
+    def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run:
+        system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
+        step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
+        step["choices"], step["options"] = choices, []
         try:
-            STEP.outbox, STEP.references, STEP.is_disabled = outbox, system.references, False
-            STEP.choices, STEP.options = choices, None
-            processes = system.activate(states, lazy)
-            for index, field in expected:
-                if (fields := lazy[index]) is not None:
-                    fields.preload(field)
+            has_cells = self._load(states)
             try:
-                self._call(processes[0], event, call)
+                (self._invocations.get(event) or self._invocation(event))(call)
             except StepDisabled:
-                STEP.is_disabled = True
-            self._record_reads(states, lazy)
-            after = None if STEP.is_disabled or STEP.choices else self._freeze(processes, states, lazy)
-            system.borrowed.check_unchanged()  # even a condition may have read the original
-        except (ModelError, WrongUsage, NeedsAllFields):
+                step["is_disabled"] = True
+            after = None if step["is_disabled"] or step["choices"] else self._store(states, has_cells)
+            if not has_cells:
+                system.borrowed.check_unchanged()  # even a condition may have read the original
+        except (ModelError, WrongUsage):
             raise
         except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
-            reason = _describe(error)
-            if any(fields is not None for fields in lazy) and missing_attribute(error):
-                raise NeedsAllFields from None  # the message suggests one of the fields
-            self._record_reads(states, lazy)
+            reason, after = _describe(error), None
             system.borrowed.check_unchanged()
-            if isinstance(error, CallTimeoutError) or not (STEP.is_disabled or STEP.choices):
-                return Failure(f"{self._name} fails in {call_of(event).method}: {reason}")
-            after = None
+            if isinstance(error, CallTimeoutError) or not (step["is_disabled"] or step["choices"]):
+                return Failure(f"{self._name} fails in {call_of(event).method}: {reason}"), step["options"]
         finally:
-            STEP.outbox = None
-            system.deactivate(states)
+            step["outbox"] = None
+            for deactivate in self._deactivations:
+                deactivate()
         if after is None:
-            return STEP.options or None
-        changed = [(old, new) for old, new in zip(states, after, strict=True) if old is not new]
-        for pair in changed:
-            system.check_private(*pair)
-        sends = tuple([Message(self._name, ProcessId(name), payload) for name, payload in outbox])
-        return StepEffect(after, sends, not (changed or sends))
+            return None, step["options"]
+        is_idle = not outbox
+        for old, new in zip(states, after, strict=True):
+            if old is not new:
+                system.check_private(old, new)
+                is_idle = False
+        sends = tuple([Message(self._name, ProcessId(to), call) for to, call in outbox]) if outbox else ()
+        return StepEffect(after, sends, is_idle), step["options"]
 
-    def _record_reads(self, states: StepStates, lazy: Sequence[LazyFields | None]) -> None:
-        """Complete `_reads`. Raises NeedsAllFields if the run may have missed a field."""
-        assert current.attempt is not None
-        for index, fields in enumerate(lazy):
-            if fields is None:
-                self._reads += [(index, field) for field in states[index].names_]
-            elif fields.is_abandoned or current.attempt.may_bypass_attributes:
-                raise NeedsAllFields
-            else:
-                self._reads += fields.used()
+    def _load(self, states: StepStates) -> bool:
+        """Load the states into the processes. Return whether all came from cells."""
+        system = self._system
+        SCOPE.set(system.scope)
+        system.borrowed.clear()
+        self._all_copiers.cells.named = system.participants
+        for activate in self._activations:
+            activate()
+        if all(map(Copier.load, self._copiers, states)):
+            return True
+        for process, state in zip(self._processes, states, strict=True):
+            system.load(process, state, system.participants)
+        return False
 
-    def _freeze(
-        self, processes: Sequence[Participant], states: StepStates, lazy: Sequence[LazyFields | None]
-    ) -> StepStates:
-        system, freezers, after = self._system, dict[str, Freezer](), []
-        for process, state, fields in zip(processes, states, lazy, strict=True):
-            if fields is None:
-                new = system.freeze(process, state, freezers)
-                after.append(state if new == state else new)
-                continue
-            freezer = Freezer()
-            changes = fields.changes(freezer)
-            objects = freezer.object_ids()
-            if (
-                changes is None
-                or object.__getattribute__(process, "is_stopped")
-                or (objects and system.borrowed.numbers_in(freezer))
-                or any(not set(objects).isdisjoint(other.object_ids()) for other in freezers.values())
-            ):
-                raise NeedsAllFields
-            freezers[state.place_] = freezer
-            after.append(with_changes(state, changes, state.links_) if changes else state)
-        return tuple(after)
+    def _store(self, states: StepStates, has_cells: bool) -> StepStates:  # noqa: FBT001  # private
+        """Return the states of the processes. One that has not changed is the same object as before."""
+        attempt = current.attempt
+        assert attempt is not None
+        if has_cells and attempt.unordered is None:
+            if (after := self._all_copiers.successors(self._copiers, states, attempt)) is not None:
+                return after
+        freezers = dict[str, Freezer]()
+        frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
+        return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])
 
-    def _call(self, process: Participant, event: Event, call: Callable[..., Any]) -> None:
-        """Call the method for an event through the monitor's `call`."""
+    def _invocation(self, event: Event) -> Callable[[_Call], Any]:
+        """Return a function that calls the method for an event through the monitor's `call`."""
+        system, process, payload = self._system, self._processes[0], call_of(event)
+        cls, name, is_message = type(process), payload.method, isinstance(event, Receive)
+        is_constant = all(type(value) in _CONSTANT for _, value in payload.arguments)
+
+        def bind() -> tuple[Any, ...]:
+            """Return the function, and its positional and keyword arguments."""
+            thawer = Thawer(system.participants.__getitem__, message=is_message)
+            arguments = {key: thawer.thaw(value) for key, value in payload.arguments}
+            if is_message:
+                args, kwargs = handler_of(cls, name).unbind(arguments)
+                return _function(cls, name), (process, *args), kwargs
+            if tuple(arguments) == _positional_parameters(cls, name):
+                return _function(cls, name), (process, *arguments.values()), {}
+            return call_action, (process, name, arguments), {}
+
+        def invoke(call: _Call) -> None:
+            function, args, kwargs = bound or bind()
+            result = call(function, *args, **kwargs)
+            if result is not None and type(result) is not Sent and not STEP.is_disabled:
+                _check_result(result, event)
+
+        def crash(call: _Call) -> None:
+            system.resets[self._name].apply(process, Thawer(system.participants.__getitem__))
+            if is_method(class_attribute(cls, name)):
+                invoke(call)
+
         if isinstance(event, Stop):
-            object.__setattr__(process, "is_stopped", True)
-            return
-        cls: type = type(process)
-        payload = call_of(event)
-        name = payload.method
-        thawer = Thawer(self._system.participants.__getitem__, message=isinstance(event, Receive))
-        arguments = {
-            key: value if type(value) in PLAIN else thawer.thaw(value) for key, value in payload.arguments
-        }
+            return lambda _: object.__setattr__(process, "is_stopped", True)
         if isinstance(event, Crash):
-            self._system.resets[name_of(process)].apply(process, thawer)
-            result = call(_function(cls, name), process) if is_method(class_attribute(cls, name)) else None
-        elif not isinstance(event, Do):
-            args, kwargs = handler_of(cls, name).unbind(arguments)
-            result = call(_function(cls, name), process, *args, **kwargs)
-        elif tuple(arguments) == _positional_parameters(cls, name):
-            result = call(_function(cls, name), process, *arguments.values())
-        else:
-            result = call(call_action, process, name, arguments)
-        if result is not None and type(result) is not Sent and not STEP.is_disabled:
-            _check_result(result, event)
+            bound = (_function(cls, name), (process,), {}) if is_method(class_attribute(cls, name)) else None
+            return crash
+        bound = bind() if is_constant else None
+        if len(self._invocations) < MAX_INVOCATIONS:
+            self._invocations[event] = invoke
+        return invoke
 
 
-def _apply(states: StepStates, delta: _Delta) -> StepStates:
-    after = [*states]
-    for index, changes in delta.changes:
-        after[index] = with_changes(states[index], changes, states[index].links_)
-    return tuple(after)
+_CONSTANT = frozenset({*PLAIN, Truth, Who})
+"""The snapshots of arguments that need no copy for each call."""
 
-
-def _delta(before: StepStates, effect: StepEffect, reads: Container[Read]) -> _Delta | None:
-    """Return the changes of an effect, or None if they cannot be applied to other states."""
-    changed = []
-    for key, (old, new) in enumerate(zip(before, effect.states, strict=True)):
-        if new.has_aliases_ or new.borrowed_ or new.is_stopped_:
-            return None
-        if old is not new:
-            fields = enumerate(zip(old.names_, old.snapshots_of_(), new.snapshots_of_(), strict=True))
-            changes = [
-                (index, now if (key, name) in reads else changed_elements(was, now))
-                for index, (name, was, now) in fields
-                if was is not now
-            ]
-            changed.append((key, changes))
-    return _Delta(changed, effect.sends)
+MAX_INVOCATIONS = 1 << 14
+"""How many events of a process are kept ready to call. A fuzzer may meet new messages without end."""
 
 
 @per_check

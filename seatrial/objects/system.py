@@ -2,7 +2,7 @@
 
 import weakref
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from keyword import iskeyword
 from operator import attrgetter
 from typing import Any, ClassVar
@@ -18,7 +18,6 @@ from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.budgets import Budgets, check_budget
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
-from seatrial.objects.elements import with_elements
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.message import Reference
 from seatrial.objects.process import (
@@ -84,14 +83,12 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
     return cls
 
 
-def with_changes(state: State, changes: Iterable[tuple[int, Any]], links: Any) -> State:
-    """Return a state with other links, and for some indexes a new field or a list of its changed elements."""
-    values = [*state.snapshots_of_()]
-    for index, snapshot in changes:
-        values[index] = with_elements(values[index], snapshot) if type(snapshot) is list else snapshot
+def with_links(state: State, links: Any) -> State:
+    """Return a state with other links."""
     return type(state)(
-        state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_, *values
-    )
+        state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_,
+        *state.snapshots_of_(),
+    )  # fmt: skip
 
 
 class System:
@@ -198,6 +195,10 @@ class System:
         """The messages that each process can receive."""
         self._references = {name: self._reference(name) for name in self.participants}
         self.references = {name: reference.detached for name, reference in self._references.items()}
+        self.arguments: list[object] = []
+        """The values that actions get as arguments."""
+        self.copiers: dict[bool, Any] = {}
+        """See `seatrial.objects.copier.copiers_of`."""
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
 
@@ -330,30 +331,19 @@ class System:
 
     # Steps
 
-    def activate(self, states: Sequence[State], lazy: Sequence[Any]) -> list[Participant]:
-        """Load states into the processes for a step. Call `deactivate` afterwards.
+    def roots(self) -> list[object]:
+        """Return everything from which the steps can get values, for a `Proof`."""
+        return [*self.participants.values(), *self.arguments]
 
-        For each state, `lazy` has the `LazyFields` to use, or None to load every field now.
-        """
-        self.borrowed.clear()
-        SCOPE.set(self.scope)
-        processes = [self.participants[state.place_] for state in states]
-        for process, state, fields in zip(processes, states, lazy, strict=True):
-            if fields is None:
-                _make_acting(process)
-            else:
-                fields.begin(state)
-                attach(process, ACTING, fields)
-        for process, state, fields in zip(processes, states, lazy, strict=True):
-            if fields is None:
-                self.load(process, state, self.participants)
-        return processes
+    def switches(self, name: str) -> tuple[Callable[[], None], Callable[[], None]]:
+        """Return a function that lets a process act, and one that turns it back into a reference."""
+        process, initial, reference = self.participants[name], self._initial[name], self._references[name]
 
-    def deactivate(self, states: Sequence[State]) -> None:
-        """Turn the processes of a step back into references."""
-        for state in states:
-            _set_fields(self.participants[state.place_], self._initial[state.place_])
-            self._references[state.place_].attach()
+        def deactivate() -> None:
+            set_fields(process, initial)
+            reference.attach()
+
+        return partial(set_role, process, ACTING, _bind_reader(process), _bind_writer(process)), deactivate
 
     def load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
         """Thaw every field of a state into a process. `processes` are the objects that fields refer to."""
@@ -372,7 +362,7 @@ class System:
             if values.get(field) is Unset.UNSET:
                 del values[field]
         values.update(wired)
-        _set_fields(process, values)
+        set_fields(process, values)
         object.__setattr__(process, "is_stopped", state.is_stopped_)
 
     def freeze(self, process: Participant, before: State, others: dict[str, Freezer] | None = None) -> State:
@@ -380,7 +370,7 @@ class System:
 
         `others` collects the freezers of one step, whose processes must not share a mutable object.
         """
-        name, values = before.place_, _get_fields(process)
+        name, values = before.place_, get_fields(process)
         if self.optional[name]:
             values = dict.fromkeys(self.optional[name], Unset.UNSET) | values
         wired, freezer, snapshots = self.wired[name], Freezer(), []
@@ -407,13 +397,12 @@ class System:
                         "to them by index"
                     )
             others[name] = freezer
-        is_stopped = object.__getattribute__(process, "is_stopped")
         borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
-        return type(before)(name, is_stopped, before.links_, borrowed, self, freezer.has_aliases, *snapshots)
+        return type(before)(name, is_stopped(process), before.links_, borrowed, self, freezer.has_aliases, *snapshots)
 
     def _holder(self, name: str, objects: set[int]) -> str:
         """Name the field or variable through which an acting process reaches one of some objects, by id."""
-        for field, value in _get_fields(self.participants[name]).items():
+        for field, value in get_fields(self.participants[name]).items():
             freezer = Freezer()
             freezer.freeze(value)
             if not field.endswith("_") and objects.intersection(freezer.object_ids()):
@@ -472,14 +461,14 @@ class System:
         }
         processes = self.references | views if linked else self.references
         for name, view in views.items():
-            _set_fields(view, self._initial[name])  # a user's __hash__ may run while loading
+            set_fields(view, self._initial[name])  # a user's __hash__ may run while loading
         for name, view in views.items():
             self.load(view, by_name[name], processes)
         return views
 
 
-_get_fields, _set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict__"].__set__
-_set_stopped = vars(Participant)["is_stopped"].__set__
+get_fields, set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict__"].__set__
+is_stopped, set_stopped = vars(Participant)["is_stopped"].__get__, vars(Participant)["is_stopped"].__set__
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 
 
@@ -489,8 +478,8 @@ def _make_acting(process: Participant) -> None:
 
 def attach(process: Participant, role: str, fields: dict[str, Any]) -> None:
     """Make a dictionary hold the fields of a process, and answer every read of an attribute."""
-    _set_fields(process, fields)
-    _set_stopped(process, False)  # noqa: FBT003  # a slot
+    set_fields(process, fields)
+    set_stopped(process, False)  # noqa: FBT003  # a slot
     set_role(process, role, fields.__getitem__, _bind_writer(process))
 
 
@@ -505,6 +494,11 @@ thread_labels: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 def as_position(cls: type, at: Any) -> Any:
     """Return the field ``at`` as a property sees it: for a thread, a label that detects misspellings."""
+    return _position(cls, at) if type(at) is str else at
+
+
+@per_check
+def _position(cls: type, at: str) -> str:
     if not thread_labels(cls):
         return at
     position = At(at)
@@ -521,7 +515,7 @@ def _view(cls: type, name: str, reads: list[Read] | None, key: Hashable) -> Part
         process = target()
         if reads is not None and attribute != "name_":
             reads.append((key, attribute))
-        if attribute not in _get_fields(process):
+        if attribute not in get_fields(process):
             descriptor = class_attribute(cls, attribute)
             if isinstance(descriptor, cached_property):
                 return descriptor.func(process)  # caching would change the state

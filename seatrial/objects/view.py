@@ -7,7 +7,7 @@ from typing import Any, Never, Self
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.view import ClusterView
 from seatrial.objects.process import VIEW, Participant, set_role
-from seatrial.objects.system import State, with_changes
+from seatrial.objects.system import State, with_links
 
 
 class ProcessesView(ClusterView):
@@ -22,7 +22,7 @@ class ProcessesView(ClusterView):
     def project(local: Any) -> Hashable:
         if not isinstance(local, State):
             return None
-        return with_changes(local, (), ()) if local.links_ else local
+        return with_links(local, ()) if local.links_ else local
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self | None:  # noqa: ARG003  # states have names

@@ -25,28 +25,31 @@ class CallTimeoutError(TimeoutError):
     """A call did not return in time. A model may raise a plain TimeoutError of its own."""
 
 
+class _Timer:
+    """Measures the CPU time of a call, from the first time that the watchdog asks."""
+
+    used = 0.0
+    _previous: float | None = None
+
+    def is_overdue(self) -> bool:
+        now = process_time()
+        if self._previous is not None:  # capped, so that a long garbage collection is not charged to the call
+            self.used += min(now - self._previous, 10 * POLL_SECONDS)
+        self._previous = now
+        return self.used >= MAX_CALL_SECONDS
+
+
 def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
     if _timeouts and key in _timeouts:
         raise _timeout(_timeouts[key])
-    used = 0.0
-    previous: float | None = None
-
-    def is_overdue() -> bool:
-        nonlocal used, previous
-        now = process_time()
-        if previous is not None:  # capped, so that a long garbage collection is not charged to the call
-            used += min(now - previous, 10 * POLL_SECONDS)
-        previous = now
-        return used >= MAX_CALL_SECONDS
-
-    traceback = None
+    timer, traceback = _Timer(), None
     try:
-        result = call_with_watchdog(function, is_overdue, Interrupted)
-        if used < MAX_CALL_SECONDS:  # otherwise a bare ``except`` swallowed the interruption
+        result = call_with_watchdog(function, timer.is_overdue, Interrupted)
+        if timer.used < MAX_CALL_SECONDS:  # otherwise a bare ``except`` swallowed the interruption
             return result
     except BaseException as error:
-        if used < MAX_CALL_SECONDS or isinstance(error, KeyboardInterrupt | ModelError):
+        if timer.used < MAX_CALL_SECONDS or isinstance(error, KeyboardInterrupt | ModelError):
             raise
         traceback = error.__traceback__
     if key is not None:
