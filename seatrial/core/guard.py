@@ -13,7 +13,17 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, React
+from seatrial.core.process import (
+    Bound,
+    Event,
+    Local,
+    Message,
+    Outcome,
+    ProcessId,
+    React,
+    batches_of,
+    with_batches,
+)
 from seatrial.core.property import Shape, always
 from seatrial.core.rule import Mutant
 from seatrial.core.system import Action, ActionKind, MessageAction, System, check_parts
@@ -99,7 +109,8 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
         return outcome
 
     trusted = system.trusts_symmetry and mutant is None
-    return evolve(system, react=react, kinds=tuple(kinds), bounds=tuple(bounds), trusts_symmetry=trusted)
+    checked = with_batches(react, batches_of(system.react))
+    return evolve(system, react=checked, kinds=tuple(kinds), bounds=tuple(bounds), trusts_symmetry=trusted)
 
 
 def _repeated(action: Action) -> set[ProcessId]:

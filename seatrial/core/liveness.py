@@ -6,6 +6,7 @@ assumption; without one, a run may stop at any point.
 
 from collections.abc import Callable, Hashable
 from enum import Enum
+from types import FunctionType
 from typing import Any, ClassVar
 
 from attrs import field, frozen
@@ -172,3 +173,14 @@ def _decorator(
         )
 
     return decorate
+
+
+def with_shortcut(goal: Goal, shortcut: Goal) -> Goal:
+    """Attach a `shortcut` to a goal: a quicker function that returns None in the same states, but no message."""
+    vars(goal)["shortcut"] = shortcut
+    return goal
+
+
+def shortcut_of(goal: Goal) -> Goal:
+    """Return the function that was given to `with_shortcut`, or else the goal itself."""
+    return vars(goal).get("shortcut", goal) if type(goal) is FunctionType else goal

@@ -6,7 +6,8 @@ None means that the event is disabled in that local state. `react` must be pure 
 because the engines memoize it.
 """
 
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from functools import partial
 from typing import Any, TypeAlias, TypeVar
 
 from attrs import frozen
@@ -115,6 +116,27 @@ class Outcome:
 
 
 React: TypeAlias = Callable[[ProcessId, Local, Event], Outcome | None]
+
+Query: TypeAlias = tuple[ProcessId, Local, Event]
+"""The arguments of ``react``."""
+
+ReactAll: TypeAlias = Callable[[Sequence[Query]], list[Any]]
+"""Returns for each query what ``react`` would, or `UNDECIDED`. It never returns an invalid outcome."""
+
+UNDECIDED: Any = object()
+
+
+def with_batches(react: React, react_all: ReactAll | None) -> React:
+    """Return `react` with a quicker way to answer many queries. A wrapper of the result does not inherit it."""
+    if react_all is not None:
+        react = partial(react)
+        vars(react)["react_all"] = react_all
+    return react
+
+
+def batches_of(react: React) -> ReactAll | None:
+    """Return the function that was given to `with_batches`, if any."""
+    return vars(react).get("react_all") if type(react) is partial else None
 
 
 @frozen

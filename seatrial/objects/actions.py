@@ -8,7 +8,7 @@ from typing import Any
 from seatrial.core import system as core
 from seatrial.core.encoding import encode, format_value
 from seatrial.core.liveness import Fairness
-from seatrial.core.process import Local, ProcessId
+from seatrial.core.process import Local, ProcessId, with_batches
 from seatrial.core.system import Action, ActionKind, Stutter
 from seatrial.objects.branches import Branches
 from seatrial.objects.choices import choices_of
@@ -46,7 +46,7 @@ def compile_system(system: System) -> core.System:
     compiled = core.System(
         processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
         initial_locals=(*system.start.values(), *([system.budgets.initial()] if has_environment else [])),
-        react=reactions.react,
+        react=with_batches(reactions.react, reactions.react_all),
         kinds=tuple(kinds),
         network=network_of(system),
         bounds=(*field_bounds(system), *system.budgets.bounds()),

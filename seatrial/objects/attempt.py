@@ -1,7 +1,8 @@
 """One run of a model's code, with one iteration order for each set."""
 
 import threading
-from collections.abc import Hashable, Iterable, Iterator, Set
+from collections import deque
+from collections.abc import Callable, Hashable, Iterable, Iterator, Set
 from enum import Enum
 from itertools import islice, permutations
 from math import factorial
@@ -16,6 +17,14 @@ MAX_PERMUTED = 4
 
 Plan = tuple[int, ...]
 """The alternative to take at each choice point. Choice points beyond its end take alternative 0."""
+
+
+MAX_COMBINATIONS = 64
+"""How many runs may vary several sets at once, after each set has been varied on its own."""
+
+
+class DetourError(Exception):
+    """The direct path cannot decide a result."""
 
 
 class Attempt:
@@ -77,6 +86,16 @@ class Attempt:
     def abandon_shortcuts(self) -> None:
         """Ask for another run, in which every iteration is a choice point."""
         self.use_shortcuts, self.must_repeat = False, True
+
+
+def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
+    """Yield the plans to compare a run with. `latest` returns that run, and later the one for the last plan."""
+    plans, budget = deque(latest().alternatives()), MAX_COMBINATIONS
+    while plans:
+        yield plans.popleft()
+        combinations = list(islice(latest().alternatives(), budget))
+        budget -= len(combinations)
+        plans += combinations
 
 
 class _Current(threading.local):

@@ -93,10 +93,6 @@ class Cells:
         recognize = self.recognize
         return [value if type(value) in PLAIN else recognize[type(value)](value) for value in values]
 
-    def known(self, snapshot: Any) -> tuple[Cell | None, Any] | None:
-        """Return the result of `of_snapshot` with its argument, unless that has to thaw it."""
-        return self._by_snapshot.get(id(snapshot))
-
     def of_snapshot(self, snapshot: Any) -> Cell | None:
         """Return the cell of a snapshot that is not plain and has no aliases, or None if it has none."""
         if id(snapshot) not in self._by_snapshot:
@@ -268,7 +264,9 @@ class Cells:
         if not PLAIN.issuperset(map(type, names)):
             raise NoCellError
         build = _builder(finish, parts, names)
-        caches = any(isinstance(value, cached_property) for base in cls.__mro__ for value in vars(base).values())
+        caches = any(
+            isinstance(value, cached_property) for base in cls.__mro__ for value in vars(base).values()
+        )
         return self._share(build, parts) if layout.is_frozen and not caches else Cell(build)
 
 
@@ -278,7 +276,9 @@ def _refuse(_: object) -> Cell:
 
 def _has_magic(cls: type) -> bool:
     """Return whether snapshots treat the instances of a class in a way of their own."""
-    return issubclass(cls, Participant) or hasattr(cls, "__pydantic_fields_set__") or is_internal(cls.__module__)
+    return (
+        issubclass(cls, Participant) or hasattr(cls, "__pydantic_fields_set__") or is_internal(cls.__module__)
+    )
 
 
 def _float_arguments(value: float) -> tuple[str]:
@@ -311,7 +311,7 @@ def _order(part: Part) -> Any:
     return sort_key(_copy_of(part))
 
 
-def builder(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
+def _container(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
     """Return a function that builds a list of copies of some parts or, if they have `keys`, a dict."""
     values = [part.value if type(part) is Cell else part for part in parts]
     template: Any = values if keys is None else dict(zip(keys, values, strict=True))
@@ -329,13 +329,13 @@ def builder(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
 
 
 def _builder(finish: Callable[[Any], Any], parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
-    """Like `builder`, but pass the result to `finish`, which must neither keep nor change it."""
-    build = builder(parts, keys)
+    """Like `_container`, but pass the result to `finish`, which must neither keep nor change it."""
+    build = _container(parts, keys)
     return partial(finish, build()) if all(map(_is_shared, parts)) else lambda: finish(build())
 
 
 def _list(*parts: Part) -> Cell:
-    return Cell(builder(parts))
+    return Cell(_container(parts))
 
 
 def _deque(maxlen: int | None, *parts: Part) -> Cell:
@@ -355,4 +355,4 @@ def _dict(cls: Any, factory: Part, *parts: Part) -> Cell:
     if not all(map(_is_shared, parts[:size])):
         return Cell(_builder(lambda items: finish(dict(zip(items[:size], items[size:], strict=True))), parts))
     keys = [*map(_copy_of, parts[:size])]
-    return Cell(builder(parts[size:], keys) if cls is dict else _builder(finish, parts[size:], keys))
+    return Cell(_container(parts[size:], keys) if cls is dict else _builder(finish, parts[size:], keys))

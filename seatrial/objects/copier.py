@@ -1,104 +1,121 @@
-"""Load a state into its process, and find the state that a step leaves, with cells instead of snapshots."""
+"""Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
 
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Sequence, Set
+from typing import Any, NamedTuple
 
-from seatrial.objects.attempt import Attempt
-from seatrial.objects.cells import Build, Cell, Cells, NoCellError, Part, builder
+from seatrial.objects.cells import Cell, Cells, NoCellError, Part
 from seatrial.objects.snapshot import PLAIN, Freezer
-from seatrial.objects.system import State, System, get_fields, is_stopped, set_fields, set_stopped
+from seatrial.objects.system import State, System, get_fields, is_stopped
 from seatrial.objects.values import Unset
 
 PATIENCE = 64
 """By how many failures may exceed successes before a process gives up cells. Trying costs an extra thaw."""
 
+MAX_IMAGES = 1 << 16
+"""How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""
+
+Selection = dict[str, int]
+"""The index of each of some fields, by name."""
+
+Changes = list[tuple[int, Part]]
+"""The index and the new part of each field that a step changed."""
+
+
+class Image(NamedTuple):
+    """A state with the part for each of its fields. `canonical` is one object for all equal states."""
+
+    state: State
+    parts: list[Part]
+    canonical: State
+
 
 class Copier:
-    """Copies the fields of one process. Where a method fails, `System.load` or `System.freeze` is needed."""
+    """Copies the fields of one process, including those that `System` filled in."""
 
     def __init__(self, system: System, name: str, cells: Cells) -> None:
         self.process = system.participants[name]
         self._system, self._name, self._cells = system, name, cells
         self._size = len(system.start[name].names_)
-        self._names = (*system.start[name].names_, *system.wired[name])
         self._wired = tuple(system.wired[name].values())
-        self._unset = dict.fromkeys(system.optional[name], Unset.UNSET)
+        self.everything = {
+            field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
+        }
+        self._optional = system.optional[name]
+        self._fixed = {*system.visible_fields(name), *system.wired[name]}
         self._patience = PATIENCE
-        self.forget()
+        self.images: dict[int, Image] = {}
+        """By the id of the state."""
+        self._successors: dict[tuple[Any, ...], State] = {}
+        self._states: dict[State, State] = {}
 
     def forget(self) -> None:
         """Drop everything that refers to cells."""
-        self._successors: dict[tuple[Any, ...], State] = {}
-        # The engines try the events of one local state in a row.
-        self._state: State | None = None
-        self._parts: list[Part] = []
-        self._build: Build | None = None
+        for table in (self.images, self._successors, self._states):
+            table.clear()
 
-    def load(self, state: State) -> bool:
-        """Give the process a copy of the fields of a state. Return whether that was possible."""
-        if state is not self._state:
-            self._state, self._build = state, self._prepare(state)
-        if self._build is None:
-            return False
-        set_fields(self.process, self._build())
-        set_stopped(self.process, state.is_stopped_)
-        return True
-
-    def _prepare(self, state: State) -> Build | None:
-        if state.has_aliases_ or state.borrowed_ or self._patience <= 0:
-            return None
+    def image(self, state: State) -> Image:
+        """Return the image of a state. Raises NoCellError if it has none."""
+        if image := self.images.get(id(state)):
+            return image
+        if state.has_aliases_ or state.borrowed_ or state.is_stopped_ or self._patience <= 0:
+            raise NoCellError
         of_snapshot, parts = self._cells.of_snapshot, []
         for snapshot in (*state.snapshots_of_(), *self._wired):
             parts.append(snapshot if type(snapshot) in PLAIN else of_snapshot(snapshot))
             if parts[-1] is None and snapshot is not None:
                 self._patience -= 1
-                return None
-        self._parts, self._patience = parts, self._patience + 1
-        if not self._unset:
-            return builder(parts, self._names)
-        pairs = zip(self._names, parts, strict=True)
-        kept = {name: part for name, part in pairs if name not in self._unset or not _is_unset(part)}
-        return builder([*kept.values()], [*kept])
+                raise NoCellError
+        self._patience += 1
+        if len(self.images) >= MAX_IMAGES:
+            self.images.clear()
+        image = self.images[id(state)] = Image(state, parts, self._states.setdefault(state, state))
+        return image
 
-    def recognize(self) -> list[Part]:
-        """Return the parts of the fields after a step. Raises NoCellError if a snapshot must decide."""
-        values, recognize, parts = get_fields(self.process), self._cells.recognize, []
-        if self._unset:
-            values = self._unset | values
-        if len(values) != len(self._names) or is_stopped(self.process) is not self._state.is_stopped_:  # type: ignore[union-attr]
+    def fill(self, values: dict[str, Any], parts: list[Part], selection: Selection) -> None:
+        """Put copies of some fields into a dict."""
+        for name, index in selection.items():
+            part = parts[index]
+            values[name] = part if type(part) is not Cell else part.build() if part.build else part.value
+        for name in self._optional:
+            if values.get(name) is Unset.UNSET:
+                del values[name]
+
+    def changes(self, parts: list[Part], selection: Selection) -> Changes:
+        """Compare the process, which has only some fields, with their parts. Raises NoCellError or KeyError."""
+        values, recognize, changes = get_fields(self.process), self._cells.recognize, []
+        if self._optional:
+            values = dict.fromkeys(selection.keys() & self._optional, Unset.UNSET) | values
+        if len(values) != len(selection) or is_stopped(self.process) is not False:
             raise NoCellError
-        for name in self._names:
+        for name, index in selection.items():
             value = values[name]
-            parts.append(value if type(value) in PLAIN else recognize[type(value)](value))
-        if self._wired and parts[self._size :] != self._parts[self._size :]:
-            raise NoCellError
-        return parts
+            part = value if type(value) in PLAIN else recognize[type(value)](value)
+            if part != parts[index]:
+                if name in self._fixed:
+                    raise NoCellError
+                if type(part) is Cell and part.snapshot is None:
+                    self._take_snapshot(part, name)
+                changes.append((index, part))
+        return changes
 
-    def successor(self, before: State, parts: list[Part]) -> State:
-        """Return the state for the result of `recognize`: `before` itself, if they are equal."""
-        if parts == self._parts:
-            return before
-        key = (before.links_, before.is_stopped_, *parts)
-        state = self._successors.get(key)
+    def _take_snapshot(self, cell: Cell, name: str) -> None:
+        """Freeze a copy, since the value in the process may have aliases, which a cell does not record."""
+        value = cell.build() if cell.build else cell.value
+        self._cells.remember(cell, Freezer().freeze(value, f"{self._name}.{name}"))
+
+    def successor(self, image: Image, changes: Changes) -> State:
+        """Return a state with some changes: that of the image itself, if they are equal."""
+        before, parts, canonical = image
+        parts = parts.copy()
+        for index, part in changes:
+            parts[index] = part
+        state = self._successors.get(key := (before.links_, *parts))
         if state is None:
-            snapshots = map(self._snapshot, self._names[: self._size], parts)
-            state = self._successors[key] = type(before)(
-                before.place_, before.is_stopped_, before.links_, (), self._system, False, *snapshots,  # noqa: FBT003  # a record
-            )  # fmt: skip
-        # Instances have different cells if their attributes were created in a different order.
-        return before if hash(state) == hash(before) and state == before else state
-
-    def _snapshot(self, name: str, part: Part) -> Any:
-        if type(part) is not Cell:
-            return part
-        if part.snapshot is None:
-            value = get_fields(self.process).get(name, Unset.UNSET)
-            self._cells.remember(part, Freezer().freeze(value, f"{self._name}.{name}"))
-        return part.snapshot
-
-
-def _is_unset(part: Part) -> bool:
-    return type(part) is Cell and part.value is Unset.UNSET
+            snapshots = [part.snapshot if type(part) is Cell else part for part in parts[: self._size]]
+            state = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
+            # Instances have different cells if their attributes were created in a different order.
+            state = self._successors[key] = self._states.setdefault(state, state)
+        return before if state is canonical else state
 
 
 class Copiers:
@@ -108,26 +125,39 @@ class Copiers:
         self.cells = Cells(system.scope, shares=shares)
         self.of = {name: Copier(system, name, self.cells) for name in system.participants}
         self._constants = system.scope.constants.keys()
+        self.generation = 0
+        """How often the cells were forgotten."""
 
     def trim(self) -> None:
         """Bound the memory. Call this between steps."""
         if self.cells.trim():
+            self.generation += 1
             for copier in self.of.values():
                 copier.forget()
 
-    def successors(
-        self, copiers: Sequence[Copier], states: Sequence[State], attempt: Attempt
-    ) -> tuple[State, ...] | None:
-        """Return the states of the processes of a step, or None unless all their objects are private."""
+    def check_private(self, external_ids: Set[int]) -> None:
+        """Raise NoCellError if an object recognized since the last call has an alias, or is not only state."""
         ids = self.cells.mutable_ids
+        is_private = (
+            len({*ids}) == len(ids) and external_ids.isdisjoint(ids) and self._constants.isdisjoint(ids)
+        )
         ids.clear()
+        if not is_private:
+            raise NoCellError
+
+    def successors(self, images: Sequence[Image], external_ids: Set[int]) -> tuple[State, ...] | None:
+        """Return the states of processes that were filled from images, or None if that needs snapshots."""
+        self.cells.mutable_ids.clear()
+        copiers = [self.of[image.state.place_] for image in images]
         try:
-            parts = [*map(Copier.recognize, copiers)]
+            changes = [
+                copier.changes(image.parts, copier.everything)
+                for copier, image in zip(copiers, images, strict=True)
+            ]
+            self.check_private(external_ids)
         except (NoCellError, KeyError, RecursionError):
             return None
-        if len({*ids}) < len(ids) or not (self._constants.isdisjoint(ids) and attempt.external_ids.isdisjoint(ids)):
-            return None
-        return tuple(map(Copier.successor, copiers, states, parts))
+        return tuple(map(Copier.successor, copiers, images, changes))
 
 
 def copiers_of(system: System, *, shares: bool) -> Copiers:

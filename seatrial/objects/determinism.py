@@ -1,15 +1,14 @@
 """Run a model's code, and refuse it unless its result depends only on the state and its arguments."""
 
 import re
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Callable, Hashable, Iterable
 from functools import lru_cache, partial
 from inspect import unwrap
-from itertools import islice
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.attempt import Attempt, Plan, current
+from seatrial.objects.attempt import Attempt, Plan, current, other_plans
 from seatrial.objects.origin import location, user_location
 from seatrial.objects.proof import Proof
 from seatrial.objects.watchdog import call_with_timeout
@@ -19,9 +18,6 @@ if TYPE_CHECKING:
     from seatrial.objects.monitor import Monitor, ProvenMonitor
 
 T = TypeVar("T")
-
-MAX_COMBINATIONS = 64
-"""How many runs may vary several sets at once, after each set has been varied on its own."""
 
 Roots = Callable[[], Iterable[object]]
 """Returns the processes, functions and arguments from which a `Proof` starts."""
@@ -140,9 +136,8 @@ class _Evaluation(Generic[T]):
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
             raise ModelError("it builds a different system each time; use only its parameters and constants")
-        plans, budget = deque(first.alternatives()), MAX_COMBINATIONS
-        while plans:
-            plan = plans.popleft()
+        self._attempt = first
+        for plan in other_plans(lambda: self._attempt):
             other, other_result = self.run(plan)
             if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
                 return self.compare_orders(*self.run(), key)
@@ -158,7 +153,4 @@ class _Evaluation(Generic[T]):
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
                     f"use sorted() or choose(), or make the choice a parameter of an action ({where})"
                 )
-            combinations = list(islice(other.alternatives(), budget))
-            budget -= len(combinations)
-            plans += combinations
         return result

@@ -53,13 +53,10 @@ _WRAPPERS = (property, staticmethod, classmethod, cached_property, partialmethod
 _NATIVE_FUNCTIONS = {WrapperDescriptorType, MethodWrapperType, MethodDescriptorType, BuiltinFunctionType}
 _REFLECTION = frozenset({"globals", "vars", "getattr", "setattr", "__dict__", "eval", "exec"})
 _RAW_ACCESS = frozenset({"__getattribute__", "get_referents", "get_referrers", "get_objects", "f_locals"})
-"""Names through which any code may see a field that is not loaded yet, or a stand-in in a variable."""
+"""Names through which any code may see a field without going through its process."""
 
 _BYPASSES = _RAW_ACCESS | {"__dict__", "__getstate__", "__delattr__"}
 """In the model's code, these count too: it may take them from `object` or from a base class."""
-
-_FRAME_READERS = frozenset({"locals", "vars", "eval", "exec"})
-"""`seatrial.objects.operands` recognizes these built-ins only under their own names."""
 
 _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "inspect", "_abc"}
 
@@ -226,6 +223,22 @@ class ExternalState:
 
         return is_unchanged
 
+    def sample(self) -> Callable[[], list[Any]] | None:
+        """Return a function whose result changes if anything does, except to an equal value. None if none can.
+
+        It is several times as quick as `is_unchanged`.
+        """
+        if self._probes:
+            return None
+        containers = [container for container, _, _ in self._containers]
+        attributes = {id(vars(value)) for value in self.objects.values() if type(value) is FunctionType}
+        keyed = [value for value in containers if isinstance(value, dict) and id(value) not in attributes]
+        for owner, _ in self._namespaces.values():
+            containers += [owner] if isinstance(owner, dict) else gc.get_referents(vars(owner))
+        # The separators show if an item has moved to the next container.
+        read = partial(gc.get_referents, *chain(*zip(containers, repeat((_MISSING,)))))
+        return (lambda: [*read(), *chain(*keyed)]) if keyed else read
+
     def _follow(self, values: Iterable[Any], label: str) -> None:
         self._pending.extend(zip(values, repeat(label)))
 
@@ -250,7 +263,7 @@ class ExternalState:
     def _visit(self, value: Any, label: str) -> None:  # noqa: C901  # one branch per type
         kind = type(value)
         if kind in _NATIVE_FUNCTIONS or kind is FunctionType:
-            self.may_bypass_attributes |= value.__name__ in _BYPASSES or value.__name__ in _FRAME_READERS
+            self.may_bypass_attributes |= value.__name__ in _BYPASSES
         if kind is FunctionType:
             self._visit_function(value)
         elif issubclass(kind, type):

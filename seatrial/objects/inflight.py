@@ -1,16 +1,18 @@
 """Present the messages in flight to a property."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
+from operator import is_
 from typing import Any, ClassVar, Self
 
 from attrs import frozen
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.process import Message
-from seatrial.objects.links import in_flight
+from seatrial.core.process import Message, ProcessId
+from seatrial.objects.links import Links, in_flight
 from seatrial.objects.message import InFlight
-from seatrial.objects.snapshot import Thawer
-from seatrial.objects.system import State
+from seatrial.objects.scope import per_check
+from seatrial.objects.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.system import State, System
 
 
 @frozen(cache_hash=True)
@@ -32,8 +34,13 @@ def messages_of(states: Iterable[State]) -> MessageList:
                 "a trace with numbered messages cannot be used with a property of both "
                 "messages and processes; remove the property, or check the model again"
             )
-        messages += in_flight(state.place_, state.links_)
+        messages += _in_flight(state.place_, state.links_) if state.links_ else ()
     return MessageList(tuple(messages))
+
+
+@per_check
+def _in_flight(source: ProcessId, links: Links) -> tuple[Message, ...]:
+    return tuple(in_flight(source, links))
 
 
 class _ProcessName(str):
@@ -58,12 +65,39 @@ class _ProcessName(str):
         return self
 
 
-def view_of(message: Message, processes: Mapping[str, object]) -> InFlight:
+def view_of(message: Message, system: System) -> InFlight:
     """Return a fresh copy of a message, in which processes appear by name."""
+    template = _template(message, system)
+    if template is None:
+        return _thaw(message, system)
+    return InFlight(template.method, {**template.arguments}, template.source, template.destination)
 
+
+def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: System) -> bool:
+    """Return whether the results of `view_of` still have the arguments of their messages."""
+    for view, message in zip(views, messages, strict=True):
+        if template := _template(message, system):
+            arguments = view.arguments
+            if arguments.keys() != template.arguments.keys() or not all(
+                map(is_, arguments.values(), template.arguments.values())
+            ):
+                return False
+        elif Freezer().freeze(view.arguments) != Freezer().freeze(_thaw(message, system).arguments):
+            return False
+    return True
+
+
+@per_check
+def _template(message: Message, system: System) -> InFlight | None:
+    """Return a copy of a message whose arguments other copies can share, or None if they are mutable."""
+    call: Any = message.payload
+    return _thaw(message, system) if all(type(value) in ATOMS for _, value in call.arguments) else None
+
+
+def _thaw(message: Message, system: System) -> InFlight:
     def named(name: str) -> str:
         process = _ProcessName(name)
-        process.name_, process.class_ = str(name), type(processes[name])
+        process.name_, process.class_ = str(name), type(system.participants[name])
         return process
 
     call: Any = message.payload

@@ -4,14 +4,16 @@ import builtins
 import gc
 import sys
 from collections.abc import Callable, Hashable, Mapping
+from contextlib import suppress
 from enum import Enum
 from inspect import getargvalues
 from random import Random
 from types import CodeType, FrameType, FunctionType
-from typing import Any
+from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.attempt import Attempt, sort_key
+from seatrial.core.guard import Interruption
+from seatrial.objects.attempt import Attempt, DetourError, Plan, current, sort_key
 from seatrial.objects.external import ExternalState
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
@@ -37,6 +39,16 @@ from seatrial.objects.purity import (
 from seatrial.objects.reducers import REBUILT
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.survey import ModelSurvey
+from seatrial.objects.watchdog import Interrupted
+from seatrial.support.platform import call_with_watchdog
+
+T = TypeVar("T")
+
+MAX_POLLS = 20
+"""After the watchdog has seen one run so many times, which takes a second, the direct path is closed."""
+
+STRICT_INTERVAL = 64
+"""Every run is checked for changes outside the state. Every so many are also checked for equal replacements."""
 
 _SEED = Random.seed.__code__
 
@@ -243,29 +255,102 @@ class Monitor:
 
 
 class ProvenMonitor:
-    """Guards all calls of code whose `Proof` holds. It needs no hook, and only watches for changes."""
+    """Guards all calls of code whose `Proof` holds. It needs no hook, and only watches for changes.
+
+    `call` serves `evaluate`. The direct path calls `run` inside `batch` instead, if `is_direct`.
+    """
 
     def __init__(self, proof: Proof) -> None:
         self.shares_values = not proof.compares_identity
         self._external = ExternalState()
         self._external.add(tuple(proof.definitions), "")
         self._external.undo_changes(restore=False)
+        self.external_ids = self._external.objects.keys()
+        self.attempt = self._idle = self._new_attempt(())
+        """The record of the last `run`."""
+        self._runs = self._runs_at_last_poll = self._polls = 0
+        self._current: dict[str, Any] = {}
+        self._take_sample()
+
+    def _take_sample(self) -> None:
+        sample = self._external.sample()
+        self.is_direct = sample is not None and self._polls < MAX_POLLS
+        self._sample = sample or list
+        self._expected = self._sample()
+
+    def _new_attempt(self, plan: Plan) -> Attempt:
+        attempt = Attempt()
+        attempt.plan, attempt.external_ids, attempt.is_running = plan, self.external_ids, True
+        return attempt
 
     def is_current(self) -> bool:
         """Return whether the program has left everything that the proof saw as it was."""
-        return self._external.is_unchanged() or not self._external.undo_changes(restore=False)
+        with suppress(Exception):  # comparing a new value may raise anything
+            if self.is_direct and self._sample() == self._expected:
+                return True
+        if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
+            return False
+        self._take_sample()
+        return True
 
     def call(self, attempt: Attempt, function: Any, args: Any, kwargs: Mapping[str, Any]) -> Any:
         """Call a function; see `Monitor.call`."""
         external = self._external
         try:
-            attempt.external_ids, attempt.is_running = external.objects.keys(), True
+            attempt.external_ids, attempt.is_running = self.external_ids, True
             return function(*args, **kwargs)
         finally:
             attempt.is_running = False
             name = None if external.is_unchanged() else external.undo_changes()
             if attempt.model_error or name:
                 raise attempt.model_error or _changed(external, str(name))
+
+    def batch(self, function: Callable[[], T]) -> T:
+        """Call a function that calls `run`. Raises DetourError if one run takes long."""
+        self._current, outer = vars(current), current.attempt
+        self._runs += 1
+        try:
+            return call_with_watchdog(function, self._is_stuck, Interrupted)
+        except Interrupted:
+            raise DetourError from None
+        finally:
+            current.attempt = outer
+
+    def _is_stuck(self) -> bool:
+        """Leave a model with a slow call to `evaluate`, whose timer is exact."""
+        if self.is_direct:
+            self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
+            self._runs_at_last_poll, self.is_direct = self._runs, self._polls < MAX_POLLS
+        return not self.is_direct
+
+    def run(self, call: Callable[[], Any], plan: Plan = (), allowed: Any = ()) -> Any:
+        """Return the result of a call, or None after an `allowed` exception. Raises DetourError otherwise."""
+        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
+        self._runs += 1
+        is_usual = True
+        try:
+            result = call()
+        except allowed:
+            result = None
+        except (KeyboardInterrupt, MemoryError, Interruption):
+            raise
+        except BaseException:  # noqa: BLE001  # `evaluate` will see it again
+            result, is_usual = None, False
+        finally:
+            self._current["attempt"] = None
+            if attempt.choices or attempt.substitutes or attempt.model_error or attempt.must_repeat:
+                self._idle = self._new_attempt(())
+                is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
+        try:
+            is_same = self._sample() == self._expected
+        except Exception:  # noqa: BLE001  # as in `is_current`
+            is_same = False
+        if not (is_same and self._runs % STRICT_INTERVAL) and not self._external.is_unchanged():
+            is_usual &= not self._external.undo_changes()
+            self._take_sample()
+        if not (is_usual and self.is_direct):
+            raise DetourError
+        return result
 
 
 def _changed(external: ExternalState, name: str) -> ModelError:

@@ -2,42 +2,55 @@
 
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, partial
-from itertools import chain, product
-from operator import itemgetter
-from typing import Any
+from itertools import product
+from operator import attrgetter, itemgetter
+from typing import TYPE_CHECKING, Any
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
+from seatrial.objects.attempt import DetourError
 from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
 from seatrial.objects.bytecode import defined_at
-from seatrial.objects.determinism import evaluate, prove
-from seatrial.objects.inflight import MessageList, messages_of, view_of
+from seatrial.objects.determinism import Roots, evaluate, prove
+from seatrial.objects.inflight import are_intact, messages_of, view_of
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.read_cache import (
     UNSEEN,
     FieldFootprint,
-    Gap,
-    Memo,
     Read,
     describe_state,
     describe_step,
+    fields_read,
 )
-from seatrial.objects.reason import under_both_readings
+from seatrial.objects.reason import read_once, under_both_readings
 from seatrial.objects.results import Interpreter
-from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
-from seatrial.objects.views import LazyViews, NeedsAllFields, Side, Views, read_only_error
+from seatrial.objects.views import CachedViews, NeedsAllFields, Side, Views, read_only_error
+
+if TYPE_CHECKING:
+    from seatrial.objects.monitor import ProvenMonitor
 
 States = Mapping[Any, Any]
 """The local states that a check needs, by process name or another key."""
 
 _Result = tuple[bool, str]
 """Whether the function is satisfied, and its message, which may be empty."""
+
+
+_NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
+"""The keys under which `States` may have a `MessageList`."""
+
+_PLAIN = (False, ""), (True, "")
+
+_Describe = Callable[[States, _Result, Sequence[Read]], PropertyResult]
+
+MAX_RESULTS = 1 << 18
+"""The number of results at which a memo is emptied, which bounds the memory of long runs."""
 
 
 def located(name: str, function: Callable[..., Any], text: object) -> str:
@@ -61,19 +74,31 @@ class Predicate:
         self.preflight = Preflight(function, system)
         self.footprint = FieldFootprint()
         self._arguments: list[object] = []
+        self._roots: dict[System, Roots] = {}
+        self.is_condition = when is PropertyKind.SOMETIMES
+        self.system = system
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
 
-    def _roots(self) -> list[object]:
-        return [*self._system.roots(), self._callable, *self._arguments]
+    def monitor_for(self, system: System) -> "ProvenMonitor | None":
+        """Return the monitor for the function and a system, if they have a proof."""
+        if system not in self._roots:
+            self._roots[system] = lambda: [*system.roots(), self._callable, *self._arguments]
+        return prove(self._roots[system])
 
     def _bind(self, binding: Binding) -> None:
         self._arguments += [value.value for value in binding.arguments.values() if isinstance(value, Fixed)]
+
+    def _memoized(
+        self, binding: Binding, sides: Sequence[Side], describe: _Describe, *, linked: bool
+    ) -> "Check":
+        self._bind(binding)
+        return Check(self, binding, sides, describe, linked=linked)
 
     def title(self, subject: str) -> str:
         """Return how messages refer to the property: ``“is free” of lock``."""
         return f"“{self._name.replace('-', ' ')}” of {subject}"
 
-    def state_check(self, binding: Binding) -> Callable[[States], PropertyResult]:
+    def state_check(self, binding: Binding) -> "Check":
         """Return a memoized check of local states, which are passed by process name.
 
         A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `MessageList`.
@@ -143,81 +168,62 @@ class Predicate:
         def check(message: Message) -> PropertyResult:
             def attempt(call: Callable[..., Any]) -> _Result:
                 views = self._views_of([message])
-                original = _contents(views)
                 result = self._call(call, binding, {MESSAGE: views})
-                if _contents(views) != original:
+                if not are_intact(views, [message], self._system):
                     raise read_only_error("the message")
                 return result
 
-            return self._message(self._guarded(attempt, [message], prove(self._roots)), str(message), str)
+            return self._message(
+                self._guarded(attempt, [message], self.monitor_for(self._system)), str(message), str
+            )
 
         return check
 
-    def _memoized(
-        self,
-        binding: Binding,
-        sides: Sequence[Side],
-        describe: Callable[[States, _Result, Sequence[Read]], PropertyResult],
-        *,
-        linked: bool,
-    ) -> Callable[[States], PropertyResult]:
-        """Return a check that is memoized by the fields that it reads."""
-        self._bind(binding)
-        memo, keys = Memo(), [key for side in sides for key in side]
-        assigned = [*product(keys, self.preflight.assigned)]
-        is_lazy = not assigned and LazyViews.supports(self._system, sides)
-        lazy_views = cache(partial(LazyViews, sides=sides, linked=linked))
-
-        def check(states: States) -> PropertyResult:
-            nonlocal is_lazy
-            gap: tuple[PropertyResult] | Gap = memo.find(states)
-            if isinstance(gap, tuple):
-                return gap[0]
-            runs: list[list[Read]] = []
-            result = None
-            inputs = [states[key] for key in keys]
-            system = inputs[0].system_ if inputs else self._system
-            proven = prove(self._roots) if system is self._system else None
-            if is_lazy and not any([state.has_aliases_ for state in inputs]):  # noqa: C419  # quicker
-                try:
-                    views = lazy_views(system, shares=bool(proven and proven.shares_values))
-                    result = self._evaluate(binding, states, views, runs, proven)
-                except NeedsAllFields:
-                    is_lazy = False
-            if result is None:
-                runs.clear()
-                result = self._evaluate(binding, states, Views(system, sides, linked=linked), runs, proven)
-            reads = [*chain(*runs)]
-            text = None
-            if result[0] == (self._when is PropertyKind.SOMETIMES):  # violated, or reached
-                text = describe(states, result, [read for read in reads if read[1] != UNSEEN])
-            self.footprint.add(gap.fill([*reads, *assigned], text))
-            return text
-
-        return check
-
-    def _evaluate(
-        self, binding: Binding, states: States, views: Views, runs: list[list[Read]], proven: Any
-    ) -> _Result:
-        """Return the result. `runs` receives what was read under each set order that the monitor tried."""
-        networks = {key: state for key, state in states.items() if type(state) is MessageList}
+    def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[_Result, list[Read]]:
+        """Return the result, and what was read under any order of the sets."""
+        networks = {key: states[key].messages for key in _NETWORKS if key in states}
+        proven, reads = self.monitor_for(views.system), list[Read]()
 
         def attempt(call: Callable[..., Any]) -> _Result:
             objects = views.open(states)
-            messages = {key: self._views_of(network.messages) for key, network in networks.items()}
-            original = messages and _contents(chain(*messages.values()))
+            messages = {key: self._views_of(network) for key, network in networks.items()}
             result = self._call(call, binding, {**objects, **messages} if messages else objects)
-            runs.append([*views.close(states), *product(messages, MessageList.names_)])
-            if messages and _contents(chain(*messages.values())) != original:
+            reads.extend(views.close(states))
+            if not all(are_intact(messages[key], networks[key], self._system) for key in messages):
                 raise read_only_error("a message")
             return result
 
-        return self._guarded(attempt, [*binding.singles, *states.values()], proven)
+        return self._guarded(attempt, [*binding.singles, *states.values()], proven), reads
+
+    def evaluate_directly(
+        self, binding: Binding, states: States, views: Views, proven: "ProvenMonitor"
+    ) -> tuple[_Result, list[Read]] | None:
+        """Like `evaluate`, but return None unless the result is plain and iterates over no set."""
+        objects, messages = views.open(states), {}
+        if binding.names != binding.processes:
+            messages = {key: self._views_of(states[key].messages) for key in _NETWORKS if key in states}
+            objects = {**objects, **messages}
+        call = partial(read_once, self._callable, *binding.fill(objects))
+        try:
+            result = proven.batch(partial(proven.run, call))
+            if type(result) is not bool and (result is not None or not self._interpreter.is_satisfied(None)):
+                raise DetourError
+        except (DetourError, ModelError):
+            result = DetourError
+        reads = views.close(states)
+        for key, copies in messages.items():
+            if not are_intact(copies, states[key].messages, self._system):
+                return None
+        return (
+            None if result is DetourError or proven.attempt.choices else (_PLAIN[result is not False], reads)
+        )
 
     def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:
-        return [view_of(message, self._system.participants) for message in messages]
+        return [view_of(message, self._system) for message in messages]
 
-    def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any], proven: Any) -> _Result:
+    def _guarded(
+        self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any], proven: Any
+    ) -> _Result:
         try:
             return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs), proven=proven)
         except ModelError as error:
@@ -272,8 +278,100 @@ class Predicate:
         return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"
 
 
-def _contents(messages: Iterable[InFlight]) -> object:
-    return Freezer().freeze([message.arguments for message in messages])
+class Check:
+    """A predicate with one binding, memoized by the fields that it has read in any state so far."""
+
+    def __init__(
+        self,
+        predicate: Predicate,
+        binding: Binding,
+        sides: Sequence[Side],
+        describe: _Describe,
+        *,
+        linked: bool,
+    ) -> None:
+        self._predicate, self._binding, self._describe = predicate, binding, describe
+        self._sides, self._linked = sides, linked
+        self._keys = [key for side in sides for key in side]
+        self._assigned = [*product(self._keys, predicate.preflight.assigned)]
+        names = (name for side in sides for name in side.values())
+        self._can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
+        self._views: dict[tuple[System, bool], CachedViews] = {}
+        self._footprint: dict[Any, list[str]] = {}
+        self._getters: list[tuple[Any, Callable[[Any], Hashable]]] = []
+        self._memo: dict[Hashable, _Result] = {}
+
+    def __call__(self, states: States) -> PropertyResult:
+        """Return a message if the property is violated, or the witness is reached."""
+        result = self.result(states)
+        if result[0] != self._predicate.is_condition:
+            return None
+        if result[1] or self._predicate.is_condition:
+            return self._describe(states, result, ())
+        views = Views(self._system_of(states), self._sides, linked=self._linked)
+        reads = self._predicate.evaluate(self._binding, states, views)[1]
+        return self._describe(states, result, [read for read in reads if read[1] != UNSEEN])
+
+    def result(self, states: States) -> _Result:
+        """Return whether the function is satisfied, and its own message."""
+        has_aliases = any(map(_has_aliases, states.values()))
+        key = self._key(states, has_aliases)
+        if (result := self._memo.get(key)) is None:
+            result, reads = self._evaluate(states, can_cache=self._can_cache and not has_aliases)
+            if reads is not None and self._extend(states, reads):
+                key = self._key(states, has_aliases)
+            if len(self._memo) >= MAX_RESULTS:
+                self._memo.clear()
+            self._memo[key] = result
+        return result
+
+    def _key(self, states: States, has_aliases: bool) -> Hashable:  # noqa: FBT001  # private
+        if has_aliases:  # a field may refer to an object in another
+            return frozenset(states.items())
+        return tuple([get(states[key]) for key, get in self._getters])
+
+    def _system_of(self, states: States) -> System:
+        return states[self._keys[0]].system_ if self._keys else self._predicate.system
+
+    def _evaluate(self, states: States, *, can_cache: bool) -> tuple[_Result, Sequence[Read] | None]:
+        """Return the result, and the reads unless they are known to be in the footprint."""
+        predicate, system = self._predicate, self._system_of(states)
+        if can_cache:
+            proven = predicate.monitor_for(system)
+            key = system, bool(proven and proven.shares_values)
+            if key not in self._views:
+                self._views[key] = CachedViews(system, self._sides, linked=self._linked, shares=key[1])
+            views = self._views[key]
+            try:
+                is_direct = proven is not None and proven.is_direct
+                found = (
+                    predicate.evaluate_directly(self._binding, states, views, proven) if is_direct else None
+                )  # type: ignore[arg-type]
+                result, reads = found or predicate.evaluate(self._binding, states, views)
+            except NeedsAllFields:
+                self._can_cache = False
+            except BaseException:
+                views.is_abandoned = True  # it may have changed a copy
+                raise
+            else:
+                return result, reads if views.has_new_reads() else None
+        return predicate.evaluate(self._binding, states, Views(system, self._sides, linked=self._linked))
+
+    def _extend(self, states: States, reads: Sequence[Read]) -> bool:
+        """Add some reads to the footprint. Return whether it has grown."""
+        networks = [(key, "messages") for key in _NETWORKS if key in states]
+        fields = fields_read(states, [*reads, *networks, *self._assigned])
+        added = [(key, name) for key, name in fields if name not in self._footprint.get(key, ())]
+        for key, name in added:
+            self._footprint.setdefault(key, []).append(name)
+        if added:
+            self._memo.clear()
+            self._getters = [(key, attrgetter(*names)) for key, names in self._footprint.items()]
+            self._predicate.footprint.add(added)
+        return bool(added)
+
+
+_has_aliases = attrgetter("has_aliases_")
 
 
 def _describe_with_messages(states: States, binding: Binding, reads: Sequence[Read]) -> str:

@@ -118,6 +118,9 @@ RESERVED = frozenset({
 })  # fmt: skip
 """The attributes of every process and of its frozen state."""
 
+WHOLE_OBJECT = frozenset({"__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"})
+"""Attributes that give access to every field."""
+
 NEW, ACTING, REFERENCE, VIEW = "new", "acting", "reference", "view"
 """The roles of an instance: under construction, in its own step, seen by others, or given to a property."""
 
@@ -224,7 +227,7 @@ Participant.__setattr__ = _writer  # type: ignore[method-assign]
 
 name_of: Callable[[Participant], str] = vars(Named)["name_"].__get__
 role_of: Callable[[Participant], str] = _role.__get__
-_set_reader, _set_writer, _set_role = _reader.__set__, _writer.__set__, _role.__set__
+set_reader, _set_writer, _set_role = _reader.__set__, _writer.__set__, _role.__set__
 
 
 def set_role(
@@ -232,7 +235,7 @@ def set_role(
 ) -> None:
     """Set the role of an instance and the functions that access its attributes."""
     _set_role(process, role)
-    _set_reader(process, reader)
+    set_reader(process, reader)
     _set_writer(process, writer)
 
 

@@ -108,7 +108,9 @@ class Proof:
                     self._seen[id(value)] = value
                     pending += self._reachable_from(value)
             members = (member for owner in self._namespaces for member in _members(owner, self._attributes))
-            pending = [value for value in members if type(value) not in _ATOMS and id(value) not in self._seen]
+            pending = [
+                value for value in members if type(value) not in _ATOMS and id(value) not in self._seen
+            ]
 
     def _reachable_from(self, value: Any) -> Iterable[Any]:
         kind = type(value)
@@ -118,7 +120,11 @@ class Proof:
             return self._of_class(value)
         if kind is ModuleType:
             _require(value is sys.modules["seatrial"] or "__getattr__" not in vars(value))
-            _require(value is sys.modules["seatrial"] or is_user_module(vars(value)) or _is_pure(value.__name__, ""))
+            _require(
+                value is sys.modules["seatrial"]
+                or is_user_module(vars(value))
+                or _is_pure(value.__name__, "")
+            )
             self._namespaces.append(value)
             return ()
         if issubclass(kind, _DESCRIPTORS):
@@ -143,7 +149,8 @@ class Proof:
         members = (
             value
             for name, value in vars(cls).items()
-            if not name.startswith(("_abc_impl", "__annotate")) and (not _is_special(name) or callable(value) or _is_descriptor(name, value))
+            if not name.startswith(("_abc_impl", "__annotate"))
+            and (not _is_special(name) or callable(value) or _is_descriptor(name, value))
         )
         return [type(cls), *cls.__bases__, *members]
 
@@ -207,7 +214,15 @@ def _is_ordinary(attribute: str) -> bool:
 
 def _is_method(name: str) -> bool:
     """Return whether a method of a built-in class is safe. The class itself is checked too."""
-    return _is_ordinary(name) or name in {"__new__", "__str__", "__repr__", "__format__", "__gt__", "__le__", "__ge__"}
+    return _is_ordinary(name) or name in {
+        "__new__",
+        "__str__",
+        "__repr__",
+        "__format__",
+        "__gt__",
+        "__le__",
+        "__ge__",
+    }
 
 
 def _members(owner: Any, names: set[str]) -> list[Any]:
@@ -228,7 +243,9 @@ def _facts(code: CodeType, _identity: int) -> _Facts:
     loaded, stored = names("LOAD_GLOBAL", "LOAD_NAME"), names("STORE_ATTR", "DELETE_ATTR")
     attributes = stored | names("LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR")
     if any(op.opname == "MATCH_CLASS" for op in ops):  # a pattern names attributes in a constant
-        attributes |= {name for names_ in code.co_consts if type(names_) is tuple for name in map(str, names_)}
+        attributes |= {
+            name for names_ in code.co_consts if type(names_) is tuple for name in map(str, names_)
+        }
     own = _Facts(
         loaded,
         attributes,
@@ -242,7 +259,9 @@ def _facts(code: CodeType, _identity: int) -> _Facts:
     )
     for nested in (_facts(item, id(item)) for item in code.co_consts if isinstance(item, CodeType)):
         sets = (mine | theirs for mine, theirs in zip(own[:4], nested[:4], strict=True))
-        own = _Facts(*sets, own.is_plain and nested.is_plain, own.compares_identity or nested.compares_identity)  # type: ignore[call-arg, arg-type]
+        own = _Facts(
+            *sets, own.is_plain and nested.is_plain, own.compares_identity or nested.compares_identity
+        )  # type: ignore[call-arg, arg-type]
     return own
 
 

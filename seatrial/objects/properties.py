@@ -2,14 +2,14 @@
 
 import warnings
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import chain
 from typing import Any
 
 from attrs import evolve, field, frozen
 
 from seatrial.core.errors import ModelError, ModelWarning, WrongUsage
-from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator
+from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator, with_shortcut
 from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.objects.actions import fairness_of
@@ -187,7 +187,7 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
     checks = [predicate.state_check(binding) for binding in bindings]
     names = {name for binding in bindings for name in binding.names}
 
-    def goal(local_states: tuple[State, ...]) -> PropertyResult:
+    def goal(local_states: tuple[State, ...], *, describes: bool = True) -> PropertyResult:
         if not local_states or len(local_states) < len(local_states[0].system_.participants):
             return None  # the system has not started, or a step has failed, which no-failure reports
         variants = [_by_name(local_states)]
@@ -197,8 +197,9 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
             messages = dict.fromkeys(messages_of(local_states).messages)
             variants = [{**variants[0], MESSAGE: MessageList((message,))} for message in messages]
         for states in variants:
-            if (message := _first_message(checks, states)) is not None:
-                return text or message
+            for check in checks:
+                if check.result(states)[0] == predicate.is_condition:
+                    return text or (check(states) if describes else "")
         return None
 
     return goal
@@ -206,7 +207,11 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
 
 def _after_start(goal: Goal) -> Goal:
     """Return a goal that is unmet until the system has an initial state."""
-    return lambda local_states: goal(local_states) if local_states else "the system has not started"
+
+    def unmet(local_states: tuple[State, ...], **options: bool) -> PropertyResult:
+        return goal(local_states, **options) if local_states else "the system has not started"
+
+    return with_shortcut(unmet, partial(unmet, describes=False))
 
 
 def _takes_messages(bindings: Sequence[Binding]) -> bool:

@@ -1,15 +1,18 @@
 """The transition function of a system of objects: steps, their choices, shared objects and links."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
 from inspect import isasyncgenfunction, iscoroutinefunction
 from typing import Any
 
-from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import Failure, Refusal
-from seatrial.core.network import order_of
-from seatrial.core.process import Event, Local, Outcome, ProcessId, Receive
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.guard import Refusal
+from seatrial.core.process import UNDECIDED, Event, Local, Outcome, ProcessId, Query, Receive
 from seatrial.core.system import Action, Branching
-from seatrial.objects.choose import MAX_OUTCOMES
+from seatrial.objects.attempt import DetourError
+from seatrial.objects.determinism import prove
+from seatrial.objects.direct import DirectPath
 from seatrial.objects.events import (
     Become,
     Chosen,
@@ -19,7 +22,6 @@ from seatrial.objects.events import (
     Miss,
     ReceiveOnce,
     With,
-    call_of,
     without_choices,
 )
 from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
@@ -32,7 +34,14 @@ from seatrial.objects.usage import location_of
 MAX_KEPT = 1 << 16
 """How many results of steps with choices are kept, at least. An engine soon asks for each of them."""
 
+_Found = Result | dict[Choices, Result] | None
+"""The result of a step, or those of its choices if it makes any, or None if it is disabled."""
+
+_Results = Callable[[StepStates, Event], _Found]
+
 _DONE = Become(())
+_EVENTS = frozenset({Do, Chosen, With, Become, Receive, ReceiveOnce, Dequeue})
+"""The events that the direct path handles."""
 
 
 class Reactions:
@@ -48,80 +57,122 @@ class Reactions:
                 if iscoroutinefunction(method) or isasyncgenfunction(method):
                     raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
         self._steppers = {name: Stepper(system, name) for name in system.participants}
-        self._kept: list[dict[tuple[StepStates, Event], Mapping[Choices, Result]]] = [{}, {}]
+        self._kept: list[dict[tuple[StepStates, Event], dict[Choices, Result]]] = [{}, {}]
         self._kept_size = 0
+        self._roots = system.roots
+        self._path: DirectPath | None = None
         self._shared = {name for name, process in system.participants.items() if isinstance(process, Shared)}
 
-    def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: PLR0911
+    def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         """Return the outcome of an event, or None if it is disabled or is an action without effect."""
+        [outcome] = self.react_all([(process, local, event)])
+        return self._react(process, local, event, self._general_results) if outcome is UNDECIDED else outcome
+
+    def react_all(self, queries: Sequence[Query]) -> list[Any]:
+        """Return what `react` would for each query that the direct path can answer, and UNDECIDED for others."""
+        outcomes: list[Any] = []
+
+        def run(results: _Results) -> None:
+            for process, local, event in queries:
+                try:
+                    is_known = isinstance(local, State) and type(event) in _EVENTS
+                    outcomes.append(self._react(process, local, event, results) if is_known else UNDECIDED)
+                except (DetourError, WrongUsage, ModelError):
+                    outcomes.append(UNDECIDED)
+
+        if path := self._direct_path():
+            with suppress(DetourError):
+                path.batch(partial(run, path.results))
+        return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
+
+    def _direct_path(self) -> DirectPath | None:
+        monitor = prove(self._roots)
+        if monitor is None or not monitor.is_direct:
+            return None
+        if self._path is None or self._path.monitor is not monitor:
+            self._path = DirectPath(self._system, self._steppers, monitor)
+        return self._path
+
+    def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
         system, kind = self._system, type(event)
+        if kind is Do:
+            return self._step((local,), event, results)
         if kind is Become:
             return Outcome(event.states[0], (), _write_back(event.states))
         if kind is With:
             if process in self._shared:
                 return Outcome(local, (), With(event.event, (*event.seen, local)))
-            return self._step((local, *event.seen), event.event)
+            return self._step((local, *event.seen), event.event, results)
         if kind is Dequeue:
             return _relinked(local, dequeue(local.links_, event, ordered=system.ordered))
         if kind is Miss:
             return _relinked(local, accept(local.links_, event.message, system.sequence_modulus))
         if type(without_choices(event)) is Drop:
             return self._drop(local, event)
-        return (
-            system.budgets.react(local, event)
-            if process == system.environment
-            else self._step((local,), event)
-        )
+        if process == system.environment:
+            return system.budgets.react(local, event)
+        return self._step((local,), event, results)
 
     def has_no_effect(self, local: State, event: Do, seen: StepStates) -> bool:
         """Return whether an action can run to its end, but change and send nothing."""
-        states = (local, *seen)
-        return _can_run(local, event) and any(_is_idle(result) for _, result in self.results(states, event))
+        states, found = (local, *seen), UNDECIDED
+        if not _can_run(local, event):
+            return False
+        if path := self._direct_path():
+            with suppress(DetourError, WrongUsage, ModelError):
+                found = path.batch(partial(path.results, states, event))
+        if found is UNDECIDED:
+            found = self._general_results(states, event)
+        return any(map(_is_idle, found.values())) if type(found) is dict else _is_idle(found)
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
         return self._steppers[states[0].place_].results(states, event)
 
-    def _all_results(self, states: StepStates, event: Event, *, is_branch: bool) -> Mapping[Choices, Result]:
-        """Return the `results` of a step. Those of a branch were usually computed just before."""
-        key = states, event
-        if is_branch and (kept := self._kept[0].get(key) or self._kept[1].get(key)):
-            return kept
+    def _general_results(self, states: StepStates, event: Event) -> _Found:
         try:
-            results = dict(self._steppers[states[0].place_].results(states, event))
+            results = dict(self.results(states, event))
         except WrongUsage as error:  # an error only if the search gets here
-            return {(): Refusal(str(error))}
-        if results and () not in results:
-            if self._kept_size > MAX_KEPT:
-                self._kept, self._kept_size = [{}, self._kept[0]], 0
-            self._kept[0][key] = results
-            self._kept_size += len(results)
-        return results
+            return Refusal(str(error))
+        return results.get((), results)
 
-    def _step(self, states: StepStates, event: Event) -> Outcome | None:
+    def _step(self, states: StepStates, event: Event, results: _Results) -> Outcome | None:
         """Run an event for the first of `states`. The others are its shared objects."""
         system, local, choices = self._system, states[0], ()
         if type(event) is Chosen:
             event, choices = event.event, event.choices
-        if not _can_run(local, event):
+        is_action, links = type(event) is Do, local.links_
+        if local.is_stopped_ or (is_action and event.at is not None and not _can_run(local, event)):
             return None
-        links, is_message = local.links_, isinstance(event, Receive)
+        is_message = not is_action and isinstance(event, Receive)
         if is_message and system.sequence_modulus:
             advanced = accept(links, event.message, system.sequence_modulus)
             if advanced is None:
                 return None
             links = links if isinstance(event, ReceiveOnce) else advanced
-        results = self._all_results(states, event, is_branch=bool(choices))
-        result = results.get(choices)
+        result: _Found
+        if choices:
+            key = states, event
+            result = self._kept[0].get(key) or self._kept[1].get(key) or self._keep(key, results(*key))
+            result = result.get(choices) if type(result) is dict else None
+        elif type(result := results(states, event)) is dict:
+            return self._branch(states, event, self._keep((states, event), result))
         if result is None:
-            return None if choices or not results else self._branch(states, event, results)
-        if type(event) is Do and _is_idle(result):
             return None
         if is_message:
             system.received.add((type(system.participants[local.place_]), event.message.payload.method))
-        if isinstance(result, Failure):
+        if type(result) is not StepEffect:
             return Outcome(result, (), _write_back(states))
-        return self.outcome(result, links)
+        return None if is_action and result.is_idle else self.outcome(result, links)
+
+    def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
+        """Keep the results of a step with choices for its branches, and return them."""
+        if type(results) is dict and results:
+            if self._kept_size > MAX_KEPT:
+                self._kept, self._kept_size = [{}, self._kept[0]], 0
+            self._kept[0][key] = results
+            self._kept_size += len(results)
+        return results
 
     def _branch(self, states: StepStates, event: Event, results: Mapping[Choices, Result]) -> Outcome | None:
         """Return the branches of a step that calls `choose`."""

@@ -6,7 +6,8 @@ property that passes after testing one runs again with the other reading, and mu
 """
 
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
 
 
 class _Reading(threading.local):
@@ -26,6 +27,13 @@ class Reason(str):
     def __bool__(self) -> bool:
         _reading.is_tested, _reading.latest = True, str(self)
         return _reading.truth
+
+
+def read_once(function: Callable[..., Any], args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
+    """Return the result of a property, or a `Reason` if it has tested one and so needs both readings."""
+    _reading.is_tested = False
+    result = function(*args, **kwargs)
+    return Reason(_reading.latest) if _reading.is_tested else result
 
 
 def under_both_readings(evaluate: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:

@@ -57,6 +57,9 @@ from seatrial.objects.values import (
 PLAIN = frozenset({int, str, type(None)})
 """The types whose values are their own snapshots."""
 
+ATOMS = frozenset({*PLAIN, Truth, Who})
+"""The types of the snapshots whose values need no copy."""
+
 _NEW = vars(copyreg)["__newobj__"]
 _YES, _NO = Truth.YES, Truth.NO
 _FIELDS_SET = "__pydantic_fields_set__"

@@ -15,7 +15,7 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
 from seatrial.core.network import Messages
-from seatrial.core.process import Event, Local, Outcome, ProcessId, exceeded
+from seatrial.core.process import Event, Local, Outcome, ProcessId, exceeded, with_batches
 from seatrial.core.system import Action, ActionKind, Branch, Branching
 from seatrial.objects.choices import choices_of
 from seatrial.objects.choose import MAX_OUTCOMES
@@ -83,7 +83,7 @@ def with_initial_states(compiled: core.System, system: System, reactions: Reacti
     return evolve(
         compiled,
         initial_locals=(Unstarted(system),) * len(compiled.processes),
-        react=starts.react,
+        react=with_batches(starts.react, reactions.react_all),
         kinds=(ActionKind(KIND, "the system starts", (starts.action,), required=True), *compiled.kinds),
     )
 

@@ -4,12 +4,10 @@ A step that calls `choose` runs once for each sequence of choices. A run takes t
 that it was not given, and records the others for later runs.
 """
 
-from collections import Counter
-from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterator
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator, Sequence
 from functools import partial
-from operator import attrgetter
 from types import FunctionType
-from typing import Any
+from typing import Any, TypeVar
 
 from attrs import define
 
@@ -17,20 +15,20 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.objects.attempt import current
+from seatrial.objects.cells import NoCellError
 from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
-from seatrial.objects.copier import Copier, Copiers, copiers_of
+from seatrial.objects.copier import Copier, Image, copiers_of
 from seatrial.objects.determinism import OrderError, evaluate, prove
 from seatrial.objects.events import Crash, Do, Stop, call_of
 from seatrial.objects.fields import class_attribute
 from seatrial.objects.marks import call_action, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
-from seatrial.objects.process import STEP, StepDisabled, is_method, missing_attribute
+from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
 from seatrial.objects.scope import SCOPE, per_check
-from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
-from seatrial.objects.system import State, System
+from seatrial.objects.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.system import State, System, set_fields
 from seatrial.objects.usage import location_of
-from seatrial.objects.values import Truth, Who
 from seatrial.objects.watchdog import CallTimeoutError
 
 NOT_PLAIN = (
@@ -55,35 +53,73 @@ class StepEffect:
 
 Result = StepEffect | Failure
 
-_Run = tuple[Result | None, list[Choices]]
+T = TypeVar("T")
+
+_Run = tuple[T | None, list[Choices]]
 """The result of one run, or None if it is disabled, and the options of the choices that it was not given."""
 
 _Call = Callable[..., Any]
 
 
+class Invocation:
+    """The call of a process's method for an event. `call` is None if each call needs its own arguments."""
+
+    __slots__ = ("_process", "_system", "call", "event")
+
+    def __init__(self, system: System, process: Participant, event: Event) -> None:
+        self._system, self._process, self.event = system, process, event
+        is_constant = all(type(value) in ATOMS for _, value in call_of(event).arguments)
+        self.call = self.bind() if is_constant else None
+
+    def bind(self) -> partial[Any]:
+        """Return the method with new copies of its arguments."""
+        process, payload, is_message = self._process, call_of(self.event), isinstance(self.event, Receive)
+        cls, name = type(process), payload.method
+        thawer = Thawer(self._system.participants.__getitem__, message=is_message)
+        arguments = {key: thawer.thaw(value) for key, value in payload.arguments}
+        if is_message:
+            args, kwargs = handler_of(cls, name).unbind(arguments)
+            return partial(_function(cls, name), process, *args, **kwargs)
+        if tuple(arguments) == _positional_parameters(cls, name):
+            return partial(_function(cls, name), process, *arguments.values())
+        return partial(call_action, process, name, arguments)
+
+
 class Stepper:
-    """Runs the steps of one process."""
+    """Runs any step of one process, under the full guard unless its code has a `Proof`."""
 
     def __init__(self, system: System, name: str) -> None:
         self._system, self._name = system, ProcessId(name)
-        self._names = (name, *system.shared_objects[name])
-        self._processes = [system.participants[other] for other in self._names]
-        self._activations, self._deactivations = zip(*map(system.switches, self._names), strict=True)
-        self._roots = system.roots
-        self._shares: bool | None = None
-        self._invocations: dict[Event, Callable[[_Call], Any]] = {}
+        self.names = (name, *system.shared_objects[name])
+        """The processes that take part in its steps."""
+        self._processes = [system.participants[other] for other in self.names]
+        self._activations, self._deactivations = zip(*map(system.switches, self.names), strict=True)
+        self.invocation = partial(Invocation, system, self._processes[0])
+
+    def activate(self) -> None:
+        """Let the process and its shared objects access their fields."""
+        for activate in self._activations:
+            activate()
+
+    def deactivate(self) -> None:
+        """Turn them back into references."""
+        for deactivate in self._deactivations:
+            deactivate()
+
+    def messages(self, outbox: Iterable[tuple[str, Call]]) -> tuple[Message, ...]:
+        """Return the messages that a run has sent."""
+        return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, in order, and its result.
 
         Raises WrongUsage if there are too many.
         """
-        proven = prove(self._roots)
-        if self._shares is not (shares := bool(proven and proven.shares_values)):
-            self._use(copiers_of(self._system, shares=shares), shares)
-        self._all_copiers.trim()
+        proven = prove(self._system.roots)
+        self._copiers = copiers_of(self._system, shares=bool(proven and proven.shares_values))
+        self._copiers.trim()
 
-        def run(choices: Choices) -> _Run:
+        def run(choices: Choices) -> _Run[Result]:
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
                 return evaluate(attempt, key, cache_key=(event, states, choices), proven=proven)
@@ -94,7 +130,7 @@ class Stepper:
 
         done = 0
         try:
-            for result in self._explore(run, event):
+            for result in self.explore(run, event):
                 yield result
                 done += 1
         except OrderError:
@@ -103,16 +139,14 @@ class Stepper:
             except (ModelError, WrongUsage) as error:
                 yield (), self._refusal(event, error)
 
-    def _use(self, copiers: Copiers, shares: bool) -> None:  # noqa: FBT001  # private
-        self._all_copiers, self._shares = copiers, shares
-        self._copiers = [copiers.of[name] for name in self._names]
-
-    def _explore(self, run: Callable[[Choices], _Run], event: Event) -> Iterator[tuple[Choices, Result]]:
-        """Traverse the tree of choices, depth first."""
+    def explore(
+        self, run: Callable[[Choices], _Run[T]], event: Event, first: _Run[T] | None = None
+    ) -> Iterator[tuple[Choices, T]]:
+        """Traverse the tree of choices, depth first. `first` is the result of ``run(())``, if known."""
         pending, runs = list[Choices]([()]), 0
         while pending:
             choices, runs = pending.pop(), runs + 1
-            result, further = run(choices)
+            result, further = run(choices) if choices or first is None else first
             for options in further:
                 pending += [(*choices, option) for option in options[:0:-1]]
                 choices += options[:1]
@@ -132,7 +166,7 @@ class Stepper:
         """Allow the order of a set to decide which choices lead to which result, but not the results."""
 
         def attempt(call: _Call) -> list[tuple[Choices, Result]]:
-            return [*self._explore(lambda choices: self._attempt(states, event, choices, call), event)]
+            return [*self.explore(lambda choices: self._attempt(states, event, choices, call), event)]
 
         def outcomes(results: list[tuple[Choices, Result]]) -> object:
             return {self._outcome(event, result) for _, result in results} - {None}
@@ -146,7 +180,7 @@ class Stepper:
             reason += location_of(class_attribute(type(self._processes[0]), method))
         return Refusal(reason)
 
-    def _comparable(self, event: Event, run: _Run) -> object:
+    def _comparable(self, event: Event, run: _Run[Result]) -> object:
         return self._outcome(event, run[0]), run[1]
 
     def _outcome(self, event: Event, result: Result | None) -> object:
@@ -155,22 +189,20 @@ class Stepper:
             return result and Failure
         if isinstance(event, Do) and result.is_idle:
             return None  # the same as being disabled
-        if self._system.ordered:
-            return result.states, tuple(sorted(result.sends, key=attrgetter("destination")))
-        return result.states, result.sends and frozenset(Counter(result.sends).items())
+        return result.states, self._system.sends_key(result.sends)
 
-    def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run:
+    def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run[Result]:
         system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
         step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
         step["choices"], step["options"] = choices, []
         try:
-            has_cells = self._load(states)
+            images = self._load(states)
             try:
-                (self._invocations.get(event) or self._invocation(event))(call)
+                self._call(event, call)
             except StepDisabled:
                 step["is_disabled"] = True
-            after = None if step["is_disabled"] or step["choices"] else self._store(states, has_cells)
-            if not has_cells:
+            after = None if step["is_disabled"] or step["choices"] else self._store(states, images)
+            if not images:
                 system.borrowed.check_unchanged()  # even a condition may have read the original
         except (ModelError, WrongUsage):
             raise
@@ -181,8 +213,7 @@ class Stepper:
                 return Failure(f"{self._name} fails in {call_of(event).method}: {reason}"), step["options"]
         finally:
             step["outbox"] = None
-            for deactivate in self._deactivations:
-                deactivate()
+            self.deactivate()
         if after is None:
             return None, step["options"]
         is_idle = not outbox
@@ -190,78 +221,57 @@ class Stepper:
             if old is not new:
                 system.check_private(old, new)
                 is_idle = False
-        sends = tuple([Message(self._name, ProcessId(to), call) for to, call in outbox]) if outbox else ()
-        return StepEffect(after, sends, is_idle), step["options"]
+        return StepEffect(after, self.messages(outbox), is_idle), step["options"]
 
-    def _load(self, states: StepStates) -> bool:
-        """Load the states into the processes. Return whether all came from cells."""
-        system = self._system
+    def _load(self, states: StepStates) -> list[Image]:
+        """Load the states into the processes. Return their images, if all have one."""
+        system, copiers = self._system, [*map(self._copiers.of.__getitem__, self.names)]
         SCOPE.set(system.scope)
         system.borrowed.clear()
-        self._all_copiers.cells.named = system.participants
-        for activate in self._activations:
-            activate()
-        if all(map(Copier.load, self._copiers, states)):
-            return True
-        for process, state in zip(self._processes, states, strict=True):
-            system.load(process, state, system.participants)
-        return False
+        self._copiers.cells.named = system.participants
+        self.activate()
+        try:
+            images = [*map(Copier.image, copiers, states)]
+        except NoCellError:
+            for process, state in zip(self._processes, states, strict=True):
+                system.load(process, state, system.participants)
+            return []
+        for copier, image in zip(copiers, images, strict=True):
+            set_fields(copier.process, values := {})
+            copier.fill(values, image.parts, copier.everything)
+        return images
 
-    def _store(self, states: StepStates, has_cells: bool) -> StepStates:  # noqa: FBT001  # private
+    def _store(self, states: StepStates, images: Sequence[Image]) -> StepStates:
         """Return the states of the processes. One that has not changed is the same object as before."""
         attempt = current.attempt
         assert attempt is not None
-        if has_cells and attempt.unordered is None:
-            if (after := self._all_copiers.successors(self._copiers, states, attempt)) is not None:
-                return after
+        # Only snapshots record which dicts were filled in the order of a set.
+        if (
+            images
+            and attempt.unordered is None
+            and (after := self._copiers.successors(images, attempt.external_ids))
+        ):
+            return after
         freezers = dict[str, Freezer]()
         frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
         return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])
 
-    def _invocation(self, event: Event) -> Callable[[_Call], Any]:
-        """Return a function that calls the method for an event through the monitor's `call`."""
-        system, process, payload = self._system, self._processes[0], call_of(event)
-        cls, name, is_message = type(process), payload.method, isinstance(event, Receive)
-        is_constant = all(type(value) in _CONSTANT for _, value in payload.arguments)
-
-        def bind() -> tuple[Any, ...]:
-            """Return the function, and its positional and keyword arguments."""
-            thawer = Thawer(system.participants.__getitem__, message=is_message)
-            arguments = {key: thawer.thaw(value) for key, value in payload.arguments}
-            if is_message:
-                args, kwargs = handler_of(cls, name).unbind(arguments)
-                return _function(cls, name), (process, *args), kwargs
-            if tuple(arguments) == _positional_parameters(cls, name):
-                return _function(cls, name), (process, *arguments.values()), {}
-            return call_action, (process, name, arguments), {}
-
-        def invoke(call: _Call) -> None:
-            function, args, kwargs = bound or bind()
-            result = call(function, *args, **kwargs)
-            if result is not None and type(result) is not Sent and not STEP.is_disabled:
-                _check_result(result, event)
-
-        def crash(call: _Call) -> None:
-            system.resets[self._name].apply(process, Thawer(system.participants.__getitem__))
-            if is_method(class_attribute(cls, name)):
-                invoke(call)
-
+    def _call(self, event: Event, call: _Call) -> None:
+        """Call the method for an event through the monitor's `call`."""
+        process = self._processes[0]
         if isinstance(event, Stop):
-            return lambda _: object.__setattr__(process, "is_stopped", True)
+            object.__setattr__(process, "is_stopped", True)
+            return
         if isinstance(event, Crash):
-            bound = (_function(cls, name), (process,), {}) if is_method(class_attribute(cls, name)) else None
-            return crash
-        bound = bind() if is_constant else None
-        if len(self._invocations) < MAX_INVOCATIONS:
-            self._invocations[event] = invoke
-        return invoke
-
-
-_CONSTANT = frozenset({*PLAIN, Truth, Who})
-"""The snapshots of arguments that need no copy for each call."""
-
-MAX_INVOCATIONS = 1 << 14
-"""How many events of a process are kept ready to call. A fuzzer may meet new messages without end."""
+            self._system.resets[self._name].apply(process, Thawer(self._system.participants.__getitem__))
+            if not is_method(class_attribute(type(process), "restart")):
+                return
+            method = partial(_function(type(process), "restart"), process)
+        else:
+            method = (invocation := self.invocation(event)).call or invocation.bind()
+        result = call(method.func, *method.args, **method.keywords)
+        if result is not None and type(result) is not Sent and not STEP.is_disabled:
+            _check_result(result, event)
 
 
 @per_check

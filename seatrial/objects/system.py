@@ -1,8 +1,9 @@
 """A system of named processes, and the conversion between live processes and their frozen states."""
 
 import weakref
+from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from functools import cache, cached_property, partial
+from functools import cache, cached_property
 from keyword import iskeyword
 from operator import attrgetter
 from typing import Any, ClassVar
@@ -13,12 +14,19 @@ from attrs import frozen
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
-from seatrial.core.process import ProcessId
+from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.budgets import Budgets, check_budget
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
-from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
+from seatrial.objects.fields import (
+    UNKNOWN,
+    class_attribute,
+    class_location,
+    fields_of,
+    optional_fields,
+    user_bases,
+)
 from seatrial.objects.message import Reference
 from seatrial.objects.process import (
     ACTING,
@@ -42,6 +50,8 @@ from seatrial.objects.thread import DONE, link_threads
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
 from seatrial.objects.wiring import wire
+
+_HOOKS = frozenset({"__getattribute__", "__setattr__", "__delattr__"})
 
 
 @frozen(cache_hash=True)
@@ -343,7 +353,12 @@ class System:
             set_fields(process, initial)
             reference.attach()
 
-        return partial(set_role, process, ACTING, _bind_reader(process), _bind_writer(process)), deactivate
+        def activate() -> None:
+            set_role(process, ACTING, reader, writer)
+            set_stopped(process, False)  # noqa: FBT003  # a slot
+
+        reader, writer = _bind_reader(process), _bind_writer(process)
+        return activate, deactivate
 
     def load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
         """Thaw every field of a state into a process. `processes` are the objects that fields refer to."""
@@ -398,7 +413,9 @@ class System:
                     )
             others[name] = freezer
         borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
-        return type(before)(name, is_stopped(process), before.links_, borrowed, self, freezer.has_aliases, *snapshots)
+        return type(before)(
+            name, is_stopped(process), before.links_, borrowed, self, freezer.has_aliases, *snapshots
+        )
 
     def _holder(self, name: str, objects: set[int]) -> str:
         """Name the field or variable through which an acting process reaches one of some objects, by id."""
@@ -420,6 +437,23 @@ class System:
                 )
         deleted = next(field for field in declared if field not in values)
         return ModelError(f"{name} deletes {deleted}; assign None instead")
+
+    def has_plain_fields(self, name: str) -> bool:
+        """Return whether the fields of a process are plain items of its instance dictionary."""
+        cls, fields = type(self.participants[name]), (*self.start[name].names_, *self.wired[name])
+        return not any(hasattr(type(class_attribute(cls, field)), "__set__") for field in fields) and all(
+            _HOOKS.isdisjoint(vars(base)) for base in user_bases(cls)
+        )
+
+    def sends_key(self, sends: Sequence[Message]) -> Hashable:
+        """Return a value that is equal if the messages of two steps have the same effect."""
+        if self.ordered:
+            return tuple(sorted(sends, key=attrgetter("destination")))
+        return frozenset(Counter(sends).items())
+
+    def visible_fields(self, name: str) -> set[str]:
+        """Return the fields of a process that `check_private` compares."""
+        return {*self._aliased_fields[name], *self._references[name].constants} & {*self.start[name].names_}
 
     def check_private(self, before: State, after: State) -> None:
         """Raise ModelError if a step changed something that another process can see."""
@@ -474,13 +508,6 @@ _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(obje
 
 def _make_acting(process: Participant) -> None:
     set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
-
-
-def attach(process: Participant, role: str, fields: dict[str, Any]) -> None:
-    """Make a dictionary hold the fields of a process, and answer every read of an attribute."""
-    set_fields(process, fields)
-    set_stopped(process, False)  # noqa: FBT003  # a slot
-    set_role(process, role, fields.__getitem__, _bind_writer(process))
 
 
 def _thread_labels(cls: type) -> frozenset[str]:

@@ -3,23 +3,25 @@
 import sys
 from collections.abc import Hashable, Mapping, Sequence
 from functools import cached_property
+from itertools import starmap
 from types import FunctionType
-from typing import Any
+from typing import Any, Never
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, current
-from seatrial.objects.cells import Cell, Cells, NoCellError
+from seatrial.objects.cells import Cell, NoCellError
 from seatrial.objects.copier import copiers_of
-from seatrial.objects.fields import class_attribute, user_bases
-from seatrial.objects.process import VIEW, Participant
-from seatrial.objects.read_cache import UNSEEN, WHOLE_OBJECT, Read
+from seatrial.objects.fields import class_attribute
+from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader, set_role
+from seatrial.objects.read_cache import UNSEEN, Read
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
-from seatrial.objects.system import State, System, as_position, attach
+from seatrial.objects.system import State, System, as_position, set_fields
 from seatrial.objects.values import Unset
 
-_HOOKS = {"__getattribute__", "__setattr__", "__delattr__"}
+MAX_VIEWS = 1 << 12
+"""How many states of one process keep their copies, for each property."""
 
 Side = Mapping[Hashable, str]
 """The names of processes that are seen at the same moment, by the key of their states."""
@@ -71,63 +73,62 @@ class Views:
 
 
 class NeedsAllFields(BaseException):
-    """Abandons a run with `LazyViews`, which must be repeated with `Views`."""
+    """Abandons a run with `CachedViews`, which must be repeated with `Views`."""
 
 
-class LazyViews(Views):
-    """Copies whose fields are loaded on first use. `close` raises NeedsAllFields if that was not enough."""
+class CachedViews(Views):
+    """Copies whose fields are loaded on first use, and are kept for later calls with the same states.
+
+    `close` raises NeedsAllFields if the property did anything else with a process.
+    """
 
     def __init__(self, system: System, sides: Sequence[Side], *, linked: bool, shares: bool) -> None:
         super().__init__(system, sides, linked=linked)
         self._copiers = copiers_of(system, shares=shares)
-        self.cells: Cells = self._copiers.cells
-        self.named = dict(system.references)
-        self.states: Mapping[Any, State] = {}
-        self.loaded: list[tuple[_Fields, str, Any, Any]] = []
-        """Each field that was loaded, with its value, and its cell or snapshot if it is mutable."""
-        self.is_abandoned = False
-        self._fields: list[_Fields] = []
-        for side in sides:
-            for key, name in side.items():
-                view = self._objects[key] = object.__new__(type(system.participants[name]))
-                object.__setattr__(view, "name_", str(name))
-                self._fields.append(_Fields(self, view, key, self._reads))
-                attach(view, VIEW, self._fields[-1])
-                if linked:
-                    self.named[name] = view
-
-    @staticmethod
-    def supports(system: System, sides: Sequence[Side]) -> bool:
-        """Return whether the fields of these processes are plain items of their instance dictionaries."""
-        for name in (name for side in sides for name in side.values()):
-            cls, fields = type(system.participants[name]), (*system.start[name].names_, *system.wired[name])
-            if any(hasattr(type(class_attribute(cls, field)), "__set__") for field in fields):
-                return False
-            if any(_HOOKS.intersection(vars(base)) for base in user_bases(cls)):
-                return False
-        return True
+        self.cells, self.named = self._copiers.cells, dict(system.references)
+        self.is_abandoned, self._reported = False, -1
+        self._generation, self._noted = self._copiers.generation, set[Read]()
+        self._slots = [_Slot(self, key, name) for side in sides for key, name in side.items()]
+        self._objects = {slot.key: slot.view for slot in self._slots}
+        if linked:
+            self.named |= {name: self._objects[key] for side in sides for key, name in side.items()}
 
     def open(self, states: Mapping[Any, State]) -> Mapping[Hashable, Any]:
         SCOPE.set(self.system.scope)
         self._copiers.trim()
-        self.states, self.cells.named, self.is_abandoned = states, self.named, False
-        for fields in self._fields:
-            fields.clear()
-        self.loaded.clear()
-        self._reads.clear()
+        self.cells.named = self.named
+        if self._generation != self._copiers.generation or self.is_abandoned:
+            self._generation, self.is_abandoned = self._copiers.generation, False
+            for slot in self._slots:
+                slot.forget()
+        for slot in self._slots:
+            if states[slot.key] is not slot.fields.state:
+                slot.show(states[slot.key])
         return self._objects
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:  # noqa: ARG002  # the interface of `Views`
-        assert current.attempt is not None
-        if self.is_abandoned or current.attempt.may_bypass_attributes:
-            raise NeedsAllFields
-        if sum(map(len, self._fields)) != len(self.loaded):
-            raise NeedsAllFields
+        """Return the fields that were read in any call so far."""
         self.cells.mutable_ids.clear()
-        for fields, name, value, original in self.loaded:
-            if fields.get(name, self) is not value or not (original is None or self._is_intact(value, original)):
-                raise NeedsAllFields
-        return self._reads.copy()
+        for slot in self._slots:
+            fields = slot.fields
+            if fields != fields.loaded or (
+                fields.mutable and not all(starmap(self._is_intact, fields.mutable))
+            ):
+                self.is_abandoned = True
+        if self.is_abandoned or (current.attempt and current.attempt.may_bypass_attributes):
+            raise NeedsAllFields
+        return self._reads
+
+    def has_new_reads(self) -> bool:
+        """Return whether the result of `close` has grown since the last call. The first call returns True."""
+        reported, self._reported = self._reported, len(self._reads)
+        return reported != self._reported
+
+    def note(self, key: Hashable, name: str) -> None:
+        """Record that a field was read."""
+        if (key, name) not in self._noted:
+            self._noted.add((key, name))
+            self._reads.append((key, name))
 
     def _is_intact(self, value: Any, original: Any) -> bool:
         try:
@@ -138,67 +139,96 @@ class LazyViews(Views):
         return bool(Freezer().freeze(value) == original)
 
 
+class _Slot:
+    """One argument of a property: an instance that shows one state after another."""
+
+    def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
+        system, self.views, self.key = views.system, views, key
+        self.view: Participant = object.__new__(type(system.participants[name]))
+        object.__setattr__(self.view, "name_", str(name))
+        self.names, self.wired = frozenset(system.start[name].names_), system.wired[name]
+        self.optional = system.optional[name]
+        self._by_state: dict[int, _Fields] = {}
+        self.forget()
+
+    def forget(self) -> None:
+        self._by_state.clear()
+        self.fields = _Fields(self, None)
+        set_role(self.view, VIEW, self.fields.__getitem__, self._abandon)
+
+    def _abandon(self, *_: object) -> Never:
+        self.views.is_abandoned = True
+        raise NeedsAllFields
+
+    def show(self, state: State) -> None:
+        fields = self._by_state.get(id(state))
+        if fields is None:
+            if len(self._by_state) >= MAX_VIEWS:
+                self._by_state.clear()
+            fields = self._by_state[id(state)] = _Fields(self, state)
+        self.fields = fields
+        set_fields(self.view, fields)
+        set_reader(self.view, fields.__getitem__)
+
+    def read_other(self, name: str) -> Any:
+        """Read an attribute that is not a field."""
+        if name == "is_stopped":
+            self.views.note(self.key, name)
+            return self.fields.state.is_stopped_
+        if name in WHOLE_OBJECT:
+            self._abandon()
+        descriptor = class_attribute(type(self.view), name)
+        if isinstance(descriptor, cached_property):
+            return descriptor.func(self.view)  # caching would change the state
+        return object.__getattribute__(self.view, name)
+
+
 class _Fields(dict[str, Any]):
-    """The instance dictionary of a lazy view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
+    """The instance dictionary of a view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
 
-    __slots__ = ("_key", "_names", "_optional", "_reads", "_view", "_views", "_wired")
+    __slots__ = ("_slot", "loaded", "mutable", "state")
 
-    def __init__(self, views: LazyViews, view: Participant, key: Hashable, reads: list[Read]) -> None:
-        system, name = views.system, object.__getattribute__(view, "name_")
-        self._views, self._view, self._key, self._reads = views, view, key, reads
-        self._names, self._optional = frozenset(system.start[name].names_), system.optional[name]
-        self._wired = system.wired[name]
+    def __init__(self, slot: _Slot, state: Any) -> None:
+        self._slot, self.state = slot, state
+        self.loaded: dict[str, Any] = {}
+        self.mutable: list[tuple[Any, Any]] = []
+        """Each value that a property could change, with its cell or snapshot."""
 
     def __missing__(self, name: str) -> Any:
-        if name in self._names:
-            self._reads.append((self._key, name))
-            value = getattr(self._views.states[self._key], name)
-        elif name in self._wired:
-            value = self._wired[name]
+        slot = self._slot
+        if name in slot.names:
+            slot.views.note(slot.key, name)
+            value = getattr(self.state, name)
+        elif name in slot.wired:
+            value = slot.wired[name]
         else:
-            return self._read_other(name)
-        original = None
-        if type(value) in PLAIN:
-            if name == "at":
-                value = as_position(type(self._view), value)
-        elif value is Unset.UNSET and name in self._optional:
-            return self._read_other(name)
-        elif (known := self._views.cells.known(value)) and (cell := known[0]) and cell.build is None:
-            value = cell.value
-        else:
-            value, original = self._copy(value)
-        self[name] = value
-        self._views.loaded.append((self, name, value, original))
+            return slot.read_other(name)
+        if value is Unset.UNSET and name in slot.optional:
+            return slot.read_other(name)
+        if type(value) not in PLAIN:
+            value = self._copy(value)
+        elif name == "at":
+            value = as_position(type(slot.view), value)
+        self[name] = self.loaded[name] = value
         return value
 
-    def _copy(self, snapshot: Any) -> tuple[Any, Any]:
-        """Return a value, and its cell or snapshot. Constructors and hashes are not part of the property."""
-        hook, attempt, views = sys.getprofile(), current.attempt, self._views
-        attempt = attempt or Attempt()  # an error is described after the run
+    def _copy(self, snapshot: Any) -> Any:
+        """Return the value of a snapshot. Its constructors and hashes are not part of the property."""
+        hook, attempt, views = sys.getprofile(), current.attempt or Attempt(), self._slot.views
         was_running, attempt.is_running = attempt.is_running, False
         try:
             if type(hook) is FunctionType:
                 sys.setprofile(None)
             cell = views.cells.of_snapshot(snapshot)
-            if cell is None:
-                return Thawer(views.named.__getitem__).thaw(snapshot), snapshot
-            return (cell.value, None) if cell.build is None else (cell.build(), cell)
+            if cell and not cell.build:
+                return cell.value
+            value = cell.build() if cell and cell.build else Thawer(views.named.__getitem__).thaw(snapshot)
+            self.mutable.append((value, cell or snapshot))
+            return value
         finally:
             attempt.is_running = was_running
             if type(hook) is FunctionType:
                 sys.setprofile(hook)
-
-    def _read_other(self, name: str) -> Any:
-        if name == "is_stopped":
-            self._reads.append((self._key, name))
-            return self._views.states[self._key].is_stopped_
-        if name in WHOLE_OBJECT:
-            self._views.is_abandoned = True
-            raise NeedsAllFields
-        descriptor = class_attribute(type(self._view), name)
-        if isinstance(descriptor, cached_property):
-            return descriptor.func(self._view)  # caching would change the state
-        return object.__getattribute__(self._view, name)
 
 
 def read_only_error(subject: str) -> ModelError:

@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 import numpy.typing as npt
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
@@ -15,7 +15,7 @@ from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.runs import normalizer
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.liveness import Goal, LivenessProperty
-from seatrial.core.system import Action, System
+from seatrial.core.system import Action, Stutter, System
 
 Array = npt.NDArray[Any]
 
@@ -37,6 +37,7 @@ class Graph:
         levels: The distance of each state from the initial state (int32).
         pruned: A (state, label) row for each transition pruned by a bound (int64).
         evaluate: Returns the mask of the states in which a goal or trigger returns None.
+        stuttering: The states in which each `Stutter` is possible, once one property has needed them.
     """
 
     system: System
@@ -47,6 +48,7 @@ class Graph:
     pruned: Array
     actions: Sequence[Action]
     evaluate: GoalEvaluator
+    stuttering: dict[Stutter, Array] = Factory(dict)
 
     @property
     def size(self) -> int:

@@ -56,7 +56,17 @@ from seatrial.checker.search.compiled.limits import (
 from seatrial.checker.search.compiled.symmetry import Renaming, check_symmetric
 from seatrial.core.encoding import contains_value
 from seatrial.core.network import order_of
-from seatrial.core.process import Event, Local, Message, Outcome, Passed, ProcessId, exceeded
+from seatrial.core.process import (
+    UNDECIDED,
+    Event,
+    Local,
+    Message,
+    Outcome,
+    Passed,
+    ProcessId,
+    batches_of,
+    exceeded,
+)
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, ActionKind, Branching, GlobalState, MessageAction, System
 
@@ -286,9 +296,14 @@ class Tables:
         """Call the model for each local state and event. Return an outcome id or DISABLED for each."""
         react = self.system.react if len(self.renamings) == 1 else self._react_renamed
         ids, append, branching = [], self._arrays["outcomes"].append, {}
-        for local, event in zip(local_states, events, strict=True):
-            (process, payload), before = self.events[event], self.locals[local]
-            outcome = react(process, before, payload)
+        pairs = zip(
+            map(self.locals.__getitem__, local_states), map(self.events.__getitem__, events), strict=True
+        )
+        queries = [(process, before, payload) for before, (process, payload) in pairs]
+        react_all = batches_of(react)
+        answers = react_all(queries) if react_all else [UNDECIDED] * len(queries)
+        for local, (process, before, payload), answer in zip(local_states, queries, answers, strict=True):
+            outcome = react(process, before, payload) if answer is UNDECIDED else answer
             if outcome is None:
                 ids.append(DISABLED)
                 continue

@@ -39,7 +39,7 @@ from seatrial.checker.search.liveness.validation import LivenessStatus, validate
 from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
-from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator
+from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator, shortcut_of
 
 UNDECIDED_ON_QUOTIENT = (
     "{}: fairness to individual messages could not be decided on the quotient of the state space"
@@ -191,7 +191,7 @@ class _ViolationCondition:
 def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCondition:
     # `evaluate` marks the states where a function returns None. A goal returns a message while it is unmet,
     # and a trigger when it fires.
-    unmet = ~graph.evaluate(prop, _type_checked(prop, prop.unmet_goal))
+    unmet = ~graph.evaluate(prop, _type_checked(prop, shortcut_of(prop.unmet_goal)))
     everywhere = np.ones(graph.size, bool)
     initial = np.zeros(1, np.int64)
     match prop.when:

@@ -18,7 +18,9 @@ def with_stuttering(graph: Graph, prop: LivenessProperty) -> Graph:
     }
     if not units:
         return graph
-    loops = [_states(graph, prop, stutter) for stutter in units]
+    for stutter in units.keys() - graph.stuttering.keys():
+        graph.stuttering[stutter] = _states(graph, prop, stutter)
+    loops = [graph.stuttering[stutter] for stutter in units]
     labels = [np.full(len(states), label, np.int32) for label, states in enumerate(loops, len(graph.actions))]
     sources = np.concatenate([graph.sources(), *loops])
     order = np.argsort(sources, kind="stable")
