@@ -2,8 +2,9 @@
 
 from collections.abc import Mapping
 from pathlib import PurePath
+from typing import Literal
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 
 @frozen
@@ -18,11 +19,15 @@ class Space:
     limits: Mapping[str, int]
     module: str = ""
     checks: str = ""
+    constants: Mapping[str, str] = field(factory=dict)
+    """The TLA+ constant of each limit that is named differently there."""
+    has_equal_transitions: bool = True
+    """False if a step may change nothing. TLC counts such a step as a transition, and seatrial does not."""
 
     @property
     def name(self) -> str:
         """The scenario's name, or its file's name without directory and suffix."""
-        return PurePath(self.scenario).stem
+        return PurePath(self.scenario).name.replace(".py", "")
 
     @property
     def options(self) -> list[str]:
@@ -34,18 +39,20 @@ class Space:
 
 
 @frozen
-class Shape:
-    """A kind of Python model. TLC and seatrial search `space`; it has no Rust model."""
+class Model:
+    """A Python model. TLC and seatrial search `space`; it has no Rust model."""
 
-    title: str
+    kind: Literal["port", "classic", "shape"]
     space: Space
-    smaller_limits: Mapping[str, int]
-    """The limits that give about a tenth of the states, to measure scaling."""
+    small_limits: Mapping[str, int]
+    """The limits of a short search, which warms the kernel cache and tests the specification."""
+    scales: bool = False
+    """Whether to measure scaling. The short search must then have roughly a tenth of the states."""
     has_two_workers: bool = False
 
     @property
-    def smaller(self) -> Space:
-        return evolve(self.space, limits={**self.space.limits, **self.smaller_limits})
+    def small(self) -> Space:
+        return evolve(self.space, limits={**self.space.limits, **self.small_limits})
 
 
 LEASE_LOCK = "LeaseLock", "INVARIANT NoStaleWrite"
@@ -76,22 +83,68 @@ BUILT_IN = (
 SNAPSHOT_STORE = "SnapshotStore", "INVARIANT DifferencesAreTracked"
 REGISTER_RING = "RegisterRing", "INVARIANTS SomeThreadSeesAWrite FinishedWritesAreStable"
 FIFO_MUTEX = "FifoMutex", "INVARIANT MutualExclusion"
+TWO_TURNSTILES = "TwoTurnstiles", "INVARIANTS OneHolder OneGateIsShut PROPERTY RefinesSimpleBarrier"
+LIFE = "Life", "INVARIANT WellTyped"
+QUEUED_LOCK = "QueuedLock", "INVARIANT Exclusive PROPERTIES Reads Writes StopsReading StopsWriting"
+BEAN_CAN = "BeanCan", "PROPERTIES ShrinksAndKeepsParity OneIsLeft"
+SAFRA = "Safra", "INVARIANT DetectionIsSound"
+STABILIZING_RING = "StabilizingRing", "PROPERTY OneToken"
+PAXOS_REGISTER = "PaxosRegister", "INVARIANT Linearizable"
+COMMIT_VOTE = "CommitVote", "INVARIANT Consistent"
 
-SHAPES = (
-    Shape(
-        "One large process",
-        Space("benchmarks/shapes/snapshot_store.py", {"values": 2}, *SNAPSHOT_STORE),
-        {"values": 1},
+PYTHON_MODELS = (
+    Model("port", Space("benchmarks/ports/barrier.py", {"n": 6}, *TWO_TURNSTILES), {"n": 4}, scales=True),
+    Model(
+        "port",
+        Space("benchmarks/ports/life.py", {"size": 4}, *LIFE, has_equal_transitions=False),
+        {"size": 3},
         has_two_workers=True,
     ),
-    Shape(
-        "Shared memory",
+    Model("port", Space("benchmarks/ports/readers_writers.py", {"actors": 3}, *QUEUED_LOCK), {"actors": 2}),
+    Model("port", Space("benchmarks/ports/coffee_can.py", {"beans": 100}, *BEAN_CAN), {"beans": 10}),
+    Model("port", Space("benchmarks/ports/ewd998.py:anonymous", {"n": 3}, *SAFRA), {"n": 2}),
+    Model("port", Space("benchmarks/ports/ewd998.py:ring", {"n": 3}, *SAFRA), {"n": 2}),
+    Model(
+        "classic",
+        Space("examples/classics/kv_store.py", {"values": 2}, *SNAPSHOT_STORE),
+        {"values": 1},
+        scales=True,
+    ),
+    Model(
+        "classic",
+        Space("examples/classics/lamport_mutex.py", {"nodes": 3, "clock": 6}, *FIFO_MUTEX, {"clock": "MaxClock"}),
+        {"clock": 3},
+    ),
+    Model("classic", Space("examples/classics/regular.py", {"threads": 8}, *REGISTER_RING), {"threads": 4}),
+    Model(
+        "classic",
+        Space("examples/classics/token_ring.py", {"nodes": 6, "values": 6}, *STABILIZING_RING),
+        {"nodes": 5, "values": 5},
+        scales=True,
+    ),
+    Model(
+        "classic",
+        Space("examples/classics/paxos.py", {"servers": 3, "clients": 2}, *PAXOS_REGISTER),
+        {"servers": 2},
+    ),
+    Model("classic", Space("examples/classics/two_phase.py", {"participants": 5}, *COMMIT_VOTE), {"participants": 3}),
+    Model(
+        "shape",
+        Space("benchmarks/shapes/snapshot_store.py", {"values": 2}, *SNAPSHOT_STORE),
+        {"values": 1},
+        scales=True,
+        has_two_workers=True,
+    ),
+    Model(
+        "shape",
         Space("benchmarks/shapes/register_ring.py", {"threads": 8}, *REGISTER_RING),
         {"threads": 6},  # seven threads have a fifth of the states, too many to show a tenfold growth
+        scales=True,
     ),
-    Shape(
-        "FIFO links",
+    Model(
+        "shape",
         Space("benchmarks/shapes/fifo_mutex.py", {"nodes": 3, "max-clock": 6}, *FIFO_MUTEX),
         {"max-clock": 4},
+        scales=True,
     ),
 )

@@ -54,7 +54,9 @@ def run(command: list[str]) -> Run:
         raise SystemExit(f"{' '.join(command)}\n{output}\nended with code {code}")
     search = 0.0
     if match := re.search(r"^(\d+) states generated, (\d+) distinct", output, re.MULTILINE):  # TLC
-        counts = int(match[2]), int(match[1]) - 1  # no transition leads to the initial state
+        initial = re.search(r"^Finished computing initial states: (\d+)", output, re.MULTILINE)
+        assert initial is not None, output
+        counts = int(match[2]), int(match[1]) - int(initial[1])  # no transition generates an initial state
     else:
         report = json.loads(output)
         counts, search = (report["states"], report["transitions"]), report.get("seconds", 0.0)
@@ -62,10 +64,10 @@ def run(command: list[str]) -> Run:
     return Run(*counts, seconds, usage.ru_utime + usage.ru_stime, memory, search)
 
 
-def repeated(command: list[str]) -> list[Run]:
-    """Repeat a search ten times or for ten seconds, to average out noise in short runs."""
+def repeated(command: list[str], seconds: float) -> list[Run]:
+    """Repeat a search ten times or for `seconds`, to average out noise in short runs."""
     runs = [run(command)]
-    while len(runs) < 10 and sum(sample.seconds for sample in runs) < 10:
+    while len(runs) < 10 and sum(sample.seconds for sample in runs) < seconds:
         runs.append(run(command))
     return runs
 
@@ -98,7 +100,8 @@ def specialized() -> list[str]:
 
 def tlc(space: Space, jar: Path) -> list[str]:
     """Return the command that searches a space with TLC; write its configuration."""
-    limits = (f"CONSTANT {name.title().replace('-', '')} = {limit}" for name, limit in space.limits.items())
+    constants = (space.constants.get(name, name.title().replace("-", "")) for name in space.limits)
+    limits = (f"CONSTANT {name} = {limit}" for name, limit in zip(constants, space.limits.values(), strict=True))
     config = BUILD / f"{space.module}-{'-'.join(map(str, space.limits.values()))}.cfg"
     config.write_text("\n".join(["SPECIFICATION Spec", "CHECK_DEADLOCK FALSE", *limits, space.checks]))
     config_path = os.path.relpath(config, PEERS)  # TLC looks for it beside the specification
