@@ -107,11 +107,11 @@ def test_speed_summary_is_current(summary):
     assert f"<!-- peers -->\n{summary(BENCHMARKS)}\n<!-- end of peers -->" in README
 
 
-def test_speed_summary_covers_ports_and_names_the_release(summary):
-    page = BENCHMARKS.replace(
-        "<!-- end of ports -->", "| `slowest` | 1,000 | 90 | 3 | |\n<!-- end of ports -->"
-    )
+def test_speed_summary_covers_every_model_and_names_the_release(summary):
+    end = "<!-- end of python-models -->"
+    page = BENCHMARKS.replace(end, f"| `slowest` | port | 1,000 | 90 | 3 | 30 | no | 1 | 1 |\n{end}")
     page = re.sub(r"(<!-- peers -->\nMeasured with seatrial )\S+", r"\g<1>9.9.9", page)
     text = " ".join(summary(page).split())
-    assert "to **30 times slower** (`slowest`, in CPU time)" in text
+    assert "to **30 times slower**" in text
+    assert "| `slowest`, 1,000 states | 3.0 | 90.0 |" in text
     assert "for built-in models only and from release 9.9.9" in text

@@ -1,1 +1,1 @@
-"""The parts of benchmarks/peers.py: `spaces` to search, `tools` that search them, `tables` of results."""
+"""The parts of benchmarks/peers.py: `spaces` to search, `tools` to run, `targets` and `tables` of results."""

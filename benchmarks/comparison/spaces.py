@@ -49,6 +49,10 @@ class Model:
     scales: bool = False
     """Whether to measure scaling. The short search must then have roughly a tenth of the states."""
     has_two_workers: bool = False
+    own_code_dominates: bool = False
+    """Whether the target for two workers applies."""
+    is_always_counted: bool = False
+    """Whether the targets relative to TLC apply even if TLC is quick, as they do to every port."""
 
     @property
     def small(self) -> Space:
@@ -91,6 +95,8 @@ SAFRA = "Safra", "INVARIANT DetectionIsSound"
 STABILIZING_RING = "StabilizingRing", "PROPERTY OneToken"
 PAXOS_REGISTER = "PaxosRegister", "INVARIANT Linearizable"
 COMMIT_VOTE = "CommitVote", "INVARIANT Consistent"
+RESOURCE_POOL = "ResourcePool", "INVARIANT Exclusive PROPERTIES ResourcesAreReturned RequestsAreSatisfied"
+BIT_OVER_BUFFERS = "BitOverBuffers", "PROPERTIES RefinesReliableTransfer ValueIsTransferred"
 
 PYTHON_MODELS = (
     Model("port", Space("benchmarks/ports/barrier.py", {"n": 6}, *TWO_TURNSTILES), {"n": 4}, scales=True),
@@ -99,6 +105,7 @@ PYTHON_MODELS = (
         Space("benchmarks/ports/life.py", {"size": 4}, *LIFE, has_equal_transitions=False),
         {"size": 3},
         has_two_workers=True,
+        own_code_dominates=True,
     ),
     Model("port", Space("benchmarks/ports/readers_writers.py", {"actors": 3}, *QUEUED_LOCK), {"actors": 2}),
     Model("port", Space("benchmarks/ports/coffee_can.py", {"beans": 100}, *BEAN_CAN), {"beans": 10}),
@@ -109,10 +116,13 @@ PYTHON_MODELS = (
         Space("examples/classics/kv_store.py", {"values": 2}, *SNAPSHOT_STORE),
         {"values": 1},
         scales=True,
+        is_always_counted=True,
     ),
     Model(
         "classic",
-        Space("examples/classics/lamport_mutex.py", {"nodes": 3, "clock": 6}, *FIFO_MUTEX, {"clock": "MaxClock"}),
+        Space(
+            "examples/classics/lamport_mutex.py", {"nodes": 3, "clock": 6}, *FIFO_MUTEX, {"clock": "MaxClock"}
+        ),
         {"clock": 3},
     ),
     Model("classic", Space("examples/classics/regular.py", {"threads": 8}, *REGISTER_RING), {"threads": 4}),
@@ -127,13 +137,28 @@ PYTHON_MODELS = (
         Space("examples/classics/paxos.py", {"servers": 3, "clients": 2}, *PAXOS_REGISTER),
         {"servers": 2},
     ),
-    Model("classic", Space("examples/classics/two_phase.py", {"participants": 5}, *COMMIT_VOTE), {"participants": 3}),
+    Model(
+        "classic",
+        Space("examples/classics/two_phase.py", {"participants": 5}, *COMMIT_VOTE),
+        {"participants": 3},
+    ),
+    Model(
+        "classic",
+        Space("examples/classics/allocator.py", {"clients": 3, "resources": 2}, *RESOURCE_POOL),
+        {"clients": 2},
+    ),
+    Model(
+        "classic",
+        Space("examples/classics/alternating_bit.py:over_buffers", {"capacity": 2}, *BIT_OVER_BUFFERS),
+        {"capacity": 1},
+    ),
     Model(
         "shape",
         Space("benchmarks/shapes/snapshot_store.py", {"values": 2}, *SNAPSHOT_STORE),
         {"values": 1},
         scales=True,
         has_two_workers=True,
+        is_always_counted=True,
     ),
     Model(
         "shape",

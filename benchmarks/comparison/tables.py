@@ -1,18 +1,16 @@
 """Format the measurements as Markdown, and publish them in the documentation."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 from pathlib import Path
-from statistics import median
+from statistics import geometric_mean, median
 
 from attrs import frozen
 
-from comparison.spaces import SHAPES, Shape, Space
-from comparison.tools import Run, Runs
-
-START_UP = "start-up"
-"""The key of the runs that stop at the initial state, in place of a tool's name."""
+from comparison import targets
+from comparison.spaces import Model, Space
+from comparison.tools import TWO_SEARCHES, TWO_WORKERS, Runs
 
 
 def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
@@ -38,27 +36,61 @@ def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
             title = ""
 
 
-def cost_per_transition(samples: list[Run], start_ups: list[Run]) -> tuple[float, float]:
-    """Return the CPU microseconds and the bytes of memory per transition, both above start-up."""
-    seconds = median(run.cpu_seconds for run in samples) - median(run.cpu_seconds for run in start_ups)
-    memory = median(run.memory for run in samples) - median(run.memory for run in start_ups)
-    return seconds * 1e6 / samples[0].transitions, memory * 2**20 / samples[0].transitions
+def python_models(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
+    """Yield the lines of the table that compares CPU times with TLC's. `published_models` reads it back."""
+    yield "| Model | kind | states | seatrial CPU s | TLC CPU s | ratio | counted | seatrial MiB | TLC MiB |"
+    yield "|---|---|--:|--:|--:|--:|---|--:|--:|"
+    for model in models:
+        own, tlc = runs[str(model.space)]["seatrial"], runs[str(model.space)].get("TLC")
+        cells = [
+            f"`{model.space}`",
+            model.kind,
+            f"{own[0].states:,}",
+            f"{targets.cpu_seconds(own):.2f}",
+            f"{targets.cpu_seconds(tlc):.2f}" if tlc else "",
+            f"{targets.ratio_to_tlc(runs, model):.2f}" if tlc else "",
+            "yes" if targets.is_counted(runs, model) else "no",
+            f"{targets.memory(own):,.0f}",
+            f"{targets.memory(tlc):,.0f}" if tlc else "",
+        ]
+        yield f"| {' | '.join(cells)} |"
 
 
-def scaling(runs: Runs, shapes: Iterable[Shape]) -> Iterator[str]:
-    """Yield the lines of the table that compares the cost of a transition at each shape's two sizes."""
+def workers(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
+    """Yield the lines of the table that compares two workers with one."""
+    yield f"| Wall-clock seconds | one worker | {TWO_WORKERS} | speed-up | {TWO_SEARCHES} |"
+    yield "|---|--:|--:|--:|--:|"
+    for model in models:
+        tools = runs[str(model.space)]
+        one, two, twice = (targets.seconds(tools[tool]) for tool in ("seatrial", TWO_WORKERS, TWO_SEARCHES))
+        speedup = targets.parallel_speedup(runs, model)
+        yield f"| `{model.space}` | {one:.2f} | {two:.2f} | {speedup:.2f} | {twice:.2f} |"
+
+
+def scaling(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
+    """Yield the lines of the table that compares the cost of a transition at each model's two sizes."""
     yield "| Scaling | states | ratio | CPU µs per transition | ratio | bytes per transition | ratio |"
     yield "|---|---|---|---|---|---|---|"
-    for shape in shapes:
-        start_ups = runs[str(shape.smaller)][START_UP]
-        small, large = (runs[str(space)]["seatrial"] for space in (shape.smaller, shape.space))
-        cells = [f"{shape.title}, from `{shape.smaller}`", f"{small[0].states:,} to {large[0].states:,}"]
-        cells.append(f"{large[0].states / small[0].states:.1f}")
-        costs = cost_per_transition(small, start_ups), cost_per_transition(large, start_ups)
-        for before, after in zip(*costs, strict=True):
-            ratio = f"{after / before:.2f}" if min(before, after) > 0 else "too small to measure"
-            cells += f"{before:,.1f} to {after:,.1f}", ratio
+    for model in models:
+        small, full = (runs[str(space)]["seatrial"][0].states for space in (model.small, model.space))
+        cells = [f"From `{model.small}`", f"{small:,} to {full:,}", f"{full / small:.1f}"]
+        for cost in targets.growth(runs, model):
+            ratio = "too small to measure" if cost.ratio is None else f"{cost.ratio:.2f}"
+            cells += f"{cost.small:,.1f} to {cost.full:,.1f}", ratio
         yield f"| {' | '.join(cells)} |"
+
+
+def python_report(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
+    """Yield the lines of all tables about the Python models."""
+    yield from targets.table(runs, models)
+    for lines, group in (
+        (python_models, models),
+        (workers, [model for model in models if model.has_two_workers]),
+        (scaling, [model for model in models if model.scales]),
+    ):
+        if group:
+            yield ""
+            yield from lines(runs, group)
 
 
 @frozen
@@ -71,7 +103,8 @@ class Comparison:
     """Time by tool."""
     version: str
     """The release of seatrial that was measured."""
-    is_cpu_time: bool = False
+    is_counted: bool = False
+    """Whether the geometric mean of the Python models includes it."""
 
     @property
     def speedup(self) -> float:
@@ -100,48 +133,58 @@ def published(page: str, marker: str) -> list[Comparison]:
     return [comparison for comparison in comparisons if "TLC" in comparison.seconds]
 
 
-def ports(page: str) -> list[Comparison]:
-    """Read the ports that both tools finished. Their table is written by hand."""
-    version, text = _block(page, "ports")
-    rows = re.findall(r"^\| `(\w+)` \| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \|", text, re.MULTILINE)
+def published_models(page: str) -> list[Comparison]:
+    """Read the CPU times from the block that contains the output of `python_models`."""
+    version, text = _block(page, "python-models")
+    row = r"^\| `(.+)` \| \w+ \| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \| [\d.]+ \| (yes|no) \|"
     return [
         Comparison(
-            name,
+            space,
             int(states.replace(",", "")),
             {"seatrial": float(own), "TLC": float(tlc)},
             version,
-            is_cpu_time=True,
+            is_counted=counted == "yes",
         )
-        for name, states, own, tlc in rows
+        for space, states, own, tlc, counted in re.findall(row, text, re.MULTILINE)
     ]
 
 
-def describe_speedup(comparison: Comparison) -> str:
-    """Say how much faster or slower than TLC seatrial is, and on which model."""
-    speedup = comparison.speedup
+def describe_speedup(speedup: float) -> str:
+    """Say how much faster or slower than TLC seatrial is."""
     factor, direction = (speedup, "faster") if speedup >= 1 else (1 / speedup, "slower")
-    clock = ", in CPU time" if comparison.is_cpu_time else ""
-    return f"**{factor:.{0 if factor >= 10 else 1}f} times {direction}** (`{comparison.space}`{clock})"
+    return f"**{factor:.{0 if factor >= 10 else 1}f} times {direction}**"
+
+
+def summary_rows(comparisons: Iterable[Comparison], title: str, tools: Sequence[str]) -> Iterator[str]:
+    """Yield the lines of a table of the README."""
+    yield f"| {title} | {' | '.join(tools)} | release |"
+    yield "|---" * (len(tools) + 2) + "|"
+    for comparison in comparisons:
+        cells = " | ".join(f"{comparison.seconds[tool]:.1f}" for tool in tools)
+        yield f"| `{comparison.space}`, {comparison.states:,} states | {cells} | {comparison.version} |"
 
 
 def summary(page: str) -> Iterator[str]:
-    """Summarize the benchmarks page: a short table, then the ratios to TLC for each kind of model."""
-    tools = "TLC", "Stateright", "seatrial"
-    built_in, shapes = published(page, "peers"), published(page, "shapes")
-    titles = {str(shape.space): f"{shape.title}, in Python" for shape in SHAPES}
-    yield f"| wall-clock seconds, including start-up | {' | '.join(tools)} | release |"
-    yield "|---|---|---|---|---|"
-    for comparison in (*(large for large in built_in if large.states > 1_000_000), *shapes):
-        space, seconds = comparison.space, comparison.seconds
-        name = f"{titles.get(space, 'Built-in')}: `{space}`, {comparison.states:,} states"
-        cells = (f"{seconds[tool]:.1f}" if tool in seconds else "" for tool in tools)
-        yield f"| {name} | {' | '.join(cells)} | {comparison.version} |"
-    worst, *_, best = sorted((*shapes, *ports(page)), key=attrgetter("speedup"))
+    """Summarize the benchmarks page: the Python models, then the built-in ones."""
+    models = sorted(published_models(page), key=attrgetter("speedup"))
+    counted = [model for model in models if model.is_counted]
+    worst, middle, best = models[0], models[len(models) // 2], models[-1]
+    mean = geometric_mean(model.speedup for model in counted)
+    yield f"On Python models, release {best.version} is {describe_speedup(mean)} than TLC in CPU time."
+    yield f"That is the geometric mean of {len(counted)} models, without those that mostly measure start-up."
+    yield f"All {len(models)} range from {describe_speedup(best.speedup)}"
+    yield f"to {describe_speedup(worst.speedup)}."
+    yield ""
+    title = "Best, median and worst Python model, CPU seconds"
+    yield from summary_rows((best, middle, worst), title, ("TLC", "seatrial"))
+    yield ""
+    built_in = published(page, "peers")
+    large = (comparison for comparison in built_in if comparison.states > 1_000_000)
+    yield from summary_rows(large, "Built-in models, wall-clock seconds", ("TLC", "Stateright", "seatrial"))
     fastest = max(built_in, key=attrgetter("speedup"))
     yield ""
-    yield f"Compared with TLC, Python models range from {describe_speedup(best)}"
-    yield f"to {describe_speedup(worst)}. The best figure, for built-in models only and from release"
-    yield f"{fastest.version}, is {describe_speedup(fastest)}."
+    yield f"The best figure, for built-in models only and from release {fastest.version}, is"
+    yield f"{describe_speedup(fastest.speedup)} than TLC (`{fastest.space}`)."
 
 
 def write(page: Path, marker: str, lines: Iterable[str]) -> None:

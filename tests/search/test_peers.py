@@ -12,8 +12,8 @@ ROOT = Path(__file__).parents[2]
 sys.path.insert(0, str(ROOT / "benchmarks"))
 
 import peers
-from comparison import spaces, tables, tools
-from comparison.spaces import SHAPES, Space
+from comparison import spaces, tables, targets, tools
+from comparison.spaces import PYTHON_MODELS, Space
 from comparison.tools import Run
 
 SMALL = (
@@ -25,17 +25,18 @@ SMALL = (
 
 def assert_same_counts(space: Space, command: list[str]) -> None:
     ours, theirs = check(space.scenario, space.limits).result, tools.run(command)
-    assert (theirs.states, theirs.transitions) == (ours.states, ours.transitions)
+    assert theirs.states == ours.states
+    assert (theirs.transitions == ours.transitions) == space.has_equal_transitions
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("space", [*SMALL, *(shape.smaller for shape in SHAPES)], ids=str)
+@pytest.mark.parametrize("space", [*SMALL, *(model.small for model in PYTHON_MODELS)], ids=str)
 def test_tlc_counts_match(space: Space, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     jar = tools.find_tlc()
     if jar is None:
         pytest.skip("TLC is not installed; see benchmarks/peers.py")
     monkeypatch.setattr(tools, "BUILD", tmp_path)
-    monkeypatch.chdir(ROOT)  # a shape's path is relative
+    monkeypatch.chdir(ROOT)  # a model's path is relative
     assert_same_counts(space, tools.tlc(space, jar))
 
 
@@ -48,43 +49,102 @@ def test_stateright_counts_match(space: Space) -> None:
     assert_same_counts(space, command)
 
 
-def shape_runs() -> tools.Runs:
-    """Return runs in which seatrial takes four times as long as TLC on every shape."""
+MODELS = {model.space.name: model for model in PYTHON_MODELS}
+
+
+def model_runs(**cpu_seconds: tuple[float, float]) -> tools.Runs:
+    """Return runs with the given CPU times of seatrial and TLC, and 13 s against 6.5 s for other models."""
     runs = {}
-    for shape in SHAPES:
-        runs[str(shape.space)] = {
-            "TLC": [Run(10_000, 2**20, seconds=2, cpu_seconds=3, memory=500)],
-            "seatrial": [Run(10_000, 2**20, seconds=8, cpu_seconds=13, memory=104)],
+    for name, model in MODELS.items():
+        own, tlc = cpu_seconds.get(name, (13, 6.5))
+        runs[str(model.space)] = {
+            "TLC": [Run(10_000, 2**20, seconds=2, cpu_seconds=tlc, memory=500)],
+            "seatrial": [Run(10_000, 2**20, seconds=8, cpu_seconds=own, memory=104)],
+            tools.TWO_WORKERS: [Run(10_000, 2**20, seconds=5, cpu_seconds=20, memory=104)],
+            tools.TWO_SEARCHES: [Run(10_000, 2**20, seconds=9, cpu_seconds=26, memory=104)],
         }
-        runs[str(shape.smaller)] = {
+        runs[str(model.small)] = {
             "seatrial": [Run(1_000, 2**17, seconds=2, cpu_seconds=2, memory=101)],
-            tables.START_UP: [Run(1, 0, seconds=1, cpu_seconds=1, memory=100)],
+            tools.START_UP: [Run(1, 0, seconds=1, cpu_seconds=1, memory=100)],
         }
     return runs
 
 
 def test_scaling_excludes_start_up() -> None:
     """Eight times the transitions take twelve times the CPU time and four times the memory."""
-    *_, row = tables.scaling(shape_runs(), SHAPES[:1])
+    *_, row = tables.scaling(model_runs(), [MODELS["snapshot_store"]])
     assert row.endswith("| 1,000 to 10,000 | 10.0 | 7.6 to 11.4 | 1.50 | 8.0 to 4.0 | 0.50 |")
 
 
+def test_targets() -> None:
+    """TLC is quick on two models, but `snapshot_store` counts anyway."""
+    times = {"life": (1, 16), "barrier": (17, 17), "paxos": (30, 3), "snapshot_store": (8, 2)}
+    _, _, *rows = targets.table(model_runs(**times), [MODELS[name] for name in times])
+    assert [row.replace("CPU time relative to TLC, ", "") for row in rows] == [
+        "| geometric mean of 3 models | 0.63 | at most 0.7 | 0.25 | requirement met |",
+        "| geometric mean of 2 ports and classics among them | 0.25 | at most 0.7 | 0.25 | goal met |",
+        "| worst (`snapshot_store`) | 4.00 | at most 2.5 | 1 | **missed** |",
+        "| Speed-up with two workers (`life`) | 1.60 | at least 1.5 | 1.8 | requirement met |",
+        "| Growth of CPU time per transition, worst (`barrier`) | 2.00 | at most 1.5 |  | **missed** |",
+        "| Growth of memory per transition, worst (`barrier`) | 0.50 | at most 1.5 |  | requirement met |",
+    ]
+
+
+def test_a_port_counts_even_if_tlc_is_quick() -> None:
+    assert targets.is_counted(model_runs(coffee_can=(30, 2)), MODELS["coffee_can"])
+
+
+def test_report_without_tlc() -> None:
+    runs, model = model_runs(), MODELS["kv_store"]
+    del runs[str(model.space)]["TLC"]
+    text = "\n".join(tables.python_report(runs, [model]))
+    assert "| 10,000 | 13.00 |  |  | no | 104 |  |" in text
+    assert "relative to TLC" not in text
+
+
 def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
-    """The built-in table stays, and the README ranks the models of both groups."""
+    """The built-in table stays, and the README summarizes both groups."""
     (tmp_path / "docs").mkdir()
     readme, page = (
         Path(shutil.copy(ROOT / name, tmp_path / name)) for name in ("README.md", "docs/benchmarks.md")
     )
-    built_in = page.read_text(encoding="utf-8").partition("<!-- shapes -->")[0]
+    built_in = page.read_text(encoding="utf-8").partition("<!-- python-models -->")[0]
 
-    tables.publish(tmp_path, peers.report(shape_runs(), [], list(SHAPES)))
+    tables.publish(tmp_path, peers.report(model_runs(paxos=(1, 3)), [], list(PYTHON_MODELS)))
 
     assert page.read_text(encoding="utf-8").startswith(built_in)
     best = max(tables.published(built_in, "peers"), key=lambda comparison: comparison.speedup)
-    summary = readme.read_text(encoding="utf-8")
-    assert f"is **{best.speedup:.0f} times faster** (`{best.space}`)" in summary
-    assert "to **12 times slower** (`kv_store`, in CPU time)" in summary, "the ports count too"
-    assert f"| One large process, in Python: `{SHAPES[0].space}`, 10,000 states | 2.0 |  | 8.0 |" in summary
+    summary = " ".join(readme.read_text(encoding="utf-8").split())
+    assert (
+        f"release {best.version}, is **{best.speedup:.0f} times faster** than TLC (`{best.space}`)" in summary
+    )
+    assert "is **2.0 times slower** than TLC in CPU time" in summary
+    assert f"the geometric mean of {len(MODELS) - 1} " in summary
+    assert "from **3.0 times faster** to **2.0 times slower**" in summary
+    assert "| `paxos --servers 3 --clients 2`, 10,000 states | 3.0 | 1.0 |" in summary
+
+
+def test_models_with_one_specification_share_tlc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """TLC runs once per turn, and each model is compared with that run."""
+    commands = []
+    monkeypatch.setattr(tools, "BUILD", tmp_path)
+    monkeypatch.setattr(peers, "BUILD", tmp_path)
+    monkeypatch.setattr(tools, "run", lambda command: commands.append(command) or Run(10, 20, 5, 5, 1))
+    models = MODELS["lamport_mutex"], MODELS["fifo_mutex"]
+
+    runs = peers.measure([job for model in models for job in peers.model_jobs(model, tmp_path)], 2, "")
+
+    assert sum("tlc2.TLC" in command for command in commands) == 2
+    assert [[run.turn for run in runs[str(model.space)]["TLC"]] for model in models] == [[0, 1], [0, 1]]
+
+
+def test_only_tlc_may_count_other_transitions_in_life() -> None:
+    space, runs = MODELS["life"].space, {"TLC": [Run(10, 20, 1, 1, 1)], "seatrial": [Run(10, 18, 1, 1, 1)]}
+    peers.require_equal_counts(space, runs)
+    with pytest.raises(SystemExit, match="number of transitions"):
+        peers.require_equal_counts(space, {**runs, tools.TWO_WORKERS: [Run(10, 20, 1, 1, 1)]})
+    with pytest.raises(SystemExit, match="number of states"):
+        peers.require_equal_counts(space, {**runs, "TLC": [Run(11, 20, 1, 1, 1)]})
 
 
 @pytest.mark.parametrize("counts", [(11, 20), (10, 21)], ids=["states", "transitions"])
