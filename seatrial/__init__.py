@@ -29,10 +29,12 @@ __all__ = [
     "Durable",
     "Fuzz",
     "History",
+    "HistoryReport",
     "InFlight",
     "ModelWarning",
     "NotPossible",
     "Process",
+    "RecordedHistory",
     "Report",
     "Scenario",
     "SeatrialError",
@@ -42,6 +44,7 @@ __all__ = [
     "WrongUsage",
     "audit_cluster",
     "check",
+    "check_history",
     "choose",
     "initially",
     "linearizable",
@@ -56,6 +59,9 @@ __all__ = [
 
 if TYPE_CHECKING:
     from seatrial.audit.api import AuditReport, audit_cluster
+    from seatrial.checker.recorded.check import check_history
+    from seatrial.checker.recorded.history import RecordedHistory
+    from seatrial.checker.recorded.report import HistoryReport
     from seatrial.checker.report import Report
     from seatrial.checker.scripting.cluster import Cluster
     from seatrial.checker.trace.replay import NotPossible, replay
@@ -75,6 +81,9 @@ else:
         "seatrial.audit.api": ("AuditReport", "audit_cluster"),
         "seatrial.testing.assertion": ("check",),
         "seatrial.testing.fuzz": ("Fuzz",),
+        "seatrial.checker.recorded.check": ("check_history",),
+        "seatrial.checker.recorded.history": ("RecordedHistory",),
+        "seatrial.checker.recorded.report": ("HistoryReport",),
         "seatrial.checker.report": ("Report",),
         "seatrial.checker.scripting.cluster": ("Cluster",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),

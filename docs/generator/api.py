@@ -16,7 +16,7 @@ GROUPS = {
     "Models": ("Process", "Shared", "Durable", "may", "will", "timeout", "require", "remote", "System"),
     "Choices and unordered values": ("choose", "initially", "UnorderedDict"),
     "Scenarios and properties": ("scenario", "Scenario", "InFlight"),
-    "Linearizability": ("History", "linearizable"),
+    "Linearizability": ("History", "linearizable", "RecordedHistory", "check_history", "HistoryReport"),
     "Checking and fuzzing": ("check", "Report", "replay", "Fuzz"),
     "Scripted runs": ("Cluster",),
     "Auditing a cluster": ("audit_cluster", "AuditReport"),
@@ -27,6 +27,7 @@ GROUPS = {
 METHODS = {
     "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
     "History": ("call", "returns"),
+    "RecordedHistory": ("call", "returns", "fails", "times_out"),
     "Cluster": (
         *("view", "in_flight", "steps", "crash", "restart", "partition", "heal", "deliver", "drop", "settle"),
         *("enabled", "take", "copy", "phase", "trace", "save"),

@@ -30,10 +30,10 @@ class WrongUsage(SeatrialError):  # noqa: N818  # a released name
 
 
 class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error
-    """`check` or `Fuzz` did not get the expected verdict. A subclass of ``AssertionError``.
+    """`check`, `check_history` or `Fuzz` did not get the expected verdict. A subclass of ``AssertionError``.
 
     Attributes:
-        report: The `Report` of `check`, or None.
+        report: The `Report` of `check`, the `HistoryReport` of `check_history`, or None.
         trace: The counterexample, which `replay` accepts, or None.
 
     Example:

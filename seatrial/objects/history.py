@@ -151,7 +151,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
 
     def check(history: History) -> bool | str:
         """Operations appear to take effect one at a time, each between its call and its return."""
-        reason = _explain(operations_of(history), _with_own_defaults(specification()))
+        reason = _explain(operations_of(history), with_own_defaults(specification()))
         return True if reason is None else Reason(reason)
 
     def operation_returns(history: History) -> bool:
@@ -163,7 +163,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
     return _Check(check)
 
 
-def _with_own_defaults(instance: Any) -> Any:
+def with_own_defaults(instance: Any) -> Any:
     """Give an instance its own copies of the containers in the body of its class."""
     own = getattr(instance, "__dict__", {})
     for base in user_bases(type(instance)):
@@ -174,7 +174,7 @@ def _with_own_defaults(instance: Any) -> Any:
     return instance
 
 
-def _check_call(instance: Any, operation: Operation) -> None:
+def check_call(instance: Any, operation: Operation) -> None:
     """Raise ModelError if a specification has no method that accepts an operation's arguments."""
     name, client = type(instance).__name__, operation.id[0]
     method = getattr(instance, operation.method, None)
@@ -204,12 +204,12 @@ def _accepts(method: FunctionType, arguments: int) -> bool:
 def _explain(operations: list[Operation], initial: Any) -> str | None:
     """Return None if the operations are linearizable from this instance, and otherwise the reason."""
     for operation in operations:
-        _check_call(initial, operation)
+        check_call(initial, operation)
     processes: dict[str, Any] = {}
 
     def apply(snapshot: Any, operation: Operation) -> tuple[Any, str | None]:
         instance = Thawer(processes.__getitem__).thaw(snapshot)
-        mismatch = _run(instance, operation)
+        mismatch = run_operation(instance, operation)
         return (_freeze(instance, processes) if mismatch is None else snapshot), mismatch
 
     reason = explain_nonlinearizable(operations, _freeze(initial, processes), apply)
@@ -224,7 +224,7 @@ def _freeze(instance: Any, processes: dict[str, Any]) -> Any:
     return snapshot
 
 
-def _run(instance: Any, operation: Operation) -> str | None:
+def run_operation(instance: Any, operation: Operation) -> str | None:
     """Apply an operation to a specification. Return how that contradicts the history, if it does."""
     try:
         result = getattr(instance, operation.method)(*deepcopy([*operation.arguments]))

@@ -1,0 +1,79 @@
+"""The result of checking a recorded history, and the explanation of a violation."""
+
+from collections.abc import Hashable, Sequence
+from math import inf
+
+from attrs import frozen
+
+from seatrial.checker.recorded.history import Record
+from seatrial.support.printable import printable
+
+MAX_SHOWN = 4
+"""The most operations in each list of an explanation."""
+
+MAX_WIDTH = 90
+"""The most characters of a call, a result or a key."""
+
+
+@frozen
+class HistoryReport:
+    """The result of `check_history`. It is true only if the verdict is ``"holds"``, and prints its message.
+
+    Attributes:
+        verdict: ``"holds"``, ``"violated"``, ``"vacuous"`` if no operation returned, or ``"incomplete"`` if a
+            limit stopped the search.
+        message: The verdict and its reason, in a few lines.
+        states: The number of states that the search visited.
+        key: The key whose operations are not linearizable, or None.
+        event: The number of the first return that no order explains, or None. Events count from 1.
+
+    Example:
+        >>> report = check_history(RecordedHistory(), dict, expect="vacuous")
+        >>> report.verdict, bool(report)
+        ('vacuous', False)
+    """
+
+    verdict: str
+    message: str
+    states: int = 0
+    key: Hashable = None
+    event: int | None = None
+
+    def __bool__(self) -> bool:
+        return self.verdict == "holds"
+
+    def __str__(self) -> str:
+        return self.message
+
+
+def brief(text: str) -> str:
+    """Fit a user's text on one line, by leaving out its middle."""
+    text = printable(text).replace("\n", r"\n")
+    return text if len(text) <= MAX_WIDTH else f"{text[: MAX_WIDTH // 3]}…{text[-2 * MAX_WIDTH // 3 :]}"
+
+
+def describe(record: Record) -> str:
+    """Return an operation with its client and its events."""
+    operation = record.operation
+    call = brief(str(operation._replace(has_returned=False)))
+    client = f"client {brief(repr(operation.id[0]))}"
+    if record.end == inf:
+        return f"{call} ({client}, event {record.start}, {record.outcome})"
+    return f"{call} → {brief(repr(operation.result))} ({client}, events {record.start} to {record.end})"
+
+
+def explain(stuck: Record, mismatch: str, order: Sequence[Record], records: Sequence[Record]) -> list[str]:
+    """Return the lines that say why an operation cannot follow the order that got furthest."""
+    lines = [f"No order explains {describe(stuck)}."]
+    if order:
+        lines += [*_section("The order that gets furthest ends with:", order), f"Then it {brief(mismatch)}."]
+    else:
+        lines.append(f"In the initial state, it {brief(mismatch)}.")
+    placed = {record.start for record in (*order, stuck)}
+    others = [record for record in records if record.start < stuck.end and record.start not in placed]
+    return lines + (_section("Also in progress, or of unknown outcome:", others) if others else [])
+
+
+def _section(title: str, records: Sequence[Record]) -> list[str]:
+    omitted = [f"  … {len(records) - MAX_SHOWN:,} earlier"] if len(records) > MAX_SHOWN else []
+    return [title, *omitted, *(f"  {describe(record)}" for record in records[-MAX_SHOWN:])]
