@@ -72,6 +72,60 @@ class Prefix(NamedTuple):
         return order[::-1]
 
 
+class _Prefixes:
+    """Builds the prefixes that respect the order in time, and prunes those that are redundant."""
+
+    def __init__(self, spans: Sequence[Span], initial: Hashable) -> None:
+        self._spans, self._ends = spans, [span.end for span in spans]
+        by_start = sorted(range(len(spans)), key=lambda index: spans[index].start)
+        self._returned = [index for index in by_start if spans[index].end < inf]
+        pending = [index for index in by_start if spans[index].end == inf]
+        self.bits = {index: 1 << bit for bit, index in enumerate(pending)}
+        """The bit of each pending operation."""
+        candidates, horizon, started = self._admit((), 0)
+        self.empty = Prefix(candidates, initial, horizon, started, 0, None, -1)
+        # The masks of the best prefixes, by candidates and state. None is a subset of another.
+        self._least_used: dict[Hashable, tuple[int, ...]] = {(candidates, initial): (0,)}
+
+    def _admit(self, candidates: tuple[int, ...], started: int) -> tuple[tuple[int, ...], float, int]:
+        """Add the operations whose predecessors are all in the prefix."""
+        ends, returned = self._ends, self._returned
+        horizon = min(map(ends.__getitem__, candidates), default=inf)
+        while started < len(returned) and self._spans[index := returned[started]].start < horizon:
+            candidates, horizon, started = (*candidates, index), min(horizon, ends[index]), started + 1
+        return candidates, horizon, started
+
+    def usable(self, prefix: Prefix) -> Iterator[int]:
+        """Yield the pending operations that may come next."""
+        for index, bit in self.bits.items():
+            start, _, twin = self._spans[index]
+            if start >= prefix.horizon:
+                return
+            if not prefix.used & bit and (twin is None or prefix.used & self.bits[twin]):
+                yield index
+
+    def extend(self, prefix: Prefix, index: int, state: Hashable) -> Prefix | None:
+        """Append an operation that leads to a state. Return None if a known prefix is at least as good."""
+        candidates, _, horizon, started, used, _, _ = prefix
+        if index in self.bits:
+            used |= self.bits[index]
+        else:
+            position = candidates.index(index)
+            others = candidates[:position] + candidates[position + 1 :]
+            candidates, horizon, started = self._admit(others, started)
+        masks = self._least_used.get((candidates, state), ())
+        for mask in masks:
+            if mask & used == mask:
+                return None
+        kept = [mask for mask in masks if mask & used != used] if masks else ()
+        self._least_used[candidates, state] = (*kept, used)
+        return Prefix(candidates, state, horizon, started, used, prefix, index)
+
+    def is_superseded(self, prefix: Prefix) -> bool:
+        """Return whether a better prefix has been found since this one."""
+        return prefix.used != 0 and prefix.used not in self._least_used[prefix.candidates, prefix.state]
+
+
 class _Guide:
     """Ranks prefixes so that a long history passes sooner. The lowest cost is first, and none is left out.
 
@@ -109,67 +163,28 @@ def explore(
         is_guided: Search best first, as `_Guide` directs, instead of depth first. Pending operations are then
             tried in a second visit of a prefix, which is yielded again.
     """
-    by_start = sorted(range(len(spans)), key=lambda index: spans[index].start)
-    ends = [span.end for span in spans]
-    returned = [index for index in by_start if ends[index] < inf]
-    bits = {index: 1 << bit for bit, index in enumerate(index for index in by_start if ends[index] == inf)}
-
-    def admit(candidates: tuple[int, ...], started: int) -> tuple[tuple[int, ...], float, int]:
-        """Add the operations whose predecessors are all in the prefix."""
-        horizon = min(map(ends.__getitem__, candidates), default=inf)
-        while started < len(returned) and spans[index := returned[started]].start < horizon:
-            candidates, horizon, started = (*candidates, index), min(horizon, ends[index]), started + 1
-        return candidates, horizon, started
-
-    def usable(prefix: Prefix) -> Iterator[int]:
-        """Yield the pending operations that may come next."""
-        for index, bit in bits.items():
-            start, _, twin = spans[index]
-            if start >= prefix.horizon:
-                return
-            if not prefix.used & bit and (twin is None or prefix.used & bits[twin]):
-                yield index
-
-    candidates, horizon, started = admit((), 0)
-    guide, newest_first = _Guide(), count(-1, -1)
-    queue = [(0.0, 0, Prefix(candidates, initial, horizon, started, 0, None, -1), False)]
-    least_used = {(candidates, initial): [0]}  # no mask in a list is a subset of another
+    prefixes, guide, newest_first = _Prefixes(spans, initial), _Guide(), count(-1, -1)
+    queue = [(0.0, 0, prefixes.empty, False)]
     while queue:
         cost, _, prefix, is_revisit = heappop(queue)
         if not prefix.candidates:
             yield prefix, {}
             return
-        if prefix.used not in least_used[prefix.candidates, prefix.state]:
+        if prefixes.is_superseded(prefix):
             continue
         choices = [] if is_revisit else [*prefix.candidates]
         if is_revisit or not is_guided:
-            choices += usable(prefix)
-        elif bits:
+            choices += prefixes.usable(prefix)
+        elif prefixes.bits:
             heappush(queue, (cost, next(newest_first), prefix, True))
         mismatches = {}
         for index in sorted(choices):
             state, mismatch = apply(prefix.state, index)
-            if mismatch is not None:
-                if index not in bits:
-                    mismatches[index] = mismatch
-                continue
-            candidates, _, horizon, started, used, _, _ = prefix
-            if index in bits:
-                used |= bits[index]
-            else:
-                position = candidates.index(index)
-                candidates, horizon, started = admit(
-                    candidates[:position] + candidates[position + 1 :], started
-                )
-            masks = least_used.setdefault((candidates, state), [])
-            for mask in masks:
-                if mask & used == mask:
-                    break
-            else:
-                masks[:] = [*(mask for mask in masks if mask & used != used), used]
-                successor = Prefix(candidates, state, horizon, started, used, prefix, index)
+            if mismatch is None and (successor := prefixes.extend(prefix, index, state)):
                 priority = guide.cost(successor, prefix, cost) if is_guided else 0
                 heappush(queue, (priority, next(newest_first), successor, False))
+            elif mismatch is not None and index not in prefixes.bits:
+                mismatches[index] = mismatch
         yield prefix, mismatches
 
 

@@ -1,4 +1,4 @@
-"""`check_history` against a checker that tries every order, and the results that must not look like a pass."""
+"""`check_history` against a checker that tries every order, and results that must not look like a pass."""
 
 import re
 from collections import Counter
@@ -81,8 +81,7 @@ def random_events(random):
     return events
 
 
-def brute_force(events):
-    """Return the verdict, by trying every order of every subset, without keys, memoization or pruning."""
+def operations_of(events):
     operations, latest = [], {}
     for time, (kind, client, *rest) in enumerate(events):
         if kind == "call":
@@ -92,6 +91,12 @@ def brute_force(events):
             latest[client].end, latest[client].result = time, rest[0]
         elif kind == "fails":
             operations.remove(latest[client])
+    return operations
+
+
+def brute_force(events):
+    """Return the verdict, by trying every order of every subset, without keys, memoization or pruning."""
+    operations = operations_of(events)
 
     def can_finish(values, remaining):
         deadline = min((operation.end for operation in remaining), default=inf)

@@ -228,5 +228,6 @@ def _confirm(specification: Specification, orders: list[list[Record]]) -> None:
             f"if operations on different keys affect each other in it, leave out key; otherwise, {remedy}"
         )
     raise WrongUsage(
-        f"the search found an order, but when it is replayed, {describe(failure[0])} {brief(failure[1])}; {remedy}"
+        f"the search found an order, but when it is replayed, {describe(failure[0])} "
+        f"{brief(failure[1])}; {remedy}"
     )

@@ -66,7 +66,9 @@ class RecordedHistory:
                     f"{record.start} is in progress; first record returns, fails or times_out"
                 )
             index = len(self._records)
-            operation = Operation((client, index), method, self._copy(arguments), frozenset(), False, None)
+            operation = Operation(
+                (client, index), method, self._copy(arguments), frozenset(), has_returned=False, result=None
+            )
             self._events += 1
             self._in_progress[client] = index
             self._records.append(Record(operation, self._events))
