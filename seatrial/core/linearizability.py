@@ -141,7 +141,7 @@ class _Guide:
         if prefix.used != parent.used:
             return parent_cost + 1
         rank = self._permutations[prefix.candidates] = self._permutations.get(prefix.candidates, 0) + 1
-        is_read = prefix.state == parent.state  # its result may not match again
+        is_read = bool(prefix.state == parent.state)  # its result may not match again
         return rank - (prefix.started - len(prefix.candidates)) - is_read / 2
 
 

@@ -26,7 +26,7 @@ def check_history(
     key: Callable[..., Hashable] | None = None,
     expect: str = "holds",
     time_limit: float | None = 60,
-    max_states: int | None = 1_000_000,
+    max_states: int | None = 500_000,
 ) -> HistoryReport:
     """Check that a history recorded from a real system is linearizable, and raise unless it is.
 
