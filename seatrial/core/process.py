@@ -50,6 +50,10 @@ class ProcessId(str):
     __slots__ = ()
 
 
+ANONYMOUS = ProcessId("?")
+"""The source of a message whose sender is not part of the state."""
+
+
 @frozen(cache_hash=True)
 class Message:
     """A message in flight.
@@ -69,6 +73,8 @@ class Message:
     payload: Hashable
 
     def __str__(self) -> str:
+        if self.source == ANONYMOUS:
+            return say("{} to {}", self.payload, self.destination)
         return say("{} from {} to {}", self.payload, self.source, self.destination)
 
 

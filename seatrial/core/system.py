@@ -134,6 +134,10 @@ class ActionKind:
             `seatrial.core.faults`.
         required: Make the verdict vacuous if no such action is taken, even if the kind is empty.
         repair: Whether its actions undo faults, as a restart does. The fuzzer takes them to heal a system.
+        prepare: For a kind that chooses an initial state, a generator function that computes those states
+            and yields once for each. A search runs it first, to report progress and apply its limits. The
+            kind must be the first, with one action at the first process. Each branch has an event for every
+            process, in order.
 
     Raises:
         WrongUsage: If `static` is not a tuple, or both `urgent` and `waits_for_urgent` are set.
@@ -153,6 +157,7 @@ class ActionKind:
     fault: bool = False
     required: bool = False
     repair: bool = False
+    prepare: Callable[[], Iterator[None]] | None = field(default=None, eq=False, repr=False)
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)

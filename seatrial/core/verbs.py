@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Protocol
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Cut, Heal, Partition, Reunite
-from seatrial.core.process import Message
+from seatrial.core.process import ANONYMOUS, Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.support.text import listed
 
@@ -215,6 +215,10 @@ class Verbs:
     ) -> None:
         """Take an action for each message in flight that matches."""
         script = self.script
+        if source is not None and any(message.source == ANONYMOUS for message in script.in_flight):
+            raise WrongUsage(
+                f"cannot {verb} a message from {source}: messages are anonymous; omit the source"
+            )
         messages = [
             message
             for message in script.in_flight

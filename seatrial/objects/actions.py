@@ -10,6 +10,7 @@ from seatrial.core.encoding import encode, format_value
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import Action, ActionKind, Stutter
+from seatrial.objects.anonymous import Mailbox, with_mailbox
 from seatrial.objects.branches import Branches
 from seatrial.objects.choices import choices_of
 from seatrial.objects.events import Do
@@ -26,7 +27,11 @@ RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal"
 
 def compile_system(system: System) -> core.System:
     """Return the core system that is equivalent to a system of objects."""
-    has_environment = any(system.faults.values())
+    initial: dict[str, Local] = {**system.start}
+    if system.mailbox:
+        initial[system.mailbox] = Mailbox()
+    if any(system.faults.values()):
+        initial[system.environment] = system.budgets.initial()
     reactions = Reactions(system)
     stutters: dict[Hashable, Stutter] = {}
     kinds = list(_method_kinds(system, reactions, stutters))
@@ -44,9 +49,11 @@ def compile_system(system: System) -> core.System:
     kinds += faults_of(system)
     reactions.branch_of = Branches(kinds, stutters).branch_of
     compiled = core.System(
-        processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
-        initial_locals=(*system.start.values(), *([system.budgets.initial()] if has_environment else [])),
-        react=reactions.react,
+        processes=tuple(map(ProcessId, initial)),
+        initial_locals=tuple(initial.values()),
+        react=with_mailbox(reactions.react, merges=system.merge_messages)
+        if system.mailbox
+        else reactions.react,
         kinds=tuple(kinds),
         network=network_of(system),
         bounds=(*field_bounds(system), *system.budgets.bounds()),
@@ -158,6 +165,7 @@ def _actions(  # noqa: PLR0917  # private
             fair=fair,
             strong=strong,
             stutter=stutters[fairness_unit] if can_stutter else None,
+            bookkeeper=system.mailbox,
         )
 
 

@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
-from seatrial.core.process import Event, Message, Passed, ProcessId, Receive
+from seatrial.core.process import ANONYMOUS, Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
 from seatrial.objects.events import Crash, Dequeue, Drop, Miss, ReceiveOnce, Stop, With
 from seatrial.objects.process import Process
@@ -19,21 +19,23 @@ Parts = tuple[tuple[ProcessId, Event], ...]
 def parts_of(system: System, name: str, event: Event) -> Parts:
     """Return the parts of an event at a process: read its shared objects, react, write them back."""
     shared = list(map(ProcessId, system.shared_objects[name]))
+    record: Parts = ((system.mailbox, Passed()),) if system.mailbox else ()
     if not shared:
-        return ((ProcessId(name), event),)
+        return ((ProcessId(name), event), *record)
     rest = [*shared[1:], ProcessId(name), *shared]
-    return ((shared[0], With(event)), *[(process, Passed()) for process in rest])
+    return ((shared[0], With(event)), *[(process, Passed()) for process in rest], *record)
 
 
 def delivery_action(system: System, message: Message, event: type[Receive] = Receive) -> Action:
     """Return the action that delivers a message. It is disabled while the link is down."""
     parts = parts_of(system, message.destination, event(message))
     if system.records_messages:
-        parts = ((message.source, Dequeue(message, stays=event is ReceiveOnce)), *parts)
+        parts = ((system.mailbox or message.source, Dequeue(message, stays=event is ReceiveOnce)), *parts)
     link = frozenset((message.source, message.destination))
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
         parts += ((system.environment, Carry(link)),)
-    description = f"{message.destination} gets {message.payload} from {message.source}"
+    description = f"{message.destination} gets {message.payload}"
+    description += "" if message.source == ANONYMOUS else f" from {message.source}"
     unit = ("deliver", link, message.source) if system.fair_loss and system.ordered else None
     return Action(
         "deliver",
@@ -43,7 +45,7 @@ def delivery_action(system: System, message: Message, event: type[Receive] = Rec
         unit=unit,
         fair=True,
         strong=system.fair_loss,
-        bookkeeper=message.source if system.records_messages and len(link) == 2 else None,
+        bookkeeper=system.mailbox or (message.source if system.records_messages and len(link) == 2 else None),
     )
 
 
@@ -52,13 +54,12 @@ def faults_of(system: System) -> Iterator[ActionKind]:
     processes = [ProcessId(name) for name, value in system.participants.items() if isinstance(value, Process)]
 
     def lose(message: Message) -> Action:
-        description = f"{message.payload} from {message.source} to {message.destination} is lost"
+        bookkeeper = system.mailbox or (message.source if system.records_messages else None)
         missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
-        if system.records_messages:
-            missed = ((message.source, Drop(message)),)
+        if bookkeeper:
+            missed = ((bookkeeper, Drop(message)),)
         parts = (*missed, *_spend_budget(system, "losses"))
-        bookkeeper = message.source if system.records_messages else None
-        return Action("lose", parts, message, description=description, bookkeeper=bookkeeper)
+        return Action("lose", parts, message, description=f"{message} is lost", bookkeeper=bookkeeper)
 
     def duplicate(message: Message) -> Action:
         once = delivery_action(system, message, ReceiveOnce)
@@ -80,6 +81,7 @@ def faults_of(system: System) -> Iterator[ActionKind]:
                 kind,
                 (*parts_of(system, name, event), *_spend_budget(system, counter, name)),
                 description=f"{name} {phrase}",
+                bookkeeper=system.mailbox,
             )
             for name in processes
             if system.budgets.allows(counter, name)

@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Self
 from attrs import frozen
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.process import Message
+from seatrial.core.process import ANONYMOUS, Message
 from seatrial.objects.links import in_flight
 from seatrial.objects.message import InFlight
 from seatrial.objects.snapshot import Thawer
@@ -32,7 +32,7 @@ def messages_of(states: Iterable[State]) -> MessageList:
                 "a trace with numbered messages cannot be used with a property of both "
                 "messages and processes; remove the property, or check the model again"
             )
-        messages += in_flight(state.place_, state.links_)
+        messages += in_flight(ANONYMOUS if state.system_.mailbox else state.place_, state.links_)
     return MessageList(tuple(messages))
 
 
@@ -58,6 +58,35 @@ class _ProcessName(str):
         return self
 
 
+class _Anonymous(InFlight):
+    """A message in flight whose sender is not part of the state."""
+
+    __slots__ = ()
+
+    @property
+    def source(self) -> str:
+        raise ModelError(
+            "it reads the source of a message, which anonymous_messages leaves out; remove that option, or "
+            "pass the sender as an argument of the handler"
+        )
+
+    @source.setter
+    def source(self, _: str) -> None: ...
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {"method": self.method, "arguments": self.arguments, "destination": self.destination}
+
+    def __eq__(self, other: object) -> bool:
+        if type(other) is _Anonymous:
+            return self.__getstate__() == other.__getstate__()
+        return isinstance(other, InFlight) and self.source == other.source  # refused
+
+    __hash__ = InFlight.__hash__
+
+    def __repr__(self) -> str:
+        return f"InFlight({', '.join(f'{name}={value!r}' for name, value in self.__getstate__().items())})"
+
+
 def view_of(message: Message, processes: Mapping[str, object]) -> InFlight:
     """Return a fresh copy of a message, in which processes appear by name."""
 
@@ -69,4 +98,6 @@ def view_of(message: Message, processes: Mapping[str, object]) -> InFlight:
     call: Any = message.payload
     thawer = Thawer(named)
     arguments = {name: thawer.thaw(value) for name, value in call.arguments}
+    if message.source == ANONYMOUS:
+        return _Anonymous(call.method, arguments, ANONYMOUS, named(message.destination))
     return InFlight(call.method, arguments, named(message.source), named(message.destination))

@@ -262,7 +262,7 @@ class InFlight:
     Attributes:
         method: The name of the handler.
         arguments: The handler's arguments by name.
-        source: The name of the sender.
+        source: The name of the sender. With `anonymous_messages`, reading it is refused.
         destination: The name of the receiver.
 
     Example:

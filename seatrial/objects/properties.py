@@ -13,6 +13,7 @@ from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator
 from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.objects.actions import fairness_of
+from seatrial.objects.anonymous import StateOrMailbox, reading_mailbox
 from seatrial.objects.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.bytecode import layers
 from seatrial.objects.inflight import MessageList, messages_of
@@ -66,7 +67,9 @@ class PropertyDefinition:
             predicate.preflight.validate(system.participants)
             system.records_messages |= bool(whole.names)
             prop = self._property(Shape.TRANSITION, State, predicate.transition_check(whole))
-            return [evolve(prop, skips=None if whole.names else _changes_only_links)]
+            return [
+                _reading_messages(system, prop) if whole.names else evolve(prop, skips=_changes_only_links)
+            ]
         if self.when is PropertyKind.STEP:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
@@ -84,7 +87,7 @@ class PropertyDefinition:
             return self._liveness(system, parameters, predicate, bindings)
         if _takes_messages(bindings):
             system.records_messages = True
-            prop = self._property(Shape.ALL, State, _goal(predicate, bindings))
+            prop = _reading_messages(system, self._property(Shape.ALL, State, _goal(predicate, bindings)))
             return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
         return [self._state_property(predicate, bindings)]
 
@@ -158,7 +161,7 @@ class PropertyDefinition:
                 system.records_messages |= _takes_messages(trigger_bindings)
                 subject = ", ".join(binding.processes) or "the messages in flight"
                 trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
-            yield LivenessProperty(
+            prop = LivenessProperty(
                 name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.processes]),
                 description=self.description,
                 cites="",
@@ -169,6 +172,15 @@ class PropertyDefinition:
                 trigger=trigger,
                 family=self.name,
             )
+            if system.mailbox:
+                unmet_goal, trigger = reading_mailbox(prop.unmet_goal), trigger and reading_mailbox(trigger)
+                prop = evolve(prop, of=StateOrMailbox, unmet_goal=unmet_goal, trigger=trigger)
+            yield prop
+
+
+def _reading_messages(system: System, prop: Property) -> Property:
+    """Give a property the record of the messages in flight, if the senders do not keep it."""
+    return evolve(prop, of=StateOrMailbox, check=reading_mailbox(prop.check)) if system.mailbox else prop
 
 
 def _without_links(state: State) -> State:

@@ -7,7 +7,7 @@ from typing import Any
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure, Refusal
 from seatrial.core.network import order_of
-from seatrial.core.process import Event, Local, Outcome, ProcessId, Receive
+from seatrial.core.process import ANONYMOUS, Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, Branching
 from seatrial.objects.choose import MAX_OUTCOMES
 from seatrial.objects.events import (
@@ -148,7 +148,9 @@ class Reactions:
     def outcome(self, effect: StepEffect, links: Any) -> Outcome:
         """Return the outcome of a step, in which its messages are added to the sender's `links`."""
         system, states, sends = self._system, effect.states, effect.sends
-        if sends and system.records_messages:
+        if system.anonymous_messages:
+            sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
+        elif sends and system.records_messages:
             links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
         elif system.sequence_modulus:
             links, sends = number_messages(links, sends, system.sequence_modulus)

@@ -20,6 +20,7 @@ from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compile_system
+from seatrial.objects.anonymous import Mailbox
 from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
@@ -33,7 +34,7 @@ from seatrial.objects.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.snapshot import Thawer
 from seatrial.objects.start import Unstarted
 from seatrial.objects.survey import register_function
-from seatrial.objects.system import State, System
+from seatrial.objects.system import MAILBOX, State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
@@ -374,7 +375,7 @@ class ObjectDescription(Description):
     cluster_view = ProcessesView
 
     def is_background(self, identity: str) -> bool:
-        return identity == "environment"
+        return identity in {"environment", MAILBOX}
 
     def fields(self, local: Any) -> Fields | None:
         return local.shown_() if isinstance(local, State) else None
@@ -393,7 +394,7 @@ class ObjectDescription(Description):
                 links = sorted(value.links_, key=itemgetter(0))
                 shown["queues_"] = {str(to): [*map(self.export, queue)] for to, queue in links}
             return SimpleNamespace(**shown, **stopped)
-        return str(value) if isinstance(value, Unstarted) else value
+        return str(value) if isinstance(value, Unstarted | Mailbox) else value
 
     def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:
         return timelines(run)
@@ -410,7 +411,7 @@ class ObjectDescription(Description):
 
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         call = event.event if isinstance(event, With) else event
-        if isinstance(call, Dequeue):
+        if isinstance(call, Dequeue) and process != MAILBOX:
             return f"an earlier message from {process} must arrive first"
         if isinstance(call, Do) and call.at is not None:
             return f"{process} cannot continue from {call.at} now"

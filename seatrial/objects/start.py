@@ -3,8 +3,9 @@
 If there are several, every process is first `Unstarted`, and one action with a branch for each starts them.
 """
 
+from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cached_property
+from functools import lru_cache
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -14,14 +15,16 @@ from seatrial.core import system as core
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
-from seatrial.core.network import Messages
-from seatrial.core.process import Event, Local, Outcome, ProcessId, exceeded
+from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, exceeded
 from seatrial.core.system import Action, ActionKind, Branch, Branching
+from seatrial.objects.anonymous import Mailbox
 from seatrial.objects.choices import choices_of
 from seatrial.objects.choose import MAX_OUTCOMES
 from seatrial.objects.events import Do
+from seatrial.objects.links import enqueue
 from seatrial.objects.marks import initial_methods
 from seatrial.objects.reaction import Reactions
+from seatrial.objects.step import StepStates
 from seatrial.objects.system import System
 
 KIND = "initial state"
@@ -45,10 +48,15 @@ class Start:
     choices: frozenset[Any] | None = None
 
 
+_Sends = tuple[tuple[ProcessId, Message], ...]
+"""Messages, each with its sender."""
+
+
 class _Initial(NamedTuple):
     locals: Mapping[str, Local]
-    sends: Messages = ()
+    sends: _Sends = ()
     choices: tuple[tuple[ProcessId, str, tuple[Any, ...]], ...] = ()
+    labels: tuple[str, ...] = ()
 
 
 def with_initial_states(compiled: core.System, system: System, reactions: Reactions) -> core.System:
@@ -68,23 +76,26 @@ def with_initial_states(compiled: core.System, system: System, reactions: Reacti
                 "choice; weaken its condition"
             )
         case [only]:
-            messages = compiled.network.after((), None, only.sends)
+            messages = compiled.network.after((), None, tuple(message for _, message in only.sends))
             if compiled.network.exceeded(messages):
                 raise WrongUsage(
                     f"the {len(messages)} messages that @initially methods send exceed a limit; raise it"
                 )
-            for sender in dict.fromkeys(message.source for message in messages if system.records_messages):
+            for sender in dict.fromkeys(
+                sender for sender, _ in only.sends if only.locals[sender].links_ and system.records_messages
+            ):
                 # Each delivery updates the sender, so a bound would prune them all.
                 for name in exceeded(compiled.bounds, only.locals[sender]):
                     raise WrongUsage(
                         f"{sender} starts with messages in flight, beyond the limit on {name}; raise it"
                     )
             return evolve(compiled, initial_locals=tuple(only.locals.values()), initial_messages=messages)
+    kind = ActionKind(KIND, "the system starts", (starts.action,), required=True, prepare=starts.prepare)
     return evolve(
         compiled,
         initial_locals=(Unstarted(system),) * len(compiled.processes),
         react=starts.react,
-        kinds=(ActionKind(KIND, "the system starts", (starts.action,), required=True), *compiled.kinds),
+        kinds=(kind, *compiled.kinds),
     )
 
 
@@ -102,21 +113,46 @@ class _Starts:
         self._calls = [(name, method, [*choices_of(system, name, method)]) for name, method in calls]
         parts = ((compiled.processes[0], Start()),)
         self.action = Action(KIND, parts, description="the system starts", fair=True, starts=True)
+        self._format = lru_cache(1 << 12, typed=True)(format_value)
+        self._last_results: dict[int, tuple[StepStates, list[_Initial]]] = {}
+        self._by_event: dict[Start, tuple[Mapping[str, Local], _Sends]] = {}
+        self._branches: tuple[Action, ...] = ()
 
     def initial_states(self) -> Iterator[_Initial]:
-        constructed = dict(zip(self._compiled.processes, self._compiled.initial_locals, strict=True))
-        pending = [(0, _Initial({**constructed}))]
+        """Yield the initial states depth first, each as soon as it is found."""
+        constructed = zip(self._compiled.processes, self._compiled.initial_locals, strict=True)
+        pending = [iter([_Initial(dict[str, Local](constructed))])]
         while pending:
-            done, initial = pending.pop()
-            if done == len(self._calls):
-                yield initial
+            if (initial := next(pending[-1], None)) is None:
+                pending.pop()
+            elif len(pending) > len(self._calls):
+                yield self._with_mailbox(initial)
             else:
-                pending += [(done + 1, after) for after in self._run(initial, *self._calls[done])][::-1]
+                pending.append(self._extend(initial, len(pending) - 1))
 
-    def _run(self, initial: _Initial, name: ProcessId, method: str, choices: Any) -> Iterator[_Initial]:
-        """Yield the results of one method."""
-        names = (name, *self._system.shared_objects[name])
-        states = tuple(initial.locals[other] for other in names)
+    def _with_mailbox(self, initial: _Initial) -> _Initial:
+        if (mailbox := self._system.mailbox) is None:
+            return initial
+        sends = tuple([message for _, message in initial.sends])
+        links = enqueue((), sends, ordered=False, merges=self._system.merge_messages)
+        return initial._replace(locals={**initial.locals, mailbox: Mailbox(links)})
+
+    def _extend(self, initial: _Initial, index: int) -> Iterator[_Initial]:
+        """Yield the results of one method. It runs again only if the states that it can read have changed."""
+        name = self._calls[index][0]
+        states = tuple([initial.locals[other] for other in (name, *self._system.shared_objects[name])])
+        known, changes = self._last_results.get(index, (None, []))
+        for change in changes if known == states else self._run(states, index):
+            yield _Initial(
+                {**initial.locals, **change.locals},
+                initial.sends + change.sends,
+                initial.choices + change.choices,
+                initial.labels + change.labels,
+            )
+
+    def _run(self, states: StepStates, index: int) -> Iterator[_Initial]:
+        """Yield what each result of one method adds to an initial state."""
+        (name, method, choices), changes = self._calls[index], []
         for arguments in choices:
             event = Do(method, tuple((argument.name, argument.value) for argument in arguments))
             for chosen, result in self._reactions.results(states, event):
@@ -124,48 +160,59 @@ class _Starts:
                     raise WrongUsage(f"cannot compute the initial state: {result}")
                 outcome = self._reactions.outcome(result, states[0].links_)
                 values = (*(argument.value for argument in arguments), *chosen)
-                yield _Initial(
-                    {**initial.locals, **dict(zip(names, (outcome.local, *result.states[1:]), strict=True))},
-                    initial.sends + outcome.sends,
-                    (*initial.choices, (name, method, values)) if values else initial.choices,
+                change = _Initial(
+                    {state.place_: state for state in (outcome.local, *result.states[1:])},
+                    tuple([(name, message) for message in outcome.sends]),
+                    ((name, method, values),) if values else (),
+                    (f"{name} chooses {', '.join(map(self._format, values))}",) if values else (),
                 )
+                if index:  # the first method runs only once
+                    changes.append(change)
+                yield change
+        if index:
+            self._last_results[index] = states, changes
 
-    @cached_property
-    def _by_choices(self) -> dict[frozenset[Any], _Initial]:
-        found = [*islice(self.initial_states(), MAX_OUTCOMES + 1)]
-        if len(found) > MAX_OUTCOMES:
-            raise WrongUsage(f"there are more than {MAX_OUTCOMES:,} initial states; choose from fewer values")
-        return {frozenset(initial.choices): initial for initial in found}
-
-    @cached_property
-    def _branches(self) -> tuple[Action, ...]:
-        branches = []
-        for choices, initial in self._by_choices.items():
-            event = Start(choices)
-            label = "; ".join(
-                f"{name} chooses {', '.join(map(format_value, values))}"
-                for name, _, values in initial.choices
-            )
+    def prepare(self) -> Iterator[None]:
+        """Compute the branches, and yield after each. An interrupted enumeration leaves no partial result."""
+        if self._branches:
+            return
+        base, by_event, branches = self.action, {}, []
+        for initial in self.initial_states():
+            if len(branches) == MAX_OUTCOMES:
+                raise WrongUsage(
+                    f"there are more than {MAX_OUTCOMES:,} initial states; choose from fewer values"
+                )
+            event, label = Start(frozenset(initial.choices)), "; ".join(initial.labels)
+            by_event[event] = initial.locals, initial.sends
+            parts = tuple([(process, event) for process in self._compiled.processes])
+            branch, text = Branch(base, event.choices, label), f"{base}: {label}"
             branches.append(
-                evolve(
-                    self.action,
-                    parts=tuple((process, event) for process in self._compiled.processes),
-                    description=f"{self.action}: {label}",
+                Action(
+                    KIND,
+                    parts,
+                    description=text,
                     unit=KIND,
-                    branch=Branch(self.action, choices, label),
+                    fair=True,
+                    branch=branch,
+                    starts=True,
+                    bookkeeper=self._system.mailbox,
                 )
             )
-        return tuple(branches)
+            yield
+        self._by_event, self._branches = by_event, tuple(branches)
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if type(local) is not Unstarted:
             return None if type(event) is Start else self._compiled.react(process, local, event)
         if type(event) is not Start:
             return None
+        if not self._branches:
+            deque(self.prepare(), maxlen=0)
         if event.choices is None:
             return Branching(local, branches=self._branches)
-        initial = self._by_choices.get(event.choices)
-        return initial and Outcome(
-            initial.locals[process],
-            tuple([message for message in initial.sends if message.source == process]),
+        if (found := self._by_event.get(event)) is None:
+            return None
+        local_states, sends = found
+        return Outcome(
+            local_states[process], tuple([message for sender, message in sends if sender == process])
         )

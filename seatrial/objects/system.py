@@ -43,6 +43,9 @@ from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
 from seatrial.objects.wiring import wire
 
+MAILBOX = ProcessId("in flight")
+"""See `seatrial.objects.anonymous`. The name has a space, so that no process can have it."""
+
 
 @frozen(cache_hash=True)
 class State:
@@ -106,6 +109,8 @@ class System:
         partitions: The network splits into two groups, and may recover.
         ordered: Make each link FIFO. By default, messages arrive in any order.
         merge_messages: Ignore a message if an equal one is already in flight.
+        anonymous_messages: Leave the sender of a message out of the state, so that equal messages from
+            different senders are the same. It excludes `ordered`, `cuts`, `partitions` and `InFlight.source`.
         fair_loss: Assume that a message that can be delivered again and again is not lost every time. On
             ordered links, this applies to each link as a whole.
         limits: Bounds on the ``messages`` in flight, those on one ordered ``link``, the ``copies`` of one
@@ -136,6 +141,7 @@ class System:
         partitions: float = 0,
         ordered: bool = False,
         merge_messages: bool = False,
+        anonymous_messages: bool = False,
         fair_loss: bool = False,
         limits: Mapping[str, int] | None = None,
         **processes: Participant | Sequence[Participant],
@@ -145,7 +151,8 @@ class System:
             "partitions": partitions,
         }  # fmt: skip
         switches = {"ordered": ordered, "merge_messages": merge_messages, "fair_loss": fair_loss}
-        _check_options(budgets, switches, limits)
+        _check_options(budgets, switches | {"anonymous_messages": anonymous_messages}, limits)
+        self.anonymous_messages = bool(anonymous_messages)
         self.limits = dict(limits or {})
         self.ordered, self.merge_messages, self.fair_loss = map(bool, switches.values())
         self.records_messages = self.ordered
@@ -202,6 +209,11 @@ class System:
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
 
+    @property
+    def mailbox(self) -> ProcessId | None:
+        """The pseudo-process that records the messages in flight in place of their senders, if one does."""
+        return MAILBOX if self.anonymous_messages and self.records_messages else None
+
     # Construction
 
     def _add(self, group: str, given: object) -> None:
@@ -214,6 +226,7 @@ class System:
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
             if not isinstance(process, Participant):
                 options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "fair_loss", "limits"]
+                options.append("anonymous_messages")
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({suggest_name(group, options)})"
@@ -538,3 +551,9 @@ def _check_options(faults: Mapping[str, object], switches: Mapping[str, object],
     for switch, value in switches.items():
         if not isinstance(value, int | None):
             raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all links")
+    for option in ("ordered", "cuts", "partitions") if switches["anonymous_messages"] else ():
+        if {**faults, **switches}[option]:
+            raise WrongUsage(
+                f"{option} needs the sender of each message, but anonymous_messages leaves it out; remove one "
+                "of the two options"
+            )

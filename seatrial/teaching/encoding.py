@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from seatrial.checker.case import Case
 from seatrial.checker.narration.description import Describer
 from seatrial.core.encoding import Json
-from seatrial.core.process import Local, Message, ProcessId
+from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.scenario import Description, Figure
 from seatrial.core.system import Action
@@ -183,7 +183,10 @@ class TableEncoder:
         }
 
     def _encode_message(self, message: Message) -> Json:
-        ends = [self._numbers[message.source], self._numbers[message.destination]]
+        ends = [
+            -1 if message.source == ANONYMOUS else self._numbers[message.source],
+            self._numbers[message.destination],
+        ]
         return [
             *ends,
             self._texts(self._describer.label(message)),

@@ -16,7 +16,7 @@ from seatrial.checker.trace.step import Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
-from seatrial.core.process import Local, Message, ProcessId
+from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
 from seatrial.support.text import Text, joined, say, verbatim
@@ -143,7 +143,7 @@ class Describer:
             return str(action)
         if self.message_status(action) == "received" and message.destination in system.processes:
             index = system.processes.index(message.destination)
-            sent = [reply for reply in sends if reply.source == message.destination]
+            sent = [reply for reply in sends if reply.source in {message.destination, ANONYMOUS}]
             summary = self._description.delivery(message, before.locals[index], after.locals[index], sent)
             if summary is not None:
                 return summary

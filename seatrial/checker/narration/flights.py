@@ -11,7 +11,7 @@ from typing import Any, Literal
 from attrs import evolve, frozen
 
 from seatrial.checker.narration.narrative import Flight
-from seatrial.core.process import Message, ProcessId
+from seatrial.core.process import ANONYMOUS, Message, ProcessId
 from seatrial.core.system import Action, GlobalState
 
 
@@ -87,7 +87,11 @@ class FlightTracker:
         return MessageEvents(received=self._end(message, number, "received"))
 
     def _send(self, message: Message, sender: ProcessId, number: int) -> str:
-        ends = str(message.source), str(message.destination), str(sender)
+        ends = (
+            str(sender if message.source == ANONYMOUS else message.source),
+            str(message.destination),
+            str(sender),
+        )
         flight_id = self._add(Flight("", self._label(message), str(message.payload), *ends, number))
         self._in_flight[message].append(flight_id)
         return flight_id

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from time import monotonic
 
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
+from seatrial.checker.search.initial import enumerate_initial_states
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normalizer
 from seatrial.checker.search.verdict import (
@@ -77,6 +78,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
 
     def explore() -> None:
         nonlocal depth, stopped_by
+        enumerate_initial_states(system, budget, on_progress)
         initial = normalize(system.initial())
         parents[initial], frontier = None, [initial]
         record(inspector.of_state(initial), initial, None)
@@ -101,6 +103,8 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
                         parents[successor] = (state, action)
                         next_frontier.append(successor)
                         record(inspector.of_state(successor), successor, None)
+                        if action.starts and len(parents) % PROGRESS_INTERVAL == 0:
+                            on_progress(Progress(len(parents), 0, 0, len(parents), monotonic() - started))
                 if limits.deadlock and system.is_deadlocked(state):
                     raise_if_interrupted()
                     violated.setdefault(DEADLOCK, ("no action is enabled", state, None))

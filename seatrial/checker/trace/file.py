@@ -123,7 +123,8 @@ def encode_action(action: Action) -> dict[str, Json]:
         return {**encode_action(action.branch.base), "choices": encode(action.branch.choices)}
     if action.message is not None:
         return {"kind": action.kind, "message": encode(action.message)}
-    return {"kind": action.kind, "parts": [[process, encode(event)] for process, event in action.parts]}
+    parts = (part for part in action.parts if part[0] != action.bookkeeper)  # it depends on the properties
+    return {"kind": action.kind, "parts": [[process, encode(event)] for process, event in parts]}
 
 
 def make_trace(

@@ -3,7 +3,7 @@
 ``seatrial cite`` compares changes and messages with stored traces exactly, so their format is fixed.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
 
@@ -12,7 +12,8 @@ from attrs import frozen
 from seatrial.checker.changes import FieldChange, changes
 from seatrial.checker.search.runs import states_of
 from seatrial.core.faults import Environment
-from seatrial.core.system import Action, System
+from seatrial.core.process import ANONYMOUS, Message, ProcessId
+from seatrial.core.system import Action, GlobalState, System
 
 
 @frozen
@@ -26,18 +27,46 @@ class Step:
 
 def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
     """Return the steps of a run, each action of which must be enabled."""
-    steps = []
+    steps, senders = [], _Senders(system)
     for action, (before, after) in zip(run, pairwise(states_of(system, run)), strict=True):
         locals_ = zip(system.processes, before.locals, after.locals, strict=True)
         changed = [
             change
             for process, old, new in locals_
-            if not (action.starts and isinstance(new, Environment))  # it always starts without faults
+            # The environment always starts without faults.
+            if not (action.starts and (isinstance(new, Environment) or process == action.bookkeeper))
             for change in changes(process, old, new)
         ]
         remaining = Counter(before.messages)
         if action.message is not None and action.consumes:
             remaining[action.message] -= 1
         sent = (Counter(after.messages) - remaining).elements()
-        steps.append(Step(str(action), tuple(changed), tuple(map(str, sent))))
+        sender = senders.follow(before, action, after)
+        sentence = f"{action} (sent by {sender})" if sender else str(action)
+        steps.append(Step(sentence, tuple(changed), tuple(map(str, sent))))
     return tuple(steps)
+
+
+class _Senders:
+    """Finds who sent the anonymous messages of a run. Of equal messages, the oldest arrives first."""
+
+    def __init__(self, system: System) -> None:
+        self._system = system
+        self._copies = defaultdict[Message, list[ProcessId | None]](list)
+        for message in filter(_is_anonymous, system.initial_messages):
+            self._copies[message].append(None)
+
+    def follow(self, before: GlobalState, action: Action, after: GlobalState) -> ProcessId | None:
+        """Record a step. Return the sender of its message, if that is anonymous and an earlier step sent it."""
+        sender = None
+        if action.message is not None and (copies := self._copies.get(action.message)):
+            sender = copies.pop(0) if action.consumes else copies[0]
+        for part in self._system.parts(before, action) if any(map(_is_anonymous, after.messages)) else ():
+            for message in part.outcome.sends if part.outcome else ():
+                if len(self._copies[message]) < after.messages.count(message):  # otherwise it was merged
+                    self._copies[message].append(part.process)
+        return sender
+
+
+def _is_anonymous(message: object) -> bool:
+    return getattr(message, "source", None) == ANONYMOUS  # a low-level model may have its own message class

@@ -7,6 +7,7 @@ from typing import Any, Protocol
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, resized
+from seatrial.checker.search.compiled.kernels.program import STORED_ORDINAL_BITS
 
 CHUNK = 1 << 17
 """Rows in one block of memory."""
@@ -173,6 +174,8 @@ class PredecessorLog:
         self.starts = [0]
         """The offset of each level in the columns."""
         self._parents, self._ordinals = parents, ordinals
+        self.has_root = True
+        """Whether level 0 is the initial state alone; see `STORED_ORDINAL_BITS`."""
 
     def begin_level(self) -> None:
         """Assign subsequent entries to the next level."""
@@ -186,7 +189,10 @@ class PredecessorLog:
     def of(self, depth: int, index: int) -> tuple[int, int]:
         """Return a state's parent index and action ordinal."""
         offset = self.starts[depth] + index
-        return int(self._parents.read(offset, offset + 1)[0]), int(self._ordinals.read(offset, offset + 1)[0])
+        parent, ordinal = (int(log.read(offset, offset + 1)[0]) for log in (self._parents, self._ordinals))
+        if depth == 1 and self.has_root:
+            return 0, parent << STORED_ORDINAL_BITS | ordinal
+        return parent, ordinal
 
     def path(self, depth: int, index: int) -> list[int]:
         """Return the action ordinals that lead from the initial state to this one."""

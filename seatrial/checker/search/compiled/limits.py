@@ -1,14 +1,14 @@
 """Size limits of the compiled engine. A system that exceeds one is rejected before anything overflows."""
 
-from seatrial.checker.search.compiled.kernels.program import MAX_PARTS, MAX_SENDS
+from seatrial.checker.search.compiled.kernels.program import MAX_PARTS, MAX_SENDS, STORED_ORDINAL_BITS
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import System
 
 MAX_LEVEL_SIZE = 2**32 - 2**20
 """Indices within a level have 32 bits. The margin allows the last batch to overshoot."""
 
-MAX_CANDIDATES = 1 << 16
-"""A state's candidate actions are indexed with 16 bits."""
+MAX_CANDIDATES = 1 << STORED_ORDINAL_BITS
+"""The most candidate actions in a state. The choice of an initial state is exempt."""
 
 MAX_BOUNDS = 31
 """Exceeded bounds are a bit mask in an int32."""

@@ -17,13 +17,16 @@ import numpy as np
 from attrs import evolve
 
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
+from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
+from seatrial.checker.search.compiled.kernels.program import FIRST, PART_EVENT
 from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.limits import MAX_LEVEL_SIZE
 from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.memory import StateStore
-from seatrial.checker.search.compiled.worker import ROWS
+from seatrial.checker.search.compiled.worker import MAX_MISSES, ROWS
+from seatrial.checker.search.initial import enumerate_initial_states
 from seatrial.checker.search.runs import take
 from seatrial.checker.search.verdict import (
     DEADLOCK,
@@ -125,9 +128,12 @@ class Exploration(Expansion):
     def run(self) -> Result:
         violation = None
         try:
+            self.budget.call(partial(enumerate_initial_states, self.system, self.budget, self.on_progress))
             level, next_level, done = self.budget.call(self._resume if self.store.saved else self._begin)
         except LimitReached as error:
             return not_started(str(error), ENGINE)
+        except KeyboardInterrupt:
+            return evolve(not_started("the search was interrupted", ENGINE), interrupted=True)
         try:
             if self.monitor.violated:
                 violation = self.inspector.violation_of(self.system, ())
@@ -176,7 +182,27 @@ class Exploration(Expansion):
         # If the initial state is symmetric, every renaming of a reachable state is reachable.
         self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(first)
         self.monitor.check_initial(first)
+        if self.system.kinds and self.system.kinds[0].prepare and not self.limits.reached(1, 0):
+            self._tabulate_starts(block[offset, : len(first.locals)])
         return level, self._level(width), 0
+
+    def _tabulate_starts(self, placeholder: Array) -> None:
+        """Memoize the reactions that lead to the initial states, in batches.
+
+        The kernels would request them too, but scan all initial states for each batch, with Ctrl-C deferred.
+        """
+
+        def memoize(actions: range, part: int) -> None:
+            program = self.tables.program
+            events = program.parts[program.actions[actions.start : actions.stop, FIRST] + part, PART_EVENT]
+            self._memoize(np.stack([np.full(len(events), placeholder[part], np.int64), events], axis=1))
+
+        memoize(range(1), 0)
+        starts = self.tables.starts
+        for part in range(len(placeholder)):
+            for done in range(0, len(starts), MAX_MISSES):
+                self.on_progress(Progress(len(starts), 0, 0, len(starts) - done, monotonic() - self.started))
+                memoize(starts[done : done + MAX_MISSES], part)
 
     def _resume(self) -> tuple[Level, Level, int]:
         """Like `_begin`, but restored from the checkpoint."""

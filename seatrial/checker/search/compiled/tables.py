@@ -137,6 +137,9 @@ class Tables:
         self._arrays["branches"].append(0)
         self._branch_ids: dict[Action, int] = {}
         self._branch_offsets: dict[tuple[Action, ...], int] = {}
+        self._start_offset = 0
+        self.starts = range(0)
+        """The ids of the actions that choose an initial state, once the placeholder has reacted."""
         self._priorities = {kind.name: _priority(kind) for kind in system.kinds}
         self._message_kinds: list[tuple[MessageAction, int]] = []  # action factory and priority
         self._kinds = self._compile_kinds()
@@ -235,7 +238,7 @@ class Tables:
         )
         arrays = [*map(self._used, names), program.kinds, np.array(self.sorted_message_ids, np.int64)]
         arrays += [self._used("actions")[:, [FIRST, LAST, CONSUMED, PRIORITY]], self._used("parts")[:, :2]]
-        if self._branch_ids:
+        if self._branch_ids or self.starts:
             arrays += map(self._used, ("branching", "branches"))
         for view in self._used("views").T:  # digest the partition of local states, not the hashes
             _, first, inverse = np.unique(view, return_index=True, return_inverse=True)
@@ -311,6 +314,8 @@ class Tables:
 
     def _intern_branches(self, actions: tuple[Action, ...]) -> int:
         """Return the offset of a list of actions in `branches`."""
+        if actions and actions[0].starts:
+            return self._start_offset or self._intern_starts(actions)
         if actions not in self._branch_offsets:
             check_candidates(len(actions))
             self._branch_offsets[actions] = self._arrays["branches"].append(len(actions))
@@ -319,6 +324,14 @@ class Tables:
                     self._branch_ids[action] = self._add_action(action, self._priorities[action.kind])
                 self._arrays["branches"].append(self._branch_ids[action])
         return self._branch_offsets[actions]
+
+    def _intern_starts(self, actions: tuple[Action, ...]) -> int:
+        """Like `_intern_branches`, for the only list that chooses an initial state. It may be very long."""
+        self._start_offset = self._arrays["branches"].append(len(actions))
+        self.starts = range(len(self.actions), len(self.actions) + len(actions))
+        for action in actions:
+            self._arrays["branches"].append(self._add_action(action, 0))
+        return self._start_offset
 
     def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if not self.system.trusts_symmetry:
@@ -543,7 +556,8 @@ class Tables:
             map_keys=self._map.keys,
             map_values=self._map.values,
             rank=self._ranks,
-            max_branches=MAX_CANDIDATES if self._branch_ids else 0,
+            max_branches=max(MAX_CANDIDATES * bool(self._branch_ids), len(self.starts)),
+            start_branches=self._start_offset,
             processes=len(self.system.processes),
             bag=network.bag,
             capacity=-1 if network.capacity is None else network.capacity,

@@ -1,7 +1,7 @@
 """Distributed breadth-first search: a `coordinator` drives several `node` processes over a `transport`.
 
 Each node holds a contiguous range of the current level and one hash partition of the visited set. It sends
-each successor's fingerprint to the owning node, with the step key ``row << 16 | action index``. The owner
+each successor's fingerprint to the owning node, with the step key ``row << 24 | action index``. The owner
 keeps the smallest key for each new fingerprint, and the node that sent that key builds the state. The next
 level is therefore in contiguous ranges again, and in the order of a single-process search, so the trace is
 the same. Rows move only for load balancing.

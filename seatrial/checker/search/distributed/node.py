@@ -145,6 +145,7 @@ class SearchNode(SyncedExpansion):
         self.tables.hasher.add_aliases(aliases)
         self.tables.row_of(self.system.initial())
         self.compare(digest)
+        self.predecessors.has_root = False
         if isinstance(self.store, DiskStore) and self.store.saved:
             self._newest = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
 

@@ -79,6 +79,12 @@ class Model {
     return { action: number, locals, messages, exceeds, sent };
   }
 
+  // The sender of a message that an action sent, or -1. An anonymous message comes from the acting process.
+  senderOf(message, action) {
+    const [source] = this.messages[message];
+    return source >= 0 ? source : this.actions[action]?.of ?? -1;
+  }
+
   // Whether the step that led to a node of a run visibly changed a process.
   hasChanged(process, { parent, state, action }) {
     return Boolean(parent) && parent.state.locals[process] !== state.locals[process] && this.actions[action].bookkeeper !== process;

@@ -12,7 +12,8 @@ const animateMessages = (model, number) => {
   const box = old?.getBoundingClientRect();
   return () => {
     messageElements().filter((item) => !before.has(item.dataset.message)).forEach((item) => {
-      const from = cardBounds(model.messages[item.dataset.message][0]);
+      const sender = model.senderOf(item.dataset.message, number);
+      const from = sender >= 0 && cardBounds(sender);
       if (from) animate(item, offset(item.getBoundingClientRect(), from), origin);
     });
     const to = box && delivery === "received" && cardBounds(model.messages[message][1]);

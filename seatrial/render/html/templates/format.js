@@ -19,6 +19,7 @@ const createFormatter = (phrases, texts) => {
     const { description, message, fate: delivery } = model.actions[number];
     if (message === undefined) return textAt(description);
     const [from, to, label] = model.messages[message];
+    if (from < 0) return textAt(description); // an anonymous message
     const [source, destination] = [processName(model, from), processName(model, to)];
     if (delivery === "received") return gettext("{} receives “{}” from {}", destination, textAt(label), source);
     if (delivery === "lost") return gettext("“{}” from {} to {} is lost", textAt(label), source, destination);

@@ -157,7 +157,8 @@
     const changed = current.state.locals.map((_, index) => index)
       .filter((index) => model.hasChanged(index, current) && !model.processes[index][1])
       .map((index) => `${processName(model, index)}: ${textAt(model.figures[current.state.locals[index]].summary)}`);
-    const sent = current.sent.map((item) => gettext("{} sends “{}”", processName(model, model.messages[item][0]), textAt(model.messages[item][2])));
+    const sent = current.sent.filter((item) => model.senderOf(item, current.action) >= 0)
+      .map((item) => gettext("{} sends “{}”", processName(model, model.senderOf(item, current.action)), textAt(model.messages[item][2])));
     return [
       createElement("h2", {}, formatter.capitalize(describeAction(model, current.action))),
       createElement("p", {}, [...changed, ...new Set(sent)].join("; ") || formatter.describePartition(model, current.state) || gettext("No process changes.")),

@@ -32,7 +32,8 @@ const createStage = (formatter, act) => {
     const [from, to, label, epoch] = model.messages[message];
     const copies = current.state.messages.filter((item) => item === message).length;
     const isAlone = model.processes.filter(([, , cardIndex]) => cardIndex === model.processes[to][2]).length === 1;
-    const route = isAlone ? `${processName(model, from)} →` : `${processName(model, from)} → ${processName(model, to)}:`;
+    const arrow = from < 0 ? "→" : `${processName(model, from)} →`;
+    const route = isAlone ? arrow : `${arrow} ${processName(model, to)}:`;
     const text = `${route} ${textAt(label)}${copies > 1 ? ` (${copies})` : ""}`;
     const matching = steps.filter((step) => model.actions[step.action].message === message);
     const outcome = (step) => model.actions[step.action].fate;

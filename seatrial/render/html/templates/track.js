@@ -10,7 +10,8 @@ const createTimeline = ({ gettext, textAt, describeAction }, jump) => {
     const [width, height] = [path.length * COLUMN, HEAD + gap * lanes.length - 0.4];
     const x = (at) => (at + 0.5) * COLUMN;
     const y = (card) => HEAD + gap * lanes.indexOf(card);
-    const endpoints = (message) => model.messages[message].slice(0, 2).map((process) => model.processes[process][2]);
+    const endpoints = (message, before) => [model.senderOf(message, path[sentAt(message, before)]?.action), model.messages[message][1]]
+      .map((process) => model.processes[process]?.[2]);
     const isDrawn = (ends) => ends.every((card) => lanes.includes(card));
     const sentAt = (message, before) => path.findLastIndex((item, at) => at < before && item.sent?.includes(message));
     const network = new Network(model);
@@ -39,7 +40,7 @@ const createTimeline = ({ gettext, textAt, describeAction }, jump) => {
     path.forEach((item, at) => {
       if (!item.parent) return;
       const { message, fate: delivery, at: card } = model.actions[item.action];
-      const ends = message === undefined ? [] : endpoints(message);
+      const ends = message === undefined ? [] : endpoints(message, at);
       if (message !== undefined && isDrawn(ends)) {
         const [from, to] = ends.map(y);
         const start = Math.max(sentAt(message, at), 0);
@@ -55,7 +56,7 @@ const createTimeline = ({ gettext, textAt, describeAction }, jump) => {
         .forEach((lane) => parts.push(crashes(lane) ? createCross(x(at), y(lane), 0.35) : createShape("circle", { class: item.deviation ? "wrong" : "dot", cx: x(at), cy: y(lane), r: 0.28 })));
     });
     [...new Set(path[now].state.messages)].forEach((message) => {
-      const ends = endpoints(message);
+      const ends = endpoints(message, now + 1);
       const start = sentAt(message, now + 1);
       if (start >= 0 && isDrawn(ends)) parts.push(line("flight still", x(start), y(ends[0]), x(now) + 1.4, y(ends[0]) + (y(ends[1]) - y(ends[0])) * 0.7));
     });

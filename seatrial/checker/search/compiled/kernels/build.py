@@ -22,6 +22,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     PROCESS,
     RESULT_SIZE,
     SINGLE,
+    STORED_ORDINAL_BITS,
 )
 from seatrial.checker.search.compiled.kernels.steps import filter_sends, merge, try_action
 
@@ -45,7 +46,8 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, c
             return index
         key, action_id = steps.keys[chosen[index]], steps.action_ids[chosen[index]]
         r, removed = key >> ORDINAL_BITS, p.actions[action_id, CONSUMED]
-        parents[index], ordinals[index] = level_start + r, key & ORDINAL_MASK
+        parents[index] = level_start + r + ((key & ORDINAL_MASK) >> STORED_ORDINAL_BITS)
+        ordinals[index] = key & ((1 << STORED_ORDINAL_BITS) - 1)
         old, new, action = rows[r], into[index], p.actions[action_id]
         for j in range(p.processes):
             new[j] = old[j]

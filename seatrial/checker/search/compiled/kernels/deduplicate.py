@@ -21,7 +21,7 @@ class StepBuffer(NamedTuple):
     buckets: Any
     """uint16: the bucket of that state."""
     keys: Any
-    """int64: source row << 16 | index of the action among that row's candidate actions."""
+    """int64: source row << ORDINAL_BITS | index of the action among that row's candidate actions."""
     action_ids: Any
     """int32."""
 

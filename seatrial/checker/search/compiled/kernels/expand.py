@@ -37,7 +37,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     MESSAGE_DELTA,
     ONE,
     ORDINAL_BITS,
-    ORDINAL_MASK,
     PART_COLUMN,
     PART_PROCESS,
     PLAIN,
@@ -57,6 +56,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     SECONDARY_DELTA,
     SENDS,
     SINGLE,
+    STORED_ORDINAL_BITS,
     UNKNOWN,
     UNTAKEN,
     URGENT,
@@ -244,7 +244,7 @@ def _take_branches(p, rows, r, in_flight, base, found, flags, work, steps, watch
     ordinal, priorities = listed, 0
     for index in range(listed):
         offset, priorities = branches_of(p, rows, r, listed_action(p, rows, r, index), priorities)
-        if ordinal + p.branches[offset] > ORDINAL_MASK + 1:
+        if offset and offset != p.start_branches and ordinal + p.branches[offset] > 1 << STORED_ORDINAL_BITS:
             work.counters[TOO_MANY] = ordinal + p.branches[offset]
             return found, flags | RETRY
         for i in range(p.branches[offset]):

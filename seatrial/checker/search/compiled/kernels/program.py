@@ -35,9 +35,13 @@ BUCKETS = 4096
 BUCKET_SHIFT = np.uint64(20)
 """Bits 20 to 31 of a state's secondary hash select its bucket."""
 
-ORDINAL_BITS, ORDINAL_MASK = 16, 0xFFFF
+ORDINAL_BITS, ORDINAL_MASK = 24, 0xFFFFFF
 """A *step key* is ``source row << ORDINAL_BITS | ordinal``, where the ordinal is the action's index among the
 row's candidate actions."""
+
+STORED_ORDINAL_BITS = 16
+"""The bits of an ordinal that are stored for each state. Only the choice of an initial state may need more.
+Its source is row 0, so the index of the parent holds the rest."""
 
 # Columns of `Program.kinds`, `parts`, `outcomes` and `deltas`, which `Program` describes.
 KIND_COLUMN, KIND_FIRST, KIND_LAST, KIND_PRIORITY = range(4)
@@ -151,6 +155,8 @@ class Program(NamedTuple):
     """uint64 [locals, views]: hash of the projection that each group of global properties reads."""
     max_branches: int
     """An upper bound on the branches in one state."""
+    start_branches: int
+    """The offset in `branches` of the actions that choose an initial state, or 0."""
     processes: int
     bag: bool
     capacity: int

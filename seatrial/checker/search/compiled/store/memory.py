@@ -1,7 +1,7 @@
 """The state store interface and its in-memory implementation.
 
 The search expands a batch of rows and submits the successors. The store deduplicates them, and the search
-builds the rows of the new ones. Steps are identified by keys, ``row << 16 | action index``, whose order is
+builds the rows of the new ones. Steps are identified by keys, ``row << 24 | action index``, whose order is
 the discovery order however they were submitted. The in-memory store deduplicates immediately. Others may
 defer that until the end of the level.
 """
