@@ -150,11 +150,15 @@ class System:
             "crashes": crashes, "stops": stops, "losses": losses, "duplicates": duplicates, "cuts": cuts,
             "partitions": partitions,
         }  # fmt: skip
-        switches = {"ordered": ordered, "merge_messages": merge_messages, "fair_loss": fair_loss}
-        _check_options(budgets, switches | {"anonymous_messages": anonymous_messages}, limits)
-        self.anonymous_messages = bool(anonymous_messages)
+        switches = {
+            "ordered": ordered, "merge_messages": merge_messages, "anonymous_messages": anonymous_messages,
+            "fair_loss": fair_loss,
+        }  # fmt: skip
+        _check_options(budgets, switches, limits)
         self.limits = dict(limits or {})
-        self.ordered, self.merge_messages, self.fair_loss = map(bool, switches.values())
+        self.ordered, self.merge_messages, self.anonymous_messages, self.fair_loss = map(
+            bool, switches.values()
+        )
         self.records_messages = self.ordered
         """Whether each state has its process's messages in flight; see `seatrial.objects.links`."""
         self.sequence_modulus = 0
@@ -554,6 +558,6 @@ def _check_options(faults: Mapping[str, object], switches: Mapping[str, object],
     for option in ("ordered", "cuts", "partitions") if switches["anonymous_messages"] else ():
         if {**faults, **switches}[option]:
             raise WrongUsage(
-                f"{option} needs the sender of each message, but anonymous_messages leaves it out; remove one "
-                "of the two options"
+                f"{option} needs the sender of each message, but anonymous_messages leaves it out; remove "
+                "one of the two options"
             )

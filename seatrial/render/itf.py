@@ -5,12 +5,14 @@ Each process is a variable, and so is the network. There is no timestamp, so the
 
 from collections import Counter
 from collections.abc import Sequence
+from itertools import compress
 from typing import Any
 
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description
+from seatrial.objects.system import MAILBOX
 from seatrial.render import phrases
 from seatrial.render.itf_values import Encoder, has_duplicates
 
@@ -21,13 +23,14 @@ ACTION = "mbt::actionTaken"
 def trace_itf(replayed: Replay) -> Json:
     """Return a replayed trace as an ITF object."""
     trace, system = replayed.trace, replayed.system
-    variables, description = _variables(system.processes), replayed.scenario.description
+    shown = [process != MAILBOX for process in system.processes]  # it only repeats the messages
+    variables, description = _variables([*compress(system.processes, shown)]), replayed.scenario.description
     states, global_state = [], system.initial()
     for index, action in enumerate([None, *replayed.run]):
         if action is not None:
             global_state = system.step(global_state, action)[0]  # type: ignore[index]  # it was replayed
         values = [
-            *(_encode(local, description) for local in global_state.locals),
+            *(_encode(local, description) for local in compress(global_state.locals, shown)),
             _bag(global_state.messages, description),
         ]
         meta: dict[str, Json] = {"index": index}

@@ -66,7 +66,7 @@ def _events(moments: Sequence[Moment], flights: Sequence[Flight]) -> Iterator[st
             clock = _merged(clocks.get(process, {}), before)
             arrived = moment.received or moment.read
             flight = None if arrived is None else by_id[arrived]
-            if flight is not None and flight.destination == process and flight.sender is not None:
+            if flight is not None and flight.destination == process and flight.sent_after:
                 clock = _merged(clock, sent[flight.sender, flight.sent_after])
             clock = {**clock, process: clock.get(process, 0) + 1}
             clocks[process] = before = sent[process, moment.number] = clock

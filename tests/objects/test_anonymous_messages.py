@@ -7,9 +7,12 @@ from itertools import product
 import pytest
 
 from seatrial import InFlight, Process, Shared, System, WrongUsage, choose, initially, require, scenario, will
+from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.trace.replay import replay_in
+from seatrial.render.formats import render_in_format
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
@@ -198,3 +201,17 @@ def test_messages_can_be_compared_and_printed():
 def test_options_that_need_the_sender_are_refused(option):
     with pytest.raises(WrongUsage, match=f"{option} needs the sender .* remove one"):
         System(box=Box(), anonymous_messages=True, **{option: 1})
+
+
+@pytest.mark.parametrize("voter", [EarlyVoter, LoyalVoter])
+def test_exports_show_only_real_processes(voter):
+    model = election(voter)
+
+    @model.always
+    def few(box, messages: list[InFlight]):
+        return box.got < 2 or not messages
+
+    case = make_case(model, {})
+    replayed = replay_in(case.scenario, case.system, check(model, engine=Engine("reference")).trace)
+    assert "box gets put(" in render_in_format(replayed, "shiviz")
+    assert '"in flight"' not in render_in_format(replayed, "itf")

@@ -76,7 +76,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
             else:
                 witnesses.setdefault(observation.prop.name, observation.message)
 
-    def explore() -> None:
+    def explore() -> None:  # noqa: C901
         nonlocal depth, stopped_by
         enumerate_initial_states(system, budget, on_progress)
         initial = normalize(system.initial())

@@ -57,7 +57,7 @@ class _Senders:
             self._copies[message].append(None)
 
     def follow(self, before: GlobalState, action: Action, after: GlobalState) -> ProcessId | None:
-        """Record a step. Return the sender of its message, if that is anonymous and an earlier step sent it."""
+        """Record a step. Return the sender of its message, if that is anonymous and a step sent it."""
         sender = None
         if action.message is not None and (copies := self._copies.get(action.message)):
             sender = copies.pop(0) if action.consumes else copies[0]
