@@ -272,7 +272,8 @@ class Exploration(Expansion):
 
     def _advance(self, level: Level, next_level: Level, done: int) -> None:
         """Expand a level from row `done` on, stopping early if a limit is reached."""
-        is_deduplicated = True
+        is_deduplicated, is_start = True, self.depth == 0 and self.system.start_kind is not None
+        check_queued = partial(self.monitor.check_queued, self.pool.workers)
         for first, _, used in level.blocks(done):
             begin = max(0, done - first)
             while begin < used:
@@ -294,7 +295,10 @@ class Exploration(Expansion):
                     if is_deduplicated:
                         self._build(level, next_level, first)
                     self._add_statistics(first)
-                    self._call_model(partial(self.monitor.check_queued, self.pool.workers))
+                    if not is_start:
+                        self._call_model(check_queued)
+                if is_start:  # one batch has all initial states, which may be too many to keep Ctrl-C waiting
+                    self._call_model(check_queued)
                 elapsed = clock.now() - started
                 self._rows_per_second = (end - begin) / elapsed if elapsed > 0 else inf
                 begin = end
