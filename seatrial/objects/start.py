@@ -176,7 +176,7 @@ class _Starts:
         """Compute the branches, and yield after each. An interrupted enumeration leaves no partial result."""
         if self._branches:
             return
-        base, by_event, branches = self.action, {}, []
+        base, by_event, branches = self.action, {}, list[Action]()
         for initial in self.initial_states():
             if len(branches) == MAX_OUTCOMES:
                 raise WrongUsage(

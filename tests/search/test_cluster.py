@@ -112,6 +112,14 @@ def test_matches_single_process_after_two_node_failures(
     assert expected == comparable(distributed_search(Problem(system, properties), losses=[40, 90]))
 
 
+@pytest.mark.slow
+def test_matches_single_process_with_several_initial_states() -> None:
+    case = make_case("systems.registers:register", {"clients": 1}, "systems.registers:Stale")
+    expected = compiled.search(case.system, case.checked)
+    assert expected.violation is not None
+    assert comparable(expected) == comparable(distributed_search(Problem(case.system, case.checked)))
+
+
 def test_matches_single_process_with_symmetry() -> None:
     system, properties = build_from_catalogue("raft", "vote-twice")
     expected = comparable(compiled.search(system, properties, symmetric=True))

@@ -270,7 +270,7 @@ class Exploration(Expansion):
                 self._save_checkpoint(level, next_level, done)
         return self.stopped_by is not None
 
-    def _advance(self, level: Level, next_level: Level, done: int) -> None:
+    def _advance(self, level: Level, next_level: Level, done: int) -> None:  # noqa: C901
         """Expand a level from row `done` on, stopping early if a limit is reached."""
         is_deduplicated, is_start = True, self.depth == 0 and self.system.start_kind is not None
         check_queued = partial(self.monitor.check_queued, self.pool.workers)
