@@ -8,7 +8,7 @@ from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Refusal
-from seatrial.core.process import UNDECIDED, Event, Local, Outcome, ProcessId, Query, Receive
+from seatrial.core.process import ANONYMOUS, UNDECIDED, Event, Local, Message, Outcome, ProcessId, Query, Receive
 from seatrial.core.system import Action, Branching
 from seatrial.objects.attempt import DetourError
 from seatrial.objects.determinism import prove
@@ -199,7 +199,9 @@ class Reactions:
     def outcome(self, effect: StepEffect, links: Any) -> Outcome:
         """Return the outcome of a step, in which its messages are added to the sender's `links`."""
         system, states, sends = self._system, effect.states, effect.sends
-        if sends and system.records_messages:
+        if system.anonymous_messages:
+            sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
+        elif sends and system.records_messages:
             links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
         elif system.sequence_modulus:
             links, sends = number_messages(links, sends, system.sequence_modulus)
