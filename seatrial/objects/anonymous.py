@@ -11,7 +11,17 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.core.network import Messages
-from seatrial.core.process import Event, Local, Outcome, ProcessId, React
+from seatrial.core.process import (
+    UNDECIDED,
+    Event,
+    Local,
+    Outcome,
+    ProcessId,
+    Query,
+    React,
+    batches_of,
+    with_batches,
+)
 from seatrial.objects.events import Dequeue, Drop
 from seatrial.objects.links import Links, dequeue, enqueue
 from seatrial.objects.system import State, with_links
@@ -51,10 +61,7 @@ def with_mailbox(react: React, *, merges: bool) -> React:
         if type(event) is Post:
             event, sends = event.event, event.sends
         if type(local) is not Mailbox:
-            outcome = react(process, local, event)
-            if outcome is None or not (sends := sends or outcome.sends):
-                return outcome
-            return Outcome(outcome.local, outcome.sends, Post(outcome.passes, sends))
+            return _posting(react(process, local, event), sends)
         if isinstance(event, Dequeue | Drop):
             removal = event if isinstance(event, Dequeue) else Dequeue(event.message)
             links = dequeue(local.links_, removal, ordered=False)
@@ -63,7 +70,22 @@ def with_mailbox(react: React, *, merges: bool) -> React:
             Mailbox(enqueue(local.links_, sends, ordered=False, merges=merges)) if sends else local
         )
 
-    return extended
+    def extended_all(queries: Sequence[Query]) -> list[Any]:
+        plain = [
+            (name, local, event.event if type(event) is Post else event) for name, local, event in queries
+        ]
+        sends = [event.sends if type(event) is Post else () for _, _, event in queries]
+        return [*map(_posting, react_all(plain), sends)] if react_all else [UNDECIDED] * len(queries)
+
+    react_all = batches_of(react)
+    return with_batches(extended, extended_all)
+
+
+def _posting(outcome: Any, sends: Messages) -> Any:
+    """Pass on the messages of a part, or those of an earlier one."""
+    if outcome is None or outcome is UNDECIDED or not (sends := sends or outcome.sends):
+        return outcome
+    return Outcome(outcome.local, outcome.sends, Post(outcome.passes, sends))
 
 
 def reading_mailbox(function: Callable[..., Any]) -> Callable[..., Any]:

@@ -33,8 +33,8 @@ class Attempt:
     plan: Plan = ()
     choices: tuple[tuple[int, str], ...] = ()
     """The number of alternatives and the source location of each choice point so far."""
-    unordered: frozenset[Hashable] | None = None
-    """The field and keys of the dicts that are known to be filled in set order. None until orders disagree."""
+    unordered: frozenset[Hashable] = frozenset()
+    """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
     """The field and keys of each dict that was frozen after a choice point."""
     external_ids: Set[int] = frozenset()

@@ -88,6 +88,10 @@ class Binding:
                 names.append(MESSAGES)
         return tuple(dict.fromkeys(names))
 
+    @cached_property
+    def has_messages(self) -> bool:
+        return self.names != self.processes
+
     def fill(self, objects: Mapping[Any, Any]) -> tuple[list[Any], dict[str, Any]]:
         """Return the positional and keyword arguments, given the live objects by name."""
         values = [(name, _value(argument, objects)) for name, argument in self.arguments.items()]

@@ -5,11 +5,12 @@ instances, and a step leaves most of their parts as they were. So each distinct 
 `Cell`, which is found by the cells of its parts, and which has a function that builds a copy. Values with the
 same cell have the same snapshot, so that is taken only once.
 
-Anything else raises `NoCellError`, and the caller uses snapshots instead.
+Any other object gets a cell by its snapshot, and is thawed for each copy. Cells do not record aliases, so a state
+that has any raises `NoCellError`, and the caller uses a `Freezer` for all of it.
 """
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from enum import Enum
 from functools import cached_property, partial
 from itertools import chain
@@ -23,7 +24,8 @@ from seatrial.objects.process import Participant, name_of
 from seatrial.objects.reducers import REDUCERS
 from seatrial.objects.scope import Scope
 from seatrial.objects.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
-from seatrial.objects.snapshot import PLAIN, Thawer
+from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
+from seatrial.objects.values import Dict, Tuple, Unordered
 
 MAX_CELLS = 1 << 19
 """The number of cells, of about 500 bytes each, at which all are forgotten."""
@@ -41,10 +43,12 @@ class NoCellError(Exception):
 class Cell:
     """A distinct value. If `build` is None, the value is immutable and all copies are `value` itself."""
 
-    __slots__ = ("build", "snapshot", "value")
+    __slots__ = ("build", "key", "snapshot", "value")
 
     def __init__(self, build: Build | None, value: Any = None) -> None:
         self.build, self.value = build, value
+        self.key: tuple[Any, ...] = (None,)
+        """The function that created the cell, and its arguments."""
         self.snapshot: Any = None
 
 
@@ -69,16 +73,17 @@ class Cells:
     """
 
     def __init__(self, scope: Scope, *, shares: bool) -> None:
-        self._constants, self._shares = scope.constants, shares
+        self._constant_ids, self._shares = scope.constants.keys(), shares
         self.named: Mapping[str, Any] = {}
         """The object that a copy holds in place of each process."""
-        self.mutable_ids: list[int] = []
-        """Receives the id of each mutable object that is recognized. Cells do not record aliases."""
+        self._mutable_ids: list[int] = []
+        self._freezer: Freezer | None = None
         self.recognize = _Table(self._recognizer)
         """By type, the function that returns the cell of a value."""
-        self._cells = _Table(lambda key: key[0](*key[1:]))  # a key is a function and its arguments
+        self._cells = _Table(_create)
         self._shared: dict[int, Cell] = {}  # by the id of the value
-        self._by_snapshot: dict[int, tuple[Cell | None, Any]] = {}  # the snapshot keeps its id in use
+        self._by_snapshot: dict[int, tuple[Cell, Any]] = {}  # the snapshot keeps its id in use
+        self._tuple = partial(self._immutable, tuple)
         self._booleans = {False: Cell(None, value=False), True: Cell(None, value=True)}
 
     def trim(self) -> bool:
@@ -93,26 +98,68 @@ class Cells:
         recognize = self.recognize
         return [value if type(value) in PLAIN else recognize[type(value)](value) for value in values]
 
-    def of_snapshot(self, snapshot: Any) -> Cell | None:
-        """Return the cell of a snapshot that is not plain and has no aliases, or None if it has none."""
+    def begin(self) -> None:
+        """Start to recognize the values of one step."""
+        self._mutable_ids.clear()
+        self._freezer = None
+
+    def end(self, external_ids: Set[int]) -> None:
+        """Raise NoCellError if an object recognized since `begin` has an alias, or also exists outside."""
+        ids = self._mutable_ids
+        if self._freezer is not None:
+            if self._freezer.has_aliases:
+                raise NoCellError
+            ids += self._freezer.identities()
+        if ids and not (
+            len({*ids}) == len(ids) and external_ids.isdisjoint(ids) and self._constant_ids.isdisjoint(ids)
+        ):
+            raise NoCellError
+
+    def of_snapshot(self, snapshot: Any) -> Cell:
+        """Return the cell of a snapshot that is not plain and has no aliases."""
         if id(snapshot) not in self._by_snapshot:
-            value = Thawer(self.named.__getitem__).thaw(snapshot)
-            try:
-                self.remember(self.recognize[type(value)](value), snapshot)
-            except (NoCellError, RecursionError):
-                self._by_snapshot[id(snapshot)] = None, snapshot
+            value = self._thaw(snapshot)
+            self.begin()
+            cell = self.recognize[type(value)](value)
+            self._by_snapshot[id(snapshot)] = cell, snapshot
+            if cell.snapshot is None:
+                cell.snapshot = snapshot
         return self._by_snapshot[id(snapshot)][0]
 
-    def remember(self, cell: Cell, snapshot: Any) -> None:
-        """Record the snapshot of a cell."""
-        self._by_snapshot[id(snapshot)] = cell, snapshot
-        if cell.snapshot is None:
-            cell.snapshot = snapshot
+    def snapshot_of(self, part: Part) -> Any:
+        """Return the snapshot of a part. Those of lists, tuples and dicts share the snapshots of their items."""
+        if type(part) is not Cell:
+            return part
+        if part.snapshot is None:
+            make, *parts = part.key
+            if make is _list or make is self._tuple:
+                items = tuple(map(self.snapshot_of, parts))
+                part.snapshot = items if make is _list else Tuple(items)
+            elif make is _plain_dict or make is _unordered_dict:
+                pairs = _pairs(parts[1:]) if make is _plain_dict else _sorted_pairs(parts[0])
+                frozen = tuple([(self.snapshot_of(key), self.snapshot_of(item)) for key, item in pairs])
+                part.snapshot = Dict(frozen) if make is _plain_dict else Unordered(frozen)
+            else:
+                part.snapshot = Freezer().freeze(_copy_of(part))
+            self._by_snapshot[id(part.snapshot)] = part, part.snapshot
+        return part.snapshot
+
+    def _thaw(self, snapshot: Any) -> Any:
+        return Thawer(self.named.__getitem__).thaw(snapshot)
+
+    def _other(self, value: Any) -> Cell:
+        """Recognize any value, by its snapshot."""
+        self._freezer = self._freezer or Freezer()
+        snapshot = self._freezer.freeze(value)
+        return self._cells[Cells._opaque, self, snapshot]  # type: ignore[no-any-return]
+
+    def _opaque(self, snapshot: Any) -> Cell:
+        return Cell(partial(self._thaw, snapshot))
 
     # Recognizing values. These run for every part of every successor, so each is a closure over what it uses.
 
     def _recognizer(self, cls: Any) -> Callable[[Any], Cell]:  # noqa: C901, PLR0911  # one case per type
-        cells, note, parts = self._cells, self.mutable_ids.append, self.parts
+        cells, parts = self._cells, self.parts
         if cls is bool:
             return self._booleans.__getitem__
         if cls in {list, deque}:
@@ -122,11 +169,15 @@ class Cells:
         if cls in {dict, UnorderedDict, defaultdict, Counter}:
             return self._dict_recognizer(cls)
         if cls is tuple or (issubclass(cls, tuple) and hasattr(cls, "_fields") and not cls.__dictoffset__):
-            make = partial(self._immutable, tuple if cls is tuple else partial(tuple.__new__, cls))
+            make = self._tuple if cls is tuple else partial(self._immutable, partial(tuple.__new__, cls))
             return self._if_not_shared(lambda value: cells[make, *parts(tuple.__iter__(value))])
-        if cls in {frozenset, FrozenStateSet}:
-            make = partial(self._of_members, partial(self._immutable, FrozenStateSet))
-            return self._if_not_shared(lambda value: cells[make, self._members(frozenset.__iter__(value))])
+        if cls is FrozenStateSet:
+            return self.recognize[frozenset]  # type: ignore[no-any-return]
+        if cls is frozenset:
+            make = self._frozenset
+            return self._if_not_shared(
+                lambda value: cells[make, frozenset(self._immutable_parts(frozenset.__iter__(value)))]
+            )
         if cls is FrozenSetMirror:
             return lambda value: self.recognize[frozenset](value.source_)  # type: ignore[no-any-return]
         if cls in _SCALARS:
@@ -138,26 +189,36 @@ class Cells:
             return self._constant
         layout = layout_of(cls)
         if layout.native is not object or layout.is_library or cls in REDUCERS or _has_magic(cls):
-            return _refuse
-        make = partial(self._instance, cls, layout)
-        if layout.is_frozen:
-            return self._if_not_shared(
-                lambda value: cells[make, *parts(chain(*layout.attributes(value).items()))]
-            )
+            return self._other
+        return self._instance_recognizer(cls, layout)
+
+    def _instance_recognizer(self, cls: type, layout: Layout) -> Callable[[Any], Cell]:
+        cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
+        make, is_mutable, is_simple = (
+            partial(self._instance, cls, layout),
+            not layout.is_frozen,
+            not layout.slots,
+        )
 
         def of_instance(value: Any) -> Cell:
-            note(id(value))
-            if layout.has_dict:
-                namespace = object.__getattribute__(value, "__dict__")
-                note(id(namespace))
-                if type(namespace) is not dict:
-                    raise NoCellError
-            return cells[make, *parts(chain(*layout.attributes(value).items()))]  # type: ignore[no-any-return]
+            attributes = object.__getattribute__(value, "__dict__") if layout.has_dict else {}
+            if type(attributes) is not dict:
+                raise NoCellError
+            if is_mutable:
+                note(id(value))
+                if layout.has_dict:
+                    note(id(attributes))
+            if not is_simple or "__orig_class__" in attributes:
+                attributes = layout.attributes(value)
+            key = [make, *attributes]
+            for item in attributes.values():
+                key.append(item if type(item) in PLAIN else recognize[type(item)](item))  # noqa: PERF401
+            return cells[tuple(key)]  # type: ignore[no-any-return]
 
-        return of_instance
+        return of_instance if is_mutable else self._if_not_shared(of_instance)
 
     def _list_recognizer(self, cls: type) -> Callable[[Any], Cell]:
-        cells, note, recognize = self._cells, self.mutable_ids.append, self.recognize
+        cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
 
         def of_list(value: Any) -> Cell:
             note(id(value))
@@ -169,7 +230,7 @@ class Cells:
         return of_list
 
     def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], Cell]:
-        cells, note, make = self._cells, self.mutable_ids.append, partial(self._of_members, _set)
+        cells, note = self._cells, self._mutable_ids.append
 
         def of_set(value: Any) -> Cell:
             if is_mirror:
@@ -177,23 +238,29 @@ class Cells:
             note(id(value))
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
-                members = self._members(members)
-            return cells[make, members]  # type: ignore[no-any-return]
+                members = frozenset(self._immutable_parts(members))
+            return cells[_set, members]  # type: ignore[no-any-return]
 
         return of_set
 
     def _dict_recognizer(self, cls: type) -> Callable[[Any], Cell]:
-        cells, ids, parts = self._cells, self.mutable_ids, self.parts
-        make = partial(self._unordered if cls is UnorderedDict else _dict, cls)
+        cells, ids, parts = self._cells, self._mutable_ids, self.parts
+        make = _plain_dict if cls is dict else partial(_dict, cls)
 
         def of_dict(value: Any) -> Cell:
             ids.append(id(value))
-            count, keys = len(ids), parts(dict.keys(value))
-            if len(ids) > count or (cls is Counter and vars(value)):
-                raise NoCellError
-            items = parts(dict.values(value))
+            keys = [*dict.keys(value)]
+            if not PLAIN.issuperset(map(type, keys)):
+                keys = self._immutable_parts(keys)
+            items = [*dict.values(value)]
+            if not PLAIN.issuperset(map(type, items)):
+                items = parts(items)
+            if cls is dict:
+                return cells[make, None, *keys, *items]  # type: ignore[no-any-return]
             if cls is UnorderedDict:
-                return cells[make, frozenset(zip(keys, items, strict=True))]  # type: ignore[no-any-return]
+                return cells[_unordered_dict, frozenset(zip(keys, items))]  # type: ignore[no-any-return]  # noqa: B905  # a keyword is slow
+            if cls is Counter and vars(value):
+                raise NoCellError
             factory = parts([value.default_factory])[0] if cls is defaultdict else None
             return cells[make, factory, *keys, *items]  # type: ignore[no-any-return]
 
@@ -201,18 +268,20 @@ class Cells:
 
     def _if_not_shared(self, recognize: Callable[[Any], Cell]) -> Callable[[Any], Cell]:
         """Wrap the recognizer of an immutable type, to skip the values that cells already hold."""
-        shared, constants = self._shared, self._constants
+        shared, constants = self._shared, self._constant_ids
 
         def of_immutable(value: Any) -> Cell:
-            return shared.get(id(value)) or (_refuse if id(value) in constants else recognize)(value)
+            return shared.get(id(value)) or (self._other if id(value) in constants else recognize)(value)
 
         return of_immutable
 
-    def _members(self, members: Iterable[Any]) -> frozenset[Part]:
-        count, parts = len(self.mutable_ids), self.parts(members)
-        if len(self.mutable_ids) > count or len(distinct := frozenset(parts)) < len(parts):
+    def _immutable_parts(self, values: Iterable[Any]) -> list[Part]:
+        """Return the parts of keys or members, which must be distinct and have no identity of their own."""
+        count, freezer, self._freezer = len(self._mutable_ids), self._freezer, None
+        parts, used, self._freezer = self.parts(values), self._freezer, freezer
+        if len(self._mutable_ids) > count or (used and used.identities()) or len({*parts}) < len(parts):
             raise NoCellError
-        return distinct
+        return parts
 
     def _process(self, process: Participant) -> Cell:
         try:
@@ -222,8 +291,8 @@ class Cells:
 
     def _constant(self, value: Any) -> Cell:
         if id(value) not in self._shared:
-            if not isinstance(value, Enum) and id(value) not in self._constants:
-                raise NoCellError
+            if not isinstance(value, Enum) and id(value) not in self._constant_ids:
+                return self._other(value)
             self._shared[id(value)] = Cell(None, value)
         return self._shared[id(value)]
 
@@ -242,13 +311,8 @@ class Cells:
         self._shared[id(cell.value)] = cell
         return cell
 
-    @staticmethod
-    def _of_members(make: Callable[..., Cell], members: frozenset[Part]) -> Cell:
-        return make(*sorted(members, key=_order))
-
-    @staticmethod
-    def _unordered(cls: type, pairs: frozenset[tuple[Part, Part]]) -> Cell:
-        return _dict(cls, None, *chain(*zip(*sorted(pairs, key=lambda pair: _order(pair[0])), strict=True)))
+    def _frozenset(self, members: frozenset[Part]) -> Cell:
+        return self._immutable(FrozenStateSet, *sorted(members, key=_order))
 
     def _instance(self, cls: type, layout: Layout, *items: Part) -> Cell:
         def finish(attributes: dict[str, Any]) -> Any:
@@ -260,7 +324,7 @@ class Cells:
                 object.__getattribute__(instance, "__dict__").update(attributes)
             return instance
 
-        names, parts = items[::2], items[1::2]
+        names, parts = items[: len(items) // 2], items[len(items) // 2 :]
         if not PLAIN.issuperset(map(type, names)):
             raise NoCellError
         build = _builder(finish, parts, names)
@@ -270,8 +334,10 @@ class Cells:
         return self._share(build, parts) if layout.is_frozen and not caches else Cell(build)
 
 
-def _refuse(_: object) -> Cell:
-    raise NoCellError
+def _create(key: tuple[Any, ...]) -> Cell:
+    cell: Cell = key[0](*key[1:])
+    cell.key = key
+    return cell
 
 
 def _has_magic(cls: type) -> bool:
@@ -342,17 +408,30 @@ def _deque(maxlen: int | None, *parts: Part) -> Cell:
     return Cell(_builder(partial(deque, maxlen=maxlen), parts))
 
 
-def _set(*parts: Part) -> Cell:
-    return Cell(_builder(StateSet, parts))
+def _set(members: frozenset[Part]) -> Cell:
+    return Cell(_builder(StateSet, sorted(members, key=_order)))
 
 
 def _dict(cls: Any, factory: Part, *parts: Part) -> Cell:
     """Return the cell of a mapping. `parts` are its keys, and then its values."""
     size = len(parts) // 2
-    finish = partial(defaultdict, _copy_of(factory)) if cls is defaultdict else cls
-    if not _is_shared(factory):
-        raise NoCellError
+    finish = (lambda items: defaultdict(_copy_of(factory), items)) if cls is defaultdict else cls
     if not all(map(_is_shared, parts[:size])):
         return Cell(_builder(lambda items: finish(dict(zip(items[:size], items[size:], strict=True))), parts))
     keys = [*map(_copy_of, parts[:size])]
     return Cell(_container(parts[size:], keys) if cls is dict else _builder(finish, parts[size:], keys))
+
+
+_plain_dict = partial(_dict, dict)
+
+
+def _unordered_dict(pairs: frozenset[tuple[Part, Part]]) -> Cell:
+    return _dict(UnorderedDict, None, *chain(*zip(*_sorted_pairs(pairs), strict=True)))
+
+
+def _pairs(parts: Sequence[Part]) -> Iterable[tuple[Part, Part]]:
+    return zip(parts[: len(parts) // 2], parts[len(parts) // 2 :], strict=True)
+
+
+def _sorted_pairs(pairs: Iterable[tuple[Part, Part]]) -> list[tuple[Part, Part]]:
+    return sorted(pairs, key=lambda pair: _order(pair[0]))

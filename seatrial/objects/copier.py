@@ -1,15 +1,11 @@
 """Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
 
-from collections.abc import Sequence, Set
 from typing import Any, NamedTuple
 
 from seatrial.objects.cells import Cell, Cells, NoCellError, Part
-from seatrial.objects.snapshot import PLAIN, Freezer
+from seatrial.objects.snapshot import PLAIN
 from seatrial.objects.system import State, System, get_fields, is_stopped
 from seatrial.objects.values import Unset
-
-PATIENCE = 64
-"""By how many failures may exceed successes before a process gives up cells. Trying costs an extra thaw."""
 
 MAX_IMAGES = 1 << 16
 """How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""
@@ -42,7 +38,6 @@ class Copier:
         }
         self._optional = system.optional[name]
         self._fixed = {*system.visible_fields(name), *system.wired[name]}
-        self._patience = PATIENCE
         self.images: dict[int, Image] = {}
         """By the id of the state."""
         self._successors: dict[tuple[Any, ...], State] = {}
@@ -57,15 +52,13 @@ class Copier:
         """Return the image of a state. Raises NoCellError if it has none."""
         if image := self.images.get(id(state)):
             return image
-        if state.has_aliases_ or state.borrowed_ or state.is_stopped_ or self._patience <= 0:
+        if state.has_aliases_ or state.borrowed_ or state.is_stopped_:
             raise NoCellError
-        of_snapshot, parts = self._cells.of_snapshot, []
-        for snapshot in (*state.snapshots_of_(), *self._wired):
-            parts.append(snapshot if type(snapshot) in PLAIN else of_snapshot(snapshot))
-            if parts[-1] is None and snapshot is not None:
-                self._patience -= 1
-                raise NoCellError
-        self._patience += 1
+        of_snapshot = self._cells.of_snapshot
+        parts = [
+            value if type(value) in PLAIN else of_snapshot(value)
+            for value in (*state.snapshots_of_(), *self._wired)
+        ]
         if len(self.images) >= MAX_IMAGES:
             self.images.clear()
         image = self.images[id(state)] = Image(state, parts, self._states.setdefault(state, state))
@@ -93,15 +86,8 @@ class Copier:
             if part != parts[index]:
                 if name in self._fixed:
                     raise NoCellError
-                if type(part) is Cell and part.snapshot is None:
-                    self._take_snapshot(part, name)
                 changes.append((index, part))
         return changes
-
-    def _take_snapshot(self, cell: Cell, name: str) -> None:
-        """Freeze a copy, since the value in the process may have aliases, which a cell does not record."""
-        value = cell.build() if cell.build else cell.value
-        self._cells.remember(cell, Freezer().freeze(value, f"{self._name}.{name}"))
 
     def successor(self, image: Image, changes: Changes) -> State:
         """Return a state with some changes: that of the image itself, if they are equal."""
@@ -111,7 +97,7 @@ class Copier:
             parts[index] = part
         state = self._successors.get(key := (before.links_, *parts))
         if state is None:
-            snapshots = [part.snapshot if type(part) is Cell else part for part in parts[: self._size]]
+            snapshots = map(self._cells.snapshot_of, parts[: self._size])
             state = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
             # Instances have different cells if their attributes were created in a different order.
             state = self._successors[key] = self._states.setdefault(state, state)
@@ -124,7 +110,6 @@ class Copiers:
     def __init__(self, system: System, *, shares: bool) -> None:
         self.cells = Cells(system.scope, shares=shares)
         self.of = {name: Copier(system, name, self.cells) for name in system.participants}
-        self._constants = system.scope.constants.keys()
         self.generation = 0
         """How often the cells were forgotten."""
 
@@ -134,30 +119,6 @@ class Copiers:
             self.generation += 1
             for copier in self.of.values():
                 copier.forget()
-
-    def check_private(self, external_ids: Set[int]) -> None:
-        """Raise NoCellError if an object recognized since the last call has an alias, or is not only state."""
-        ids = self.cells.mutable_ids
-        is_private = (
-            len({*ids}) == len(ids) and external_ids.isdisjoint(ids) and self._constants.isdisjoint(ids)
-        )
-        ids.clear()
-        if not is_private:
-            raise NoCellError
-
-    def successors(self, images: Sequence[Image], external_ids: Set[int]) -> tuple[State, ...] | None:
-        """Return the states of processes that were filled from images, or None if that needs snapshots."""
-        self.cells.mutable_ids.clear()
-        copiers = [self.of[image.state.place_] for image in images]
-        try:
-            changes = [
-                copier.changes(image.parts, copier.everything)
-                for copier, image in zip(copiers, images, strict=True)
-            ]
-            self.check_private(external_ids)
-        except (NoCellError, KeyError, RecursionError):
-            return None
-        return tuple(map(Copier.successor, copiers, images, changes))
 
 
 def copiers_of(system: System, *, shares: bool) -> Copiers:

@@ -2,25 +2,20 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable
 from functools import lru_cache, partial
-from inspect import unwrap
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, Plan, current, other_plans
-from seatrial.objects.origin import location, user_location
-from seatrial.objects.proof import Proof
+from seatrial.objects.origin import user_location
 from seatrial.objects.watchdog import call_with_timeout
 from seatrial.support.cleanup import on_finish
 
 if TYPE_CHECKING:
-    from seatrial.objects.monitor import Monitor, ProvenMonitor
+    from seatrial.objects.monitor import Monitor
 
 T = TypeVar("T")
-
-Roots = Callable[[], Iterable[object]]
-"""Returns the processes, functions and arguments from which a `Proof` starts."""
 
 
 class OrderError(ModelError):
@@ -33,18 +28,16 @@ def evaluate(
     *,
     cache_key: Hashable = None,
     is_setup: bool = False,
-    proven: "ProvenMonitor | None" = None,
 ) -> T:
     """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
 
     `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
     results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that a timeout is
     waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
-    `proven` is the result of `prove` for that code.
 
     Raises ModelError with the file and line, also for a ModelError that the model caught.
     """
-    evaluation = _Evaluation(attempt, cache_key, proven, is_setup)
+    evaluation = _Evaluation(attempt, cache_key, is_setup=is_setup)
     try:
         first, result = evaluation.run()
         if first.choices or is_setup:
@@ -57,63 +50,37 @@ def evaluate(
     return result
 
 
-def prove(roots: Roots) -> "ProvenMonitor | None":
-    """Return the monitor for the code that some roots can reach, if that has a `Proof`."""
-    monitor = _proven_monitor(roots)
-    if monitor is None or monitor.is_current():
-        return monitor
-    _proven_monitor.cache_clear()
-    return _proven_monitor(roots)
-
-
 @lru_cache(maxsize=1024)
-def _proven_monitor(roots: Roots) -> "ProvenMonitor | None":
-    from seatrial.objects.monitor import ProvenMonitor  # noqa: PLC0415  # the bytecode library is slow to import
-
-    proof = Proof(roots())
-    return ProvenMonitor(proof) if proof.holds else None
-
-
-@lru_cache(maxsize=1024)
-def _monitor(function: Callable[..., Any]) -> "Monitor":
-    from seatrial.objects.monitor import Monitor  # noqa: PLC0415  # as above
+def monitor_of(function: Callable[..., Any]) -> "Monitor":
+    """Return the monitor of a function, which lasts until the check ends."""
+    from seatrial.objects.monitor import Monitor  # noqa: PLC0415  # the bytecode library is slow to import
 
     return Monitor(function)
 
 
-on_finish(_monitor.cache_clear)
-on_finish(_proven_monitor.cache_clear)
+on_finish(monitor_of.cache_clear)
 
 
 class _Evaluation(Generic[T]):
     """The attempts of one call of `evaluate`."""
 
-    _function: Any = None
-    _unordered: frozenset[Hashable] | None = None
+    location = ""
+    _unordered: frozenset[Hashable] = frozenset()
     _use_shortcuts = True
 
     def __init__(
-        self,
-        body: Callable[[Callable[..., Any]], T],
-        cache_key: Hashable,
-        proven: "ProvenMonitor | None",
-        is_setup: bool,  # noqa: FBT001  # private, and a keyword is slower
+        self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
     ) -> None:
-        self._body, self._cache_key, self._proven, self._is_setup = body, cache_key, proven, is_setup
-
-    @property
-    def location(self) -> str:
-        """The file and line of the function that was called last."""
-        code = getattr(unwrap(self._function), "__code__", None)
-        return location(code) if code else ""
+        self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
         outer = current.attempt
         while True:
-            attempt = current.attempt = self._attempt = Attempt()
+            attempt = self._attempt = Attempt()
             attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
             attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
             try:
+                current.attempt = attempt
                 result = self._body(self._call)
                 if not attempt.must_repeat:
                     return attempt, result
@@ -125,8 +92,9 @@ class _Evaluation(Generic[T]):
             self._use_shortcuts = attempt.use_shortcuts
 
     def _call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-        self._function = function
-        call = partial((self._proven or _monitor(function)).call, self._attempt, function, args, kwargs)
+        monitor = monitor_of(function)
+        self.location = monitor.location
+        call = partial(monitor.call, self._attempt, args, kwargs)
         if self._is_setup:
             return call()
         return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
@@ -143,9 +111,8 @@ class _Evaluation(Generic[T]):
                 return self.compare_orders(*self.run(), key)
             if key(other_result) != expected:
                 reordered = Counter(first.dict_orders) - Counter(other.dict_orders)
-                keys = set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders))
-                if keys or self._unordered is None:  # they may differ only in the order of some dicts
-                    self._unordered = frozenset(keys).union(self._unordered or ())
+                if keys := set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders)):
+                    self._unordered |= keys
                     return self.compare_orders(*self.run(), key)
                 choices = self.run(plan, is_locating=True)[0].choices[: len(plan)]
                 where = choices[-1][1] if choices else self.location

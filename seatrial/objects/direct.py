@@ -1,4 +1,4 @@
-"""The direct path: run steps whose code has a `Proof`, on states that consist of cells.
+"""The direct path: run steps on states that consist of cells, and memoize them by the fields that they use.
 
 It knows only how steps usually end: disabled, or with a successor that is the same in every order of their sets.
 Anything else raises `DetourError`, and `seatrial.objects.step` runs the step again to find out what happened.
@@ -10,21 +10,20 @@ memoized by their values. Using another field loads it, extends the footprint an
 from collections.abc import Callable, Sequence
 from functools import partial
 from operator import is_, itemgetter
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
+from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.attempt import DetourError, Plan, other_plans
-from seatrial.objects.cells import NoCellError, Part
+from seatrial.objects.cells import Part
 from seatrial.objects.copier import Changes, Copier, Image, Selection, copiers_of
 from seatrial.objects.events import Crash, Stop, call_of
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, WHOLE_OBJECT, StepDisabled, set_reader
+from seatrial.objects.runner import Runner
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.step import Choices, Invocation, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import System, set_fields
-
-if TYPE_CHECKING:
-    from seatrial.objects.monitor import ProvenMonitor
 
 T = TypeVar("T")
 
@@ -38,6 +37,8 @@ _Delta = tuple[list[Changes], tuple[Message, ...]]
 """The changes to each process of a step, and its messages."""
 
 _UNKNOWN: Any = object()
+_UNUSUAL = (Exception, ModelError)
+"""Copying a state runs the constructors and hashes of the model, which may raise anything."""
 
 
 class _Fields(dict[str, Any]):
@@ -59,13 +60,14 @@ class _Fields(dict[str, Any]):
             self.select(name)
         return self.read_all(name)
 
-    def select(self, *names: str) -> None:
-        """Add fields to the footprint, and load those that the step has not assigned."""
+    def select(self, *names: str) -> bool:
+        """Add fields to the footprint, and load those that the step has not assigned. Return if any is new."""
         added = {name: self.copier.everything[name] for name in names if name not in self.selection}
         if added:
             self.selection |= added
             self.footprint.update()
             self.copier.fill(self, self.parts, {name: added[name] for name in added.keys() - self.keys()})
+        return bool(added)
 
 
 class _Footprint:
@@ -104,11 +106,11 @@ class _Actor:
 
 
 class DirectPath:
-    """Runs the steps of a system under one monitor. `results` works only inside `batch`."""
+    """Runs the steps of a system under one runner. `results` works only inside `batch`."""
 
-    def __init__(self, system: System, steppers: dict[str, Stepper], monitor: "ProvenMonitor") -> None:
-        self.monitor, self._system = monitor, system
-        self._copiers = copiers_of(system, shares=monitor.shares_values)
+    def __init__(self, system: System, steppers: dict[str, Stepper], runner: Runner) -> None:
+        self.runner, self._system = runner, system
+        self._copiers = copiers_of(system, shares=runner.shares_values)
         self._generation = self._copiers.generation
         fields = {name: _Fields(copier) for name, copier in self._copiers.of.items()}
         self._actors = {
@@ -131,7 +133,7 @@ class DirectPath:
         self._step = vars(STEP)
         self._step.update(outbox=self._outbox, references=self._system.references, options=[])
         try:
-            return self.monitor.batch(function)
+            return self.runner.batch(function)
         finally:
             self._step["outbox"] = None
             self._activate(None)
@@ -163,11 +165,26 @@ class DirectPath:
                 if len(footprint.memo) >= MAX_RESULTS:
                     footprint.memo.clear()
                 footprint.memo[invocation, footprint.key(parts)] = found
-        except (NoCellError, KeyError, RecursionError):
+            if type(found) is dict:
+                return {choices: _effect(actor, states, images, delta) for choices, delta in found.items()}
+            return found and _effect(actor, states, images, found)
+        except _UNUSUAL:
             raise DetourError from None
-        if type(found) is dict:
-            return {choices: _effect(actor, states, images, delta) for choices, delta in found.items()}
-        return found and _effect(actor, states, images, found)
+
+    def run_once(
+        self, states: StepStates, event: Event, choices: Choices
+    ) -> tuple[StepEffect | None, list[Choices]]:
+        """Run a step with some choices, and the first option of all others. Also return those options."""
+        actor = self._actors[states[0].place_]
+        self._activate(actor)
+        try:
+            images = [*map(Copier.image, actor.copiers, states)]
+            delta, options = self._run(
+                actor, images, *(actor.calls.get(id(event)) or self._prepare(actor, event)), choices
+            )
+            return delta and _effect(actor, states, images, delta), options
+        except _UNUSUAL:
+            raise DetourError from None
 
     def _prepare(self, actor: _Actor, event: Event) -> tuple[Invocation, _Footprint]:
         if isinstance(event, Crash | Stop):
@@ -201,7 +218,7 @@ class DirectPath:
         plan: Plan = (),
     ) -> tuple[_Delta | None, list[Choices]]:
         """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
-        step, outbox, monitor = self._step, self._outbox, self.monitor
+        step, outbox, runner = self._step, self._outbox, self.runner
         for (fields, selection, reader), image in zip(footprint.members, images):  # noqa: B905  # as above
             fields.clear()
             fields.footprint, fields.selection, fields.parts = footprint, selection, image[1]
@@ -209,22 +226,26 @@ class DirectPath:
             set_reader(fields.copier.process, reader)
         step["is_disabled"], step["choices"], step["options"] = False, choices, []
         outbox.clear()
-        result = monitor.run(invocation.call or invocation.bind(), plan, StepDisabled)
+        result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
+        if runner.attempt.may_bypass_attributes and any(
+            [fields.select(*fields.copier.everything) for fields in actor.fields]
+        ):  # noqa: C419  # for all
+            raise DetourError
         delta = None
         if not (step["is_disabled"] or step["choices"]):
             if result is not None and type(result) is not Sent:
                 raise DetourError
-            self._copiers.cells.mutable_ids.clear()
+            self._copiers.cells.begin()
             changes = []
             for fields in actor.fields:
                 if not fields.keys() <= fields.selection.keys():
                     fields.select(*fields)
                 changes.append(fields.copier.changes(fields.parts, fields.selection))
-            self._copiers.check_private(monitor.external_ids)
+            self._copiers.cells.end(runner.attempt.external_ids)
             delta = changes, actor.stepper.messages(outbox) if outbox else ()
         run = delta, step["options"]
-        if monitor.attempt.choices and not plan:
-            for other in other_plans(lambda: monitor.attempt):
+        if runner.attempt.choices and not plan:
+            for other in other_plans(lambda: runner.attempt):
                 again = self._run(actor, images, invocation, footprint, choices, other)
                 if again != run and (again[1] != run[1] or not self._are_alike(delta, again[0])):
                     raise DetourError

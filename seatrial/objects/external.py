@@ -223,13 +223,16 @@ class ExternalState:
 
         return is_unchanged
 
-    def sample(self) -> Callable[[], list[Any]] | None:
-        """Return a function whose result changes if anything does, except to an equal value. None if none can.
+    @property
+    def is_restorable(self) -> bool:
+        """Whether `undo_changes` can undo, and `sampler` can see, a change to any of the objects."""
+        return not self._probes
 
-        It is several times as quick as `is_unchanged`.
+    def sampler(self) -> Callable[[], list[Any]]:
+        """Return a function whose result changes if an object does, unless an equal value replaces another.
+
+        Comparing two results is several times as quick as `is_unchanged`.
         """
-        if self._probes:
-            return None
         containers = [container for container, _, _ in self._containers]
         attributes = {id(vars(value)) for value in self.objects.values() if type(value) is FunctionType}
         keyed = [value for value in containers if isinstance(value, dict) and id(value) not in attributes]

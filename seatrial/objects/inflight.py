@@ -100,7 +100,8 @@ def view_of(message: Message, system: System) -> InFlight:
     template = _template(message, system)
     if template is None:
         return _thaw(message, system)
-    return InFlight(template.method, {**template.arguments}, template.source, template.destination)
+    source = ANONYMOUS if type(template) is _Anonymous else template.source
+    return type(template)(template.method, {**template.arguments}, source, template.destination)
 
 
 def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: System) -> bool:

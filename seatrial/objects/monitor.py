@@ -3,17 +3,15 @@
 import builtins
 import gc
 import sys
-from collections.abc import Callable, Hashable, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Hashable
 from enum import Enum
-from inspect import getargvalues
+from inspect import getargvalues, unwrap
 from random import Random
 from types import CodeType, FrameType, FunctionType
-from typing import Any, TypeVar
+from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.core.guard import Interruption
-from seatrial.objects.attempt import Attempt, DetourError, Plan, current, sort_key
+from seatrial.objects.attempt import Attempt, sort_key
 from seatrial.objects.external import ExternalState
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
@@ -27,7 +25,6 @@ from seatrial.objects.origin import (
     location,
     original_code,
 )
-from seatrial.objects.proof import Proof
 from seatrial.objects.purity import (
     CHOICE_REMEDY,
     GLOBAL_RANDOM,
@@ -39,16 +36,6 @@ from seatrial.objects.purity import (
 from seatrial.objects.reducers import REBUILT
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.survey import ModelSurvey
-from seatrial.objects.watchdog import Interrupted
-from seatrial.support.platform import call_with_watchdog
-
-T = TypeVar("T")
-
-MAX_POLLS = 20
-"""After the watchdog has seen one run so many times, which takes a second, the direct path is closed."""
-
-STRICT_INTERVAL = 64
-"""Every run is checked for changes outside the state. Every so many are also checked for equal replacements."""
 
 _SEED = Random.seed.__code__
 
@@ -66,7 +53,10 @@ class Monitor:
         self._attempt = Attempt()
         self._is_seeded: dict[Random, bool] = {}
         self._stale_caches: list[Any] = []
+        self._pending_error: ModelError | None = None
         self._discovered: set[tuple[CodeType, str, str]] = set()
+        code = getattr(unwrap(function), "__code__", None)
+        self.location = location(code) if code else ""
         add_model_package(str(getattr(function, "__module__", None)))
         self._reset()
 
@@ -77,7 +67,7 @@ class Monitor:
         self._discovered.clear()
         self._hook = self._make_hook()
 
-    def call(self, attempt: Attempt, function: Any, args: Any, kwargs: Mapping[str, Any]) -> Any:
+    def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         """Call the function. Raise ModelError if it is impure, whatever else it returns or raises."""
         if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
             self._reset()  # the program changed something between two calls
@@ -93,7 +83,7 @@ class Monitor:
             gc.disable()  # unrelated finalizers must not be attributed to the model
             attempt.is_running = True
             sys.setprofile(self._hook)
-            return function(*args, **kwargs)
+            return self._function(*args, **kwargs)
         finally:
             sys.setprofile(None)
             attempt.is_running = was_running
@@ -102,6 +92,11 @@ class Monitor:
             if profiler is not None:
                 _restore_profiler(profiler)
             self._finish(attempt)
+
+    def insist_on(self, error: ModelError) -> None:
+        """Raise an error from `call` once more, if repeating that call might not: its change cannot be undone."""
+        if not self._external.is_restorable:
+            self._pending_error = error
 
     def _add_classes(self, values: Any) -> None:
         for value in values:
@@ -126,10 +121,23 @@ class Monitor:
             name = name or external.undo_changes()
         if not (attempt.is_setup or name or self._external.is_unchanged()):
             name = self._external.undo_changes()
-        if attempt.model_error:
-            raise attempt.model_error
+        error, self._pending_error = attempt.model_error or self._pending_error, None
+        if error:
+            raise error
         if name and not attempt.is_setup:
-            raise _changed(self._external, name)
+            subject = name if " " in name else f"global {name}"
+            raise ModelError(
+                f"it changes the {subject}, which is not part of the state; {self._remedy(name)}"
+            )
+
+    def _remedy(self, name: str) -> str:
+        if name == "numpy.random":
+            return CHOICE_REMEDY
+        if name.startswith("cached result"):
+            return "change a copy of it, or remove the decorator"
+        is_lookup = self._external.has_defaultdict(name)
+        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
+        return f"keep it in a field of a process or of a Shared object, or {alternative}"
 
     def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
         codes, caches = self._external.codes, self._external.caches
@@ -252,119 +260,6 @@ class Monitor:
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"
             )
-
-
-class ProvenMonitor:
-    """Guards all calls of code whose `Proof` holds. It needs no hook, and only watches for changes.
-
-    `call` serves `evaluate`. The direct path calls `run` inside `batch` instead, if `is_direct`.
-    """
-
-    def __init__(self, proof: Proof) -> None:
-        self.shares_values = not proof.compares_identity
-        self._external = ExternalState()
-        self._external.add(tuple(proof.definitions), "")
-        self._external.undo_changes(restore=False)
-        self.external_ids = self._external.objects.keys()
-        self.attempt = self._idle = self._new_attempt(())
-        """The record of the last `run`."""
-        self._runs = self._runs_at_last_poll = self._polls = 0
-        self._current: dict[str, Any] = {}
-        self._take_sample()
-
-    def _take_sample(self) -> None:
-        sample = self._external.sample()
-        self.is_direct = sample is not None and self._polls < MAX_POLLS
-        self._sample = sample or list
-        self._expected = self._sample()
-
-    def _new_attempt(self, plan: Plan) -> Attempt:
-        attempt = Attempt()
-        attempt.plan, attempt.external_ids, attempt.is_running = plan, self.external_ids, True
-        return attempt
-
-    def is_current(self) -> bool:
-        """Return whether the program has left everything that the proof saw as it was."""
-        with suppress(Exception):  # comparing a new value may raise anything
-            if self.is_direct and self._sample() == self._expected:
-                return True
-        if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
-            return False
-        self._take_sample()
-        return True
-
-    def call(self, attempt: Attempt, function: Any, args: Any, kwargs: Mapping[str, Any]) -> Any:
-        """Call a function; see `Monitor.call`."""
-        external = self._external
-        try:
-            attempt.external_ids, attempt.is_running = self.external_ids, True
-            return function(*args, **kwargs)
-        finally:
-            attempt.is_running = False
-            name = None if external.is_unchanged() else external.undo_changes()
-            if attempt.model_error or name:
-                raise attempt.model_error or _changed(external, str(name))
-
-    def batch(self, function: Callable[[], T]) -> T:
-        """Call a function that calls `run`. Raises DetourError if one run takes long."""
-        self._current, outer = vars(current), current.attempt
-        self._runs += 1
-        try:
-            return call_with_watchdog(function, self._is_stuck, Interrupted)
-        except Interrupted:
-            raise DetourError from None
-        finally:
-            current.attempt = outer
-
-    def _is_stuck(self) -> bool:
-        """Leave a model with a slow call to `evaluate`, whose timer is exact."""
-        if self.is_direct:
-            self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
-            self._runs_at_last_poll, self.is_direct = self._runs, self._polls < MAX_POLLS
-        return not self.is_direct
-
-    def run(self, call: Callable[[], Any], plan: Plan = (), allowed: Any = ()) -> Any:
-        """Return the result of a call, or None after an `allowed` exception. Raises DetourError otherwise."""
-        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
-        self._runs += 1
-        is_usual = True
-        try:
-            result = call()
-        except allowed:
-            result = None
-        except (KeyboardInterrupt, MemoryError, Interruption):
-            raise
-        except BaseException:  # noqa: BLE001  # `evaluate` will see it again
-            result, is_usual = None, False
-        finally:
-            self._current["attempt"] = None
-            if attempt.choices or attempt.substitutes or attempt.model_error or attempt.must_repeat:
-                self._idle = self._new_attempt(())
-                is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
-        try:
-            is_same = self._sample() == self._expected
-        except Exception:  # noqa: BLE001  # as in `is_current`
-            is_same = False
-        if not (is_same and self._runs % STRICT_INTERVAL) and not self._external.is_unchanged():
-            is_usual &= not self._external.undo_changes()
-            self._take_sample()
-        if not (is_usual and self.is_direct):
-            raise DetourError
-        return result
-
-
-def _changed(external: ExternalState, name: str) -> ModelError:
-    """Return the error for a change to an object outside the state."""
-    if name == "numpy.random":
-        remedy = CHOICE_REMEDY
-    elif name.startswith("cached result"):
-        remedy = "change a copy of it, or remove the decorator"
-    else:
-        is_lookup = external.has_defaultdict(name)
-        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
-        remedy = f"keep it in a field of a process or of a Shared object, or {alternative}"
-    subject = name if " " in name else f"global {name}"
-    return ModelError(f"it changes the {subject}, which is not part of the state; {remedy}")
 
 
 def _restore_profiler(profiler: Any) -> None:

@@ -4,17 +4,17 @@ from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, partial
 from itertools import product
 from operator import attrgetter, itemgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
-from seatrial.objects.attempt import DetourError
+from seatrial.objects.attempt import DetourError, Plan, other_plans
 from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
 from seatrial.objects.bytecode import defined_at
-from seatrial.objects.determinism import Roots, evaluate, prove
+from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import are_intact, messages_of, view_of
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
@@ -27,13 +27,11 @@ from seatrial.objects.read_cache import (
     describe_step,
     fields_read,
 )
-from seatrial.objects.reason import read_once, under_both_readings
+from seatrial.objects.reason import under_both_readings, was_tested
 from seatrial.objects.results import Interpreter
+from seatrial.objects.runner import Roots, Runner, runner_for
 from seatrial.objects.system import State, System
 from seatrial.objects.views import CachedViews, NeedsAllFields, Side, Views, read_only_error
-
-if TYPE_CHECKING:
-    from seatrial.objects.monitor import ProvenMonitor
 
 States = Mapping[Any, Any]
 """The local states that a check needs, by process name or another key."""
@@ -45,7 +43,7 @@ _Result = tuple[bool, str]
 _NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
 """The keys under which `States` may have a `MessageList`."""
 
-_PLAIN = (False, ""), (True, "")
+_SATISFIED = True, ""
 
 _Describe = Callable[[States, _Result, Sequence[Read]], PropertyResult]
 
@@ -79,11 +77,11 @@ class Predicate:
         self.system = system
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
 
-    def monitor_for(self, system: System) -> "ProvenMonitor | None":
-        """Return the monitor for the function and a system, if they have a proof."""
+    def runner(self, system: System) -> Runner:
+        """Return the runner for the function on the states of a system."""
         if system not in self._roots:
             self._roots[system] = lambda: [*system.roots(), self._callable, *self._arguments]
-        return prove(self._roots[system])
+        return runner_for(self._roots[system])
 
     def _bind(self, binding: Binding) -> None:
         self._arguments += [value.value for value in binding.arguments.values() if isinstance(value, Fixed)]
@@ -173,16 +171,14 @@ class Predicate:
                     raise read_only_error("the message")
                 return result
 
-            return self._message(
-                self._guarded(attempt, [message], self.monitor_for(self._system)), str(message), str
-            )
+            return self._message(self._guarded(attempt, [message]), str(message), str)
 
         return check
 
     def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[_Result, list[Read]]:
         """Return the result, and what was read under any order of the sets."""
         networks = {key: states[key].messages for key in _NETWORKS if key in states}
-        proven, reads = self.monitor_for(views.system), list[Read]()
+        reads = list[Read]()
 
         def attempt(call: Callable[..., Any]) -> _Result:
             objects = views.open(states)
@@ -193,39 +189,46 @@ class Predicate:
                 raise read_only_error("a message")
             return result
 
-        return self._guarded(attempt, [*binding.singles, *states.values()], proven), reads
+        return self._guarded(attempt, [*binding.singles, *states.values()]), reads
 
     def evaluate_directly(
-        self, binding: Binding, states: States, views: Views, proven: "ProvenMonitor"
-    ) -> tuple[_Result, list[Read]] | None:
-        """Like `evaluate`, but return None unless the result is plain and iterates over no set."""
+        self, binding: Binding, states: States, views: Views, runner: Runner, plan: Plan = ()
+    ) -> _Result:
+        """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise."""
         objects, messages = views.open(states), {}
-        if binding.names != binding.processes:
+        if binding.has_messages:
             messages = {key: self._views_of(states[key].messages) for key in _NETWORKS if key in states}
             objects = {**objects, **messages}
-        call = partial(read_once, self._callable, *binding.fill(objects))
+        args, kwargs = binding.fill(objects)
         try:
-            result = proven.batch(partial(proven.run, call))
-            if type(result) is not bool and (result is not None or not self._interpreter.is_satisfied(None)):
-                raise DetourError
-        except (DetourError, ModelError):
-            result = DetourError
-        reads = views.close(states)
+            value = runner.run(partial(self._callable, *args, **kwargs), plan)
+        finally:
+            views.close(states)
+        if was_tested() or runner.attempt.may_bypass_attributes:
+            raise DetourError
         for key, copies in messages.items():
             if not are_intact(copies, states[key].messages, self._system):
-                return None
-        return (
-            None if result is DetourError or proven.attempt.choices else (_PLAIN[result is not False], reads)
-        )
+                raise DetourError
+        try:
+            result = (
+                _SATISFIED
+                if value is True
+                else (self._interpreter.is_satisfied(value), str(value) if isinstance(value, str) else "")
+            )
+        except (Exception, ModelError):  # noqa: BLE001  # the truth of a user's object
+            raise DetourError from None
+        if runner.attempt.choices and not plan:
+            for other in other_plans(lambda: runner.attempt):
+                if self.evaluate_directly(binding, states, views, runner, other)[0] != result[0]:
+                    raise DetourError
+        return result
 
     def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:
         return [view_of(message, self._system) for message in messages]
 
-    def _guarded(
-        self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any], proven: Any
-    ) -> _Result:
+    def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
         try:
-            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs), proven=proven)
+            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs))
         except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 
@@ -337,24 +340,21 @@ class Check:
         """Return the result, and the reads unless they are known to be in the footprint."""
         predicate, system = self._predicate, self._system_of(states)
         if can_cache:
-            proven = predicate.monitor_for(system)
-            key = system, bool(proven and proven.shares_values)
+            runner = predicate.runner(system)
+            key = system, runner.shares_values
             if key not in self._views:
                 self._views[key] = CachedViews(system, self._sides, linked=self._linked, shares=key[1])
             views = self._views[key]
             try:
-                is_direct = proven is not None and proven.is_direct
-                found = (
-                    predicate.evaluate_directly(self._binding, states, views, proven) if is_direct else None
-                )  # type: ignore[arg-type]
-                result, reads = found or predicate.evaluate(self._binding, states, views)
+                if runner.is_open:
+                    result = runner.batch(
+                        partial(predicate.evaluate_directly, self._binding, states, views, runner)
+                    )
+                    return result, views.new_reads()
+            except DetourError:
+                views.is_abandoned = True  # it may have changed a copy
             except NeedsAllFields:
                 self._can_cache = False
-            except BaseException:
-                views.is_abandoned = True  # it may have changed a copy
-                raise
-            else:
-                return result, reads if views.has_new_reads() else None
         return predicate.evaluate(self._binding, states, Views(system, self._sides, linked=self._linked))
 
     def _extend(self, states: States, reads: Sequence[Read]) -> bool:

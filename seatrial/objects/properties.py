@@ -85,7 +85,7 @@ class PropertyDefinition:
             return [self._property(Shape.MESSAGE, Call, predicate.message_check(bindings[0]))]
         if isinstance(self.when, TemporalOperator):
             return self._liveness(system, parameters, predicate, bindings)
-        if _takes_messages(bindings):
+        if bindings[0].has_messages:
             system.records_messages = True
             prop = _reading_messages(system, self._property(Shape.ALL, State, _goal(predicate, bindings)))
             return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
@@ -154,11 +154,11 @@ class PropertyDefinition:
         assert isinstance(self.when, TemporalOperator)
         for binding in bindings:
             trigger = None
-            system.records_messages |= _takes_messages([binding])
+            system.records_messages |= binding.has_messages
             if self.after is not None:
                 condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
                 trigger_bindings = self._bindings(Binder(self.after, system, parameters), condition, binding)
-                system.records_messages |= _takes_messages(trigger_bindings)
+                system.records_messages |= trigger_bindings[0].has_messages
                 subject = ", ".join(binding.processes) or "the messages in flight"
                 trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
             prop = LivenessProperty(
@@ -224,10 +224,6 @@ def _after_start(goal: Goal) -> Goal:
         return goal(local_states, **options) if local_states else "the system has not started"
 
     return with_shortcut(unmet, partial(unmet, describes=False))
-
-
-def _takes_messages(bindings: Sequence[Binding]) -> bool:
-    return bindings[0].names != bindings[0].processes
 
 
 def _has_no_message(local_states: Sequence[State]) -> bool:

@@ -6,12 +6,21 @@ from functools import partial
 from inspect import isasyncgenfunction, iscoroutinefunction
 from typing import Any
 
-from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Refusal
-from seatrial.core.process import ANONYMOUS, UNDECIDED, Event, Local, Message, Outcome, ProcessId, Query, Receive
+from seatrial.core.process import (
+    ANONYMOUS,
+    UNDECIDED,
+    Event,
+    Local,
+    Message,
+    Outcome,
+    ProcessId,
+    Query,
+    Receive,
+)
 from seatrial.core.system import Action, Branching
 from seatrial.objects.attempt import DetourError
-from seatrial.objects.determinism import prove
 from seatrial.objects.direct import DirectPath
 from seatrial.objects.events import (
     Become,
@@ -27,6 +36,7 @@ from seatrial.objects.events import (
 from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
 from seatrial.objects.marks import action_methods
 from seatrial.objects.process import Shared
+from seatrial.objects.runner import runner_for
 from seatrial.objects.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import State, System, with_links
 from seatrial.objects.usage import location_of
@@ -65,8 +75,7 @@ class Reactions:
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         """Return the outcome of an event, or None if it is disabled or is an action without effect."""
-        [outcome] = self.react_all([(process, local, event)])
-        return self._react(process, local, event, self._general_results) if outcome is UNDECIDED else outcome
+        return self._react(process, local, event, self._results)
 
     def react_all(self, queries: Sequence[Query]) -> list[Any]:
         """Return what `react` would for each query that the direct path can answer, and UNDECIDED for others."""
@@ -77,7 +86,7 @@ class Reactions:
                 try:
                     is_known = isinstance(local, State) and type(event) in _EVENTS
                     outcomes.append(self._react(process, local, event, results) if is_known else UNDECIDED)
-                except (DetourError, WrongUsage, ModelError):
+                except DetourError:
                     outcomes.append(UNDECIDED)
 
         if path := self._direct_path():
@@ -86,12 +95,10 @@ class Reactions:
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
     def _direct_path(self) -> DirectPath | None:
-        monitor = prove(self._roots)
-        if monitor is None or not monitor.is_direct:
-            return None
-        if self._path is None or self._path.monitor is not monitor:
-            self._path = DirectPath(self._system, self._steppers, monitor)
-        return self._path
+        runner = runner_for(self._roots)
+        if self._path is None or self._path.runner is not runner:
+            self._path = DirectPath(self._system, self._steppers, runner)
+        return self._path if runner.is_open else None
 
     def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
         system, kind = self._system, type(event)
@@ -115,23 +122,25 @@ class Reactions:
 
     def has_no_effect(self, local: State, event: Do, seen: StepStates) -> bool:
         """Return whether an action can run to its end, but change and send nothing."""
-        states, found = (local, *seen), UNDECIDED
-        if not _can_run(local, event):
-            return False
-        if path := self._direct_path():
-            with suppress(DetourError, WrongUsage, ModelError):
-                found = path.batch(partial(path.results, states, event))
-        if found is UNDECIDED:
-            found = self._general_results(states, event)
+        found = self._results((local, *seen), event) if _can_run(local, event) else None
         return any(map(_is_idle, found.values())) if type(found) is dict else _is_idle(found)
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
-        return self._steppers[states[0].place_].results(states, event)
 
-    def _general_results(self, states: StepStates, event: Event) -> _Found:
+        def run_directly(choices: Choices) -> Any:
+            if (path := self._direct_path()) is None:
+                raise DetourError
+            return path.batch(partial(path.run_once, states, event, choices))
+
+        return self._steppers[states[0].place_].results(states, event, run_directly)
+
+    def _results(self, states: StepStates, event: Event) -> _Found:
+        if path := self._direct_path():
+            with suppress(DetourError):
+                return path.batch(partial(path.results, states, event))
         try:
-            results = dict(self.results(states, event))
+            results = dict(self._steppers[states[0].place_].results(states, event))
         except WrongUsage as error:  # an error only if the search gets here
             return Refusal(str(error))
         return results.get((), results)

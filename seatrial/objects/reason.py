@@ -6,8 +6,7 @@ property that passes after testing one runs again with the other reading, and mu
 """
 
 import threading
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable
 
 
 class _Reading(threading.local):
@@ -29,11 +28,10 @@ class Reason(str):
         return _reading.truth
 
 
-def read_once(function: Callable[..., Any], args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
-    """Return the result of a property, or a `Reason` if it has tested one and so needs both readings."""
-    _reading.is_tested = False
-    result = function(*args, **kwargs)
-    return Reason(_reading.latest) if _reading.is_tested else result
+def was_tested() -> bool:
+    """Return whether a `Reason` was tested since the last call, so that a result needs both readings."""
+    is_tested, _reading.is_tested = _reading.is_tested, False
+    return is_tested
 
 
 def under_both_readings(evaluate: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:

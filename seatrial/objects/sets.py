@@ -327,7 +327,7 @@ def canonical(value: Any, field: str = "") -> Any:
     if kind is UnorderedDefaultDict or kind is UnorderedCounter:
         for key in members(value):  # a snapshot reads subclasses in storage order
             value[key] = value.pop(key)
-    if attempt is None or attempt.unordered is None or not attempt.choices or kind not in _UNORDERED:
+    if attempt is None or not attempt.choices or kind not in _UNORDERED:
         return value
     keys = (field, *map(sort_key, value))
     if frozenset(keys) not in attempt.unordered:

@@ -93,6 +93,10 @@ class Freezer:
         """Return the ids of the mutable objects in the values."""
         return [*map(id, self.objects())] if self._shareable else self._numbers
 
+    def identities(self) -> list[int]:
+        """Return the ids of all objects that would be recorded as aliases if they occurred again."""
+        return [*self._numbers, *self._owners]
+
     def number_of(self, identity: int) -> int:
         """Return the index in `Thawer.numbered` of the copy of an object, which is given by id."""
         return self._numbers[identity]

@@ -15,7 +15,16 @@ from seatrial.core import system as core
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
-from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, batches_of, exceeded, with_batches
+from seatrial.core.process import (
+    Event,
+    Local,
+    Message,
+    Outcome,
+    ProcessId,
+    batches_of,
+    exceeded,
+    with_batches,
+)
 from seatrial.core.system import Action, ActionKind, Branch, Branching
 from seatrial.objects.anonymous import Mailbox
 from seatrial.objects.choices import choices_of

@@ -4,7 +4,8 @@ A step that calls `choose` runs once for each sequence of choices. A run takes t
 that it was not given, and records the others for later runs.
 """
 
-from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator, Sequence
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator
+from contextlib import suppress
 from functools import partial
 from types import FunctionType
 from typing import Any, TypeVar
@@ -14,20 +15,18 @@ from attrs import define
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
-from seatrial.objects.attempt import current
-from seatrial.objects.cells import NoCellError
+from seatrial.objects.attempt import DetourError
 from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
-from seatrial.objects.copier import Copier, Image, copiers_of
-from seatrial.objects.determinism import OrderError, evaluate, prove
+from seatrial.objects.determinism import OrderError, evaluate
 from seatrial.objects.events import Crash, Do, Stop, call_of
 from seatrial.objects.fields import class_attribute
 from seatrial.objects.marks import call_action, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
 from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
-from seatrial.objects.scope import SCOPE, per_check
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import ATOMS, Freezer, Thawer
-from seatrial.objects.system import State, System, set_fields
+from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
 from seatrial.objects.watchdog import CallTimeoutError
 
@@ -110,19 +109,21 @@ class Stepper:
         """Return the messages that a run has sent."""
         return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
-    def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
+    def results(
+        self, states: StepStates, event: Event, shortcut: Callable[[Choices], Any] | None = None
+    ) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, in order, and its result.
 
-        Raises WrongUsage if there are too many.
+        `shortcut` is tried first for each run. Raises WrongUsage if there are too many.
         """
-        proven = prove(self._system.roots)
-        self._copiers = copiers_of(self._system, shares=bool(proven and proven.shares_values))
-        self._copiers.trim()
 
         def run(choices: Choices) -> _Run[Result]:
+            if shortcut is not None:
+                with suppress(DetourError):
+                    return shortcut(choices)
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                return evaluate(attempt, key, cache_key=(event, states, choices), proven=proven)
+                return evaluate(attempt, key, cache_key=(event, states, choices))
             except OrderError:
                 raise
             except (ModelError, WrongUsage) as error:
@@ -135,7 +136,7 @@ class Stepper:
                 done += 1
         except OrderError:
             try:
-                yield from self._results_in_any_order(states, event, proven)[done:]
+                yield from self._results_in_any_order(states, event)[done:]
             except (ModelError, WrongUsage) as error:
                 yield (), self._refusal(event, error)
 
@@ -160,9 +161,7 @@ class Stepper:
             if result is not None:
                 yield choices, result
 
-    def _results_in_any_order(
-        self, states: StepStates, event: Event, proven: Any
-    ) -> list[tuple[Choices, Result]]:
+    def _results_in_any_order(self, states: StepStates, event: Event) -> list[tuple[Choices, Result]]:
         """Allow the order of a set to decide which choices lead to which result, but not the results."""
 
         def attempt(call: _Call) -> list[tuple[Choices, Result]]:
@@ -171,7 +170,7 @@ class Stepper:
         def outcomes(results: list[tuple[Choices, Result]]) -> object:
             return {self._outcome(event, result) for _, result in results} - {None}
 
-        return evaluate(attempt, outcomes, proven=proven)
+        return evaluate(attempt, outcomes)
 
     def _refusal(self, event: Event, error: BaseException) -> Refusal:
         method = call_of(event).method
@@ -196,14 +195,13 @@ class Stepper:
         step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
         step["choices"], step["options"] = choices, []
         try:
-            images = self._load(states)
+            self._load(states)
             try:
                 self._call(event, call)
             except StepDisabled:
                 step["is_disabled"] = True
-            after = None if step["is_disabled"] or step["choices"] else self._store(states, images)
-            if not images:
-                system.borrowed.check_unchanged()  # even a condition may have read the original
+            after = None if step["is_disabled"] or step["choices"] else self._store(states)
+            system.borrowed.check_unchanged()  # even a condition may have read the original
         except (ModelError, WrongUsage):
             raise
         except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
@@ -223,35 +221,14 @@ class Stepper:
                 is_idle = False
         return StepEffect(after, self.messages(outbox), is_idle), step["options"]
 
-    def _load(self, states: StepStates) -> list[Image]:
-        """Load the states into the processes. Return their images, if all have one."""
-        system, copiers = self._system, [*map(self._copiers.of.__getitem__, self.names)]
-        SCOPE.set(system.scope)
-        system.borrowed.clear()
-        self._copiers.cells.named = system.participants
+    def _load(self, states: StepStates) -> None:
+        self._system.borrowed.clear()
         self.activate()
-        try:
-            images = [*map(Copier.image, copiers, states)]
-        except NoCellError:
-            for process, state in zip(self._processes, states, strict=True):
-                system.load(process, state, system.participants)
-            return []
-        for copier, image in zip(copiers, images, strict=True):
-            set_fields(copier.process, values := {})
-            copier.fill(values, image.parts, copier.everything)
-        return images
+        for process, state in zip(self._processes, states, strict=True):
+            self._system.load(process, state, self._system.participants)
 
-    def _store(self, states: StepStates, images: Sequence[Image]) -> StepStates:
+    def _store(self, states: StepStates) -> StepStates:
         """Return the states of the processes. One that has not changed is the same object as before."""
-        attempt = current.attempt
-        assert attempt is not None
-        # Only snapshots record which dicts were filled in the order of a set.
-        if (
-            images
-            and attempt.unordered is None
-            and (after := self._copiers.successors(images, attempt.external_ids))
-        ):
-            return after
         freezers = dict[str, Freezer]()
         frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
         return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])

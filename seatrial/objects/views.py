@@ -16,7 +16,7 @@ from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader
 from seatrial.objects.read_cache import UNSEEN, Read
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.scope import SCOPE
-from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
+from seatrial.objects.snapshot import PLAIN
 from seatrial.objects.system import State, System, as_position, set_fields
 from seatrial.objects.values import Unset
 
@@ -108,21 +108,21 @@ class CachedViews(Views):
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:  # noqa: ARG002  # the interface of `Views`
         """Return the fields that were read in any call so far."""
-        self.cells.mutable_ids.clear()
+        self.cells.begin()
         for slot in self._slots:
             fields = slot.fields
             if fields != fields.loaded or (
                 fields.mutable and not all(starmap(self._is_intact, fields.mutable))
             ):
                 self.is_abandoned = True
-        if self.is_abandoned or (current.attempt and current.attempt.may_bypass_attributes):
+        if self.is_abandoned:
             raise NeedsAllFields
         return self._reads
 
-    def has_new_reads(self) -> bool:
-        """Return whether the result of `close` has grown since the last call. The first call returns True."""
+    def new_reads(self) -> list[Read] | None:
+        """Return the fields that were read in any call so far, or None if that list was already returned."""
         reported, self._reported = self._reported, len(self._reads)
-        return reported != self._reported
+        return None if reported == self._reported else self._reads
 
     def note(self, key: Hashable, name: str) -> None:
         """Record that a field was read."""
@@ -130,13 +130,11 @@ class CachedViews(Views):
             self._noted.add((key, name))
             self._reads.append((key, name))
 
-    def _is_intact(self, value: Any, original: Any) -> bool:
+    def _is_intact(self, value: Any, cell: Cell) -> bool:
         try:
-            if type(original) is Cell:
-                return self.cells.recognize[type(value)](value) is original
-        except (NoCellError, RecursionError):
+            return self.cells.recognize[type(value)](value) is cell
+        except (NoCellError, RecursionError, ModelError):
             return False
-        return bool(Freezer().freeze(value) == original)
 
 
 class _Slot:
@@ -154,9 +152,9 @@ class _Slot:
     def forget(self) -> None:
         self._by_state.clear()
         self.fields = _Fields(self, None)
-        set_role(self.view, VIEW, self.fields.__getitem__, self._abandon)
+        set_role(self.view, VIEW, self.fields.__getitem__, self.abandon)
 
-    def _abandon(self, *_: object) -> Never:
+    def abandon(self, *_: object) -> Never:
         self.views.is_abandoned = True
         raise NeedsAllFields
 
@@ -176,7 +174,7 @@ class _Slot:
             self.views.note(self.key, name)
             return self.fields.state.is_stopped_
         if name in WHOLE_OBJECT:
-            self._abandon()
+            self.abandon()
         descriptor = class_attribute(type(self.view), name)
         if isinstance(descriptor, cached_property):
             return descriptor.func(self.view)  # caching would change the state
@@ -191,8 +189,8 @@ class _Fields(dict[str, Any]):
     def __init__(self, slot: _Slot, state: Any) -> None:
         self._slot, self.state = slot, state
         self.loaded: dict[str, Any] = {}
-        self.mutable: list[tuple[Any, Any]] = []
-        """Each value that a property could change, with its cell or snapshot."""
+        self.mutable: list[tuple[Any, Cell]] = []
+        """Each value that a property could change, with its cell."""
 
     def __missing__(self, name: str) -> Any:
         slot = self._slot
@@ -220,11 +218,12 @@ class _Fields(dict[str, Any]):
             if type(hook) is FunctionType:
                 sys.setprofile(None)
             cell = views.cells.of_snapshot(snapshot)
-            if cell and not cell.build:
+            if cell.build is None:
                 return cell.value
-            value = cell.build() if cell and cell.build else Thawer(views.named.__getitem__).thaw(snapshot)
-            self.mutable.append((value, cell or snapshot))
-            return value
+            self.mutable.append((value := cell.build(), cell))
+            return value  # noqa: TRY300  # the finally block applies to it
+        except NoCellError:
+            self._slot.abandon()
         finally:
             attempt.is_running = was_running
             if type(hook) is FunctionType:

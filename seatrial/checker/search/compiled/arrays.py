@@ -63,6 +63,12 @@ class GrowableArray:
         self._new.append(value)
         return self._written + len(self._new) - 1
 
+    def extend(self, cells: list[Any]) -> None:
+        """Append rows, given as one flat list."""
+        rows, first = np.array(cells, self.array.dtype).reshape(-1, *self._array.shape[1:]), self._written
+        self.resize(first + len(rows))
+        self._array[first : self._written] = rows
+
     def resize(self, size: int) -> None:
         """Set the size. New rows contain the fill value."""
         self._written = size

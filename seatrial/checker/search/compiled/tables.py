@@ -279,8 +279,8 @@ class Tables:
 
     def fill(self, missing: Array) -> Array:
         """Evaluate and memoize (local state, event) pairs. Return their sorted keys, local << 32 | event."""
-        # Most batches are small, and sorting a set beats `np.unique`, which imports `numpy.ma`.
-        keys = np.array(sorted({*(missing[:, 0] << 32 | missing[:, 1]).tolist()}), np.int64)
+        keys = np.sort(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
+        keys = keys[np.diff(keys, prepend=-1) != 0]  # `np.unique` would import `numpy.ma`, which is slow
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._evaluate(local_states.tolist(), events.tolist()), np.int32)
         self._reactions_digest.update(keys.tobytes() + outcomes.tobytes())
@@ -298,7 +298,8 @@ class Tables:
     def _evaluate(self, local_states: list[int], events: list[int]) -> list[int]:
         """Call the model for each local state and event. Return an outcome id or DISABLED for each."""
         react = self.system.react if len(self.renamings) == 1 else self._react_renamed
-        ids, append, branching = [], self._arrays["outcomes"].append, {}
+        ids, rows, branching, sources = [], list[Any](), {}, self._outcome_before
+        sends, passes, first, last = None, None, 0, 0
         pairs = zip(
             map(self.locals.__getitem__, local_states), map(self.events.__getitem__, events), strict=True
         )
@@ -317,12 +318,15 @@ class Tables:
             )
             if self._exceeded[after] is None:
                 self._exceeded[after] = self._exceeded_mask(outcome.local)
-            sent = outcome.sends, outcome.passes
-            first, last = self._sent.get(sent) or self._intern_sends(*sent)
-            self._outcome_before.append(local)
-            ids.append(append((after, self._exceeded[after], first, last)))
+            if outcome.sends is not sends or outcome.passes is not passes:  # comparing values is slow
+                sent = sends, passes = outcome.sends, outcome.passes
+                first, last = self._sent.get(sent) or self._intern_sends(*sent)
+            ids.append(len(sources))
+            sources.append(local)
+            rows += after, self._exceeded[after], first, last
             if type(outcome) is Branching:
                 branching[ids[-1]] = self._intern_branches(outcome.branches)
+        self._arrays["outcomes"].extend(rows)
         self._arrays["branching"].resize(len(self._outcome_before))
         self._arrays["branching"].array[[*branching]] = [*branching.values()]
         return ids
