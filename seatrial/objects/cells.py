@@ -73,7 +73,7 @@ class Cells:
     """
 
     def __init__(self, scope: Scope, *, shares: bool) -> None:
-        self._constant_ids, self._shares = scope.constants.keys(), shares
+        self._constants, self._shares = scope.constants, shares
         self.named: Mapping[str, Any] = {}
         """The object that a copy holds in place of each process."""
         self._mutable_ids: list[int] = []
@@ -110,9 +110,7 @@ class Cells:
             if self._freezer.has_aliases:
                 raise NoCellError
             ids += self._freezer.identities()
-        if ids and not (
-            len({*ids}) == len(ids) and external_ids.isdisjoint(ids) and self._constant_ids.isdisjoint(ids)
-        ):
+        if ids and not (len({*ids}) == len(ids) and external_ids.isdisjoint(ids)):
             raise NoCellError
 
     def of_snapshot(self, snapshot: Any) -> Cell:
@@ -199,8 +197,11 @@ class Cells:
             not layout.is_frozen,
             not layout.slots,
         )
+        constants = self._constants
 
         def of_instance(value: Any) -> Cell:
+            if id(value) in constants:
+                return self._other(value)
             attributes = object.__getattribute__(value, "__dict__") if layout.has_dict else {}
             if type(attributes) is not dict:
                 raise NoCellError
@@ -219,9 +220,12 @@ class Cells:
 
     def _list_recognizer(self, cls: type) -> Callable[[Any], Cell]:
         cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
+        constants = self._constants
 
         def of_list(value: Any) -> Cell:
-            note(id(value))
+            if (identity := id(value)) in constants:
+                return self._other(value)
+            note(identity)
             key = [_list] if cls is list else [_deque, value.maxlen]
             for item in value:  # `parts`, inlined
                 key.append(item if type(item) in PLAIN else recognize[type(item)](item))  # noqa: PERF401
@@ -231,11 +235,14 @@ class Cells:
 
     def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], Cell]:
         cells, note = self._cells, self._mutable_ids.append
+        constants = self._constants
 
         def of_set(value: Any) -> Cell:
             if is_mirror:
                 value = value.source_
-            note(id(value))
+            if (identity := id(value)) in constants:
+                return self._other(value)
+            note(identity)
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
                 members = frozenset(self._immutable_parts(members))
@@ -246,9 +253,12 @@ class Cells:
     def _dict_recognizer(self, cls: type) -> Callable[[Any], Cell]:
         cells, ids, parts = self._cells, self._mutable_ids, self.parts
         make = _plain_dict if cls is dict else partial(_dict, cls)
+        constants = self._constants
 
         def of_dict(value: Any) -> Cell:
-            ids.append(id(value))
+            if (identity := id(value)) in constants:
+                return self._other(value)
+            ids.append(identity)
             keys = [*dict.keys(value)]
             if not PLAIN.issuperset(map(type, keys)):
                 keys = self._immutable_parts(keys)
@@ -268,7 +278,7 @@ class Cells:
 
     def _if_not_shared(self, recognize: Callable[[Any], Cell]) -> Callable[[Any], Cell]:
         """Wrap the recognizer of an immutable type, to skip the values that cells already hold."""
-        shared, constants = self._shared, self._constant_ids
+        shared, constants = self._shared, self._constants
 
         def of_immutable(value: Any) -> Cell:
             return shared.get(id(value)) or (self._other if id(value) in constants else recognize)(value)
@@ -291,7 +301,7 @@ class Cells:
 
     def _constant(self, value: Any) -> Cell:
         if id(value) not in self._shared:
-            if not isinstance(value, Enum) and id(value) not in self._constant_ids:
+            if not isinstance(value, Enum) and id(value) not in self._constants:
                 return self._other(value)
             self._shared[id(value)] = Cell(None, value)
         return self._shared[id(value)]

@@ -10,6 +10,7 @@ memoized by their values. Using another field loads it, extends the footprint an
 from collections.abc import Callable, Sequence
 from functools import partial
 from operator import is_, itemgetter
+from types import CoroutineType
 from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
@@ -227,6 +228,8 @@ class DirectPath:
         step["is_disabled"], step["choices"], step["options"] = False, choices, []
         outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
+        if type(result) is CoroutineType:
+            result.close()  # or Python would warn that it was never awaited
         if runner.attempt.may_bypass_attributes and any(
             [fields.select(*fields.copier.everything) for fields in actor.fields]
         ):  # noqa: C419  # for all
