@@ -15,6 +15,8 @@ from seatrial.objects.origin import is_process, user_location
 MAX_PERMUTED = 4
 """Sets up to this size are tried in every order, larger ones in every rotation, forward and backward."""
 
+_SORTABLE = {int}, {str}
+
 Plan = tuple[int, ...]
 """The alternative to take at each choice point. Choice points beyond its end take alternative 0."""
 
@@ -139,5 +141,5 @@ def in_order(values: Iterable[Any]) -> list[Any]:
     """Sort values of any types."""
     items = list(values)
     if len(items) > 1:
-        items.sort(key=None if set(map(type, items)) in ({int}, {str}) else sort_key)
+        items.sort(key=None if {*map(type, items)} in _SORTABLE else sort_key)
     return items

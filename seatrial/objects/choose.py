@@ -1,6 +1,6 @@
 """Nondeterministic choice inside a step. The step is run once for each sequence of choices."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import islice
 from typing import Any, TypeVar
@@ -22,7 +22,10 @@ MAX_OUTCOMES = 1_000_000
 MAX_CHOICES = 500
 """The most calls of `choose` in one step. It turns a loop that may go on forever into an error."""
 
-_NO_CHOICE: Any = object()
+_SIMPLE = frozenset({*PLAIN, bool})
+_MAX_CACHED = 256
+"""The most options whose order is cached. Their tuple is the key."""
+
 _UNORDERED = set, frozenset, UnorderedDict
 
 
@@ -60,38 +63,45 @@ def choose(options: Iterable[T]) -> T:
         ...     def finish(self):
         ...         self.jobs.remove(choose(self.jobs))
     """
-    if STEP.outbox is None:
+    step = vars(STEP)
+    if step.get("outbox") is None:
         raise ModelError(
             "choose() works only in a step; to choose an initial value, call it in an @initially method, and "
             "in a property use any() or all()"
         )
-    if STEP.is_disabled:  # the model has caught the exception
+    if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
-    is_unordered = isinstance(options, _UNORDERED)
-    items = members(options) if is_unordered else [*islice(options, MAX_OUTCOMES + 1)]
+    items = members(options) if isinstance(options, _UNORDERED) else [*islice(options, MAX_OUTCOMES + 1)]
+    if len(items) <= _MAX_CACHED and _SIMPLE.issuperset(map(type, items)):
+        indexes, ordered = _simple_options(*items)
+    else:
+        indexes, ordered = _options(items)
+    if choices := step["choices"]:
+        if (index := indexes.get(choices[0])) is not None:
+            step["choices"] = choices[1:]
+            return items[index]  # type: ignore[no-any-return]
+    elif ordered and len(step["options"]) <= MAX_CHOICES:
+        step["options"].append(ordered)
+        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
+    step["is_disabled"] = True
+    raise StepDisabled
+
+
+def _options(items: Sequence[Any]) -> tuple[dict[Any, int], tuple[Any, ...]]:
+    """Return the index of each option by its snapshot, and the snapshots in order."""
     if len(items) > MAX_OUTCOMES:
         raise ModelError(f"choose() has more than {MAX_OUTCOMES:,} options; pass fewer")
     snapshots = items if PLAIN.issuperset(map(type, items)) else _snapshots(items)
-    choice = _NO_CHOICE
-    if STEP.choices:
-        if STEP.choices[0] in snapshots:
-            choice, STEP.choices = STEP.choices[0], STEP.choices[1:]
-    elif snapshots and len(STEP.options) <= MAX_CHOICES:
-        STEP.options.append(ordered := _sorted(frozenset(snapshots)))
-        choice = ordered[0]
-    if choice is _NO_CHOICE:
-        STEP.is_disabled = True
-        raise StepDisabled
-    item: T = items[snapshots.index(choice)]
-    return item
+    indexes = {snapshot: index for index, snapshot in reversed([*enumerate(snapshots)])}
+    return indexes, tuple(sorted(indexes, key=order_of))
 
 
-@lru_cache(1 << 12)
-def _sorted(snapshots: frozenset[Any]) -> tuple[Any, ...]:
-    return tuple(sorted(snapshots, key=order_of))
+@lru_cache(1 << 12, typed=True)
+def _simple_options(*items: Any) -> tuple[dict[Any, int], tuple[Any, ...]]:
+    return _options(items)
 
 
-def _snapshots(items: list[Any]) -> list[Any]:
+def _snapshots(items: Sequence[Any]) -> list[Any]:
     """Return the value by which traces identify each option."""
     snapshots, twins = [], dict[Any, dict[int, int]]()
     for item in items:

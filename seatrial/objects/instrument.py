@@ -141,6 +141,10 @@ def _builtin_class(value: Any) -> Any:
 
 
 def _is_same(left: object, right: object) -> bool:
+    if left is right:
+        return True
+    if right is None:
+        return False
     attempt, left, right = running_attempt(), original(left), original(right)
     return is_same(left, right) if attempt and not attempt.is_setup else left is right
 

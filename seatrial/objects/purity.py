@@ -38,6 +38,7 @@ _TOOL_PACKAGES = {
     "inspect",
     "linecache",
 }
+_GUARDS = {"seatrial.objects.monitor", "seatrial.objects.runner"}
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = (
@@ -88,8 +89,8 @@ def impure_name(function: Any) -> str | None:
 
 
 def _callers(frame: FrameType | None) -> Iterator[FrameType]:
-    """Yield a frame and its callers, up to the monitor that called the model."""
-    while frame is not None and frame.f_globals.get("__name__") != "seatrial.objects.monitor":
+    """Yield a frame and its callers, up to the guard that called the model."""
+    while frame is not None and frame.f_globals.get("__name__") not in _GUARDS:
         yield frame
         frame = frame.f_back
 

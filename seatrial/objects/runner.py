@@ -44,7 +44,7 @@ class Runner:
 
     def __init__(self) -> None:
         self.attempt = self._idle = self._new_attempt(())
-        self.is_open = True
+        self.is_open = MAX_POLLS > 0
         self._runs = self._runs_at_last_poll = self._polls = 0
         self._current: dict[str, Any] = {}
 

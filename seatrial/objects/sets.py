@@ -163,7 +163,7 @@ def original(value: Any) -> Any:
 
 def _has_native_order(value: Any) -> bool:
     """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
-    if not isinstance(value, SetMirror | FrozenSetMirror):
+    if type(value) is not SetMirror and type(value) is not FrozenSetMirror:
         return False
     return cannot_collide(value.source_) if value.is_from_state_ else all(map(has_stable_hash, value.source_))
 
@@ -198,7 +198,7 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
     method = getattr(base, name)
 
     def combine(*operands: Any) -> Any:
-        if {*map(type, operands)} <= _STATE_SETS:
+        if _STATE_SETS.issuperset(map(type, operands)):
             return stand_in(method(*operands))
         result = method(*map(original, operands))
         if result is NotImplemented:

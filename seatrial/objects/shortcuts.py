@@ -12,6 +12,7 @@ from seatrial.objects.sets import FrozenStateSet, StateSet, cannot_collide, is_f
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 
+_SETS = StateSet, FrozenStateSet
 _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "isinstance", "len", "range", "type"}
 
 
@@ -50,7 +51,7 @@ def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
-        if len(args) == 1 and isinstance(args[0], StateSet | FrozenStateSet) and "key" not in kwargs:
+        if len(args) == 1 and isinstance(args[0], _SETS) and "key" not in kwargs:
             items = members(args[0])
             if function not in (set, frozenset):
                 return function(items if _ignores_order(function, items) else args[0], **kwargs)

@@ -16,11 +16,13 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
 from seatrial.core.process import (
+    UNDECIDED,
     Event,
     Local,
     Message,
     Outcome,
     ProcessId,
+    Query,
     batches_of,
     exceeded,
     with_batches,
@@ -103,7 +105,7 @@ def with_initial_states(compiled: core.System, system: System, reactions: Reacti
     return evolve(
         compiled,
         initial_locals=(Unstarted(system),) * len(compiled.processes),
-        react=with_batches(starts.react, batches_of(compiled.react)),
+        react=with_batches(starts.react, starts.react_all),
         kinds=(kind, *compiled.kinds),
     )
 
@@ -210,6 +212,19 @@ class _Starts:
             yield
         self._by_event, self._branches = by_event, tuple(branches)
 
+    def react_all(self, queries: Sequence[Query]) -> list[Any]:
+        react_all = batches_of(self._compiled.react)
+        assert react_all is not None
+        return [
+            self.react(*query)
+            if outcome is UNDECIDED
+            and type(query[2]) is Start
+            and type(query[1]) is Unstarted
+            and self._branches
+            else outcome
+            for query, outcome in zip(queries, react_all(queries), strict=True)
+        ]
+
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if type(local) is not Unstarted:
             return None if type(event) is Start else self._compiled.react(process, local, event)
@@ -222,6 +237,5 @@ class _Starts:
         if (found := self._by_event.get(event)) is None:
             return None
         local_states, sends = found
-        return Outcome(
-            local_states[process], tuple([message for sender, message in sends if sender == process])
-        )
+        own = tuple([message for sender, message in sends if sender == process]) if sends else ()
+        return Outcome(local_states[process], own)

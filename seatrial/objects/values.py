@@ -40,6 +40,8 @@ class Truth(Enum):
     NO = False
     YES = True
 
+    __hash__ = object.__hash__  # that of Enum is written in Python
+
     def __str__(self) -> str:
         return format_value(self.value)
 

@@ -249,6 +249,7 @@ def test_a_check_restores_functions_and_classes(model):
 def test_a_timeout_does_not_outlast_its_check(model, monkeypatch):
     scenario = model()
     with monkeypatch.context() as patch:
+        patch.setattr("seatrial.objects.runner.MAX_POLLS", 0)
         patch.setattr("seatrial.objects.watchdog.MAX_CALL_SECONDS", 0)
         check(scenario, violates="invariant")
     assert check(scenario).result.states == 3

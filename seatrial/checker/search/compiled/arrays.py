@@ -63,8 +63,12 @@ class GrowableArray:
         self._new.append(value)
         return self._written + len(self._new) - 1
 
-    def extend(self, cells: list[Any]) -> None:
-        """Append rows, given as one flat list."""
+    def append_all(self, values: list[Any]) -> None:
+        """Append a few rows."""
+        self._new += values
+
+    def extend(self, cells: npt.ArrayLike) -> None:
+        """Append many rows, given as an array or as one flat list."""
         rows, first = np.array(cells, self.array.dtype).reshape(-1, *self._array.shape[1:]), self._written
         self.resize(first + len(rows))
         self._array[first : self._written] = rows

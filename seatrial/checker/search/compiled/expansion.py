@@ -88,7 +88,8 @@ class Expansion:
             self._call_model(partial(self._check_transitions, level.block(first), begin, end))
         # Count steps before deduplication, whose result depends on the partition and hence on timing.
         steps = sum(int(worker.taken.sum()) for worker in workers)
-        self.branching = max(self.branching, steps // (end - begin))
+        if self.store.states > 1 or not self.tables.starts:  # initial states say nothing about later steps
+            self.branching = max(self.branching, steps // (end - begin))
 
     def _check_transitions(self, rows: Array, begin: int, end: int) -> None:
         """Expand some rows again, this time building the target of every step, and check the steps."""

@@ -7,6 +7,7 @@ from bisect import insort
 from collections.abc import Hashable, Iterable
 from functools import cache
 from hashlib import blake2b
+from itertools import repeat
 from typing import Any
 
 import numpy as np
@@ -108,6 +109,7 @@ class Tables:
         self.events: list[tuple[ProcessId, Event]] = []
         self._event_ids: dict[tuple[ProcessId, Event], int] = {}
         self._passed_ids: dict[Event, int] = {}
+        self._no_slots = [-1] * len(system.processes)
         self._columns = [0] * len(system.processes)  # how many columns of `dense` are in use
         self._outcome_before: list[int] = []
         self._exceeded: list[int | None] = []  # mask of exceeded bounds per local state, computed lazily
@@ -348,8 +350,20 @@ class Tables:
         """Like `_intern_branches`, for the only list that chooses an initial state. It may be very long."""
         self._start_offset = self._arrays["branches"].append(len(actions))
         self.starts = range(len(self.actions), len(self.actions) + len(actions))
-        for action in actions:
-            self._arrays["branches"].append(self._add_action(action, 0))
+        # The actions differ only in their events, which no other action has.
+        first, *others = actions
+        first_id = self._add_action(first, 0)
+        row = self._arrays["actions"].array[first_id].copy()
+        size, count, events = len(first.parts), len(others), len(self.events)
+        self.actions += others
+        self.events += [part for action in others for part in action.parts]
+        self._arrays["slots"].extend(np.full(count * size, -1))
+        ids = np.arange(count * size)
+        self._arrays["parts"].extend(np.column_stack([ids % size, events + ids, np.full(len(ids), -1)]))
+        rows = np.tile(row, (count, 1))
+        rows[:, [FIRST, LAST]] += size * np.arange(1, count + 1)[:, None]
+        self._arrays["actions"].extend(rows)
+        self._arrays["branches"].extend(np.array(self.starts))
         return self._start_offset
 
     def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
@@ -367,12 +381,13 @@ class Tables:
 
     def _intern_sends(self, sends: tuple[Message, ...], passes: Event) -> tuple[int, int]:
         """Append a reaction's messages and passed event to `sent`. Return the range of the messages."""
-        self._max_sends = max(self._max_sends, len(sends))
-        self.system.interned.update(zip(sends, sends, strict=True))
-        messages, sent = [*map(self._intern_message, sends)], self._arrays["sent"]
-        first = sent.size
-        for value_id in (*messages, self._intern_passed(passes)):
-            sent.append(value_id)
+        sent, messages = self._arrays["sent"], []
+        if sends:
+            self._max_sends = max(self._max_sends, len(sends))
+            self.system.interned.update(zip(sends, sends, strict=True))
+            messages = [*map(self._intern_message, sends)]
+            sent.append_all(messages)
+        first = sent.append(self._intern_passed(passes)) - len(messages)
         found = self._sent[sends, passes] = first, first + len(messages)
         return found
 
@@ -505,12 +520,11 @@ class Tables:
 
     def _intern_passed(self, event: Event) -> int:
         """Give a passed event consecutive ids, one per process, and return the first."""
-        if event not in self._passed_ids:
-            self._passed_ids[event] = len(self.events)
-            for process in self.system.processes:
-                self.events.append((process, event))
-                self._arrays["slots"].append(-1)
-        return self._passed_ids[event]
+        first = self._passed_ids.setdefault(event, len(self.events))
+        if first == len(self.events):
+            self.events += zip(self.system.processes, repeat(event))
+            self._arrays["slots"].append_all(self._no_slots)
+        return first
 
     def _compile_kinds(self) -> Array:
         kinds: list[tuple[int, int, int, int]] = []
