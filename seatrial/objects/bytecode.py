@@ -1,6 +1,5 @@
-"""Read a property's bytecode and find the helpers it calls. Source code is not always available."""
+"""Find the code of a property and the helpers it calls. Source code is not always available."""
 
-import dis
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property, partial
@@ -9,10 +8,8 @@ from typing import Any
 
 from attrs import field, frozen
 
+from seatrial.objects.instructions import ATTRIBUTE_LOADS, Instruction, Op, instructions_of
 from seatrial.objects.origin import is_user_module, location, original_code
-
-_IGNORED = {"CACHE", "EXTENDED_ARG", "NOP", "NOT_TAKEN", "RESUME", "TO_BOOL"}
-ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR"}
 
 
 def layers(value: Any) -> list[FunctionType]:
@@ -49,9 +46,9 @@ class Body:
         return [cls(original_code(function.__code__), function, classes) for function in layers(value)]
 
     @cached_property
-    def instructions(self) -> list[dis.Instruction]:
+    def instructions(self) -> list[Instruction]:
         """The instructions that affect values or control flow."""
-        return [op for op in dis.get_instructions(self.code) if op.opname not in _IGNORED]
+        return [op for op in instructions_of(self.code) if op.kind is not Op.NOTHING]
 
     @cached_property
     def variables(self) -> dict[str, Any]:
@@ -86,24 +83,23 @@ class Body:
         """Return the index at which the branch-free expression that ends at index `end` starts."""
         depth = 0
         for index in range(end, -1, -1):
-            op = self.instructions[index]
-            depth += dis.stack_effect(op.opcode, op.arg, jump=False)
+            depth += self.instructions[index].stack_effect
             if depth > 0:
                 return index
         return 0
 
-    def callee(self, index: int) -> dis.Instruction | None:
+    def callee(self, index: int) -> Instruction | None:
         """Return the instruction that loads the function called at `index`; None if that is not a call."""
         call = self.instructions[index]
-        if call.opname not in {"CALL", "CALL_KW", "CALL_FUNCTION_EX"}:
+        if call.kind is not Op.CALL:
             return None
         earlier = reversed(self.instructions[:index])
-        return next((op for op in earlier if loaded_name(op) and _position(op) == _position(call)), None)
+        return next((op for op in earlier if op.loaded and _position(op) == _position(call)), None)
 
-    def resolve(self, load: dis.Instruction) -> list["Body"]:
+    def resolve(self, load: Instruction) -> list["Body"]:
         """Return the functions that an instruction may load. Methods are matched by name."""
-        name = loaded_name(load)
-        if load.opname not in ATTRIBUTE_LOADS:
+        name = load.loaded
+        if load.kind not in ATTRIBUTE_LOADS:
             nested = [body for body in self.nested() if body.code.co_name == name]
             return nested or Body.of(self.variables.get(name), self.classes)[-1:]
         owners: list[Any] = [*self.classes]
@@ -113,16 +109,8 @@ class Body:
         return [body for owner in owners for body in Body.of(vars(owner).get(name), self.classes)[-1:]]
 
 
-def loaded_name(op: dis.Instruction) -> str:
-    """Return the variable or attribute that an instruction loads, or an empty string."""
-    if "LOAD_" not in op.opname or "CONST" in op.opname:
-        return ""
-    name = op.argval[-1] if isinstance(op.argval, tuple) else op.argval  # 3.13 fuses two instructions
-    return name if isinstance(name, str) else ""
-
-
-def _position(op: dis.Instruction) -> object:
-    return op.positions and (op.positions.lineno, op.positions.col_offset)
+def _position(op: Instruction) -> object:
+    return op.span.lineno, op.span.col_offset
 
 
 def reachable(bodies: Iterable[Body]) -> Iterator[Body]:
@@ -130,7 +118,7 @@ def reachable(bodies: Iterable[Body]) -> Iterator[Body]:
     queue = list(bodies)
     for body in queue:
         yield body
-        helpers = [helper for op in body.instructions if loaded_name(op) for helper in body.resolve(op)]
+        helpers = [helper for op in body.instructions if op.loaded for helper in body.resolve(op)]
         for helper in (*body.nested(), *helpers):
             if helper not in queue and helper.is_user_code:
                 queue.append(helper)  # a work list

@@ -1,6 +1,5 @@
 """How the instances of a class store their contents, read and written without running the class's code."""
 
-import dis
 import sys
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable
@@ -9,6 +8,7 @@ from functools import cache
 from types import FunctionType, MemberDescriptorType
 from typing import Any
 
+from seatrial.objects.instructions import results_of
 from seatrial.objects.origin import STDLIB
 from seatrial.objects.values import BUILT_IN_ATTRIBUTES
 
@@ -96,7 +96,7 @@ def _is_frozen(cls: Any) -> bool:
     setter = cls.__setattr__
     return isinstance(setter, FunctionType) and (
         setter.__name__ == "_frozen_setattrs"  # attrs
-        or not any(step.opname.startswith("RETURN") for step in dis.get_instructions(setter))
+        or not results_of(setter.__code__)
     )
 
 

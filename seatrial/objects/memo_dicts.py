@@ -15,13 +15,15 @@ from enum import Enum
 from pathlib import Path
 from types import CodeType, FunctionType
 
-from seatrial.objects.origin import instructions_of, is_user_module
+from seatrial.objects.instructions import Op, instructions_of
+from seatrial.objects.origin import is_user_module
 
 _KEYS = {int, str, bytes, type(None)}
 """Equal keys of these types cannot be told apart, unlike 1, 1.0 and True."""
 
 _VALUES = {*_KEYS, bool, float, complex}
 _REFLECTION = {"globals", "locals", "vars", "eval", "exec", "__globals__", "__closure__", "__defaults__"}
+_STORES = {Op.STORE_GLOBAL, Op.DELETE_GLOBAL, Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE}
 _REBINDERS = {"setattr", "patch", "globals", "exec"}
 
 Scope = ast.Module | ast.FunctionDef
@@ -70,10 +72,8 @@ def may_rebind(codes: Iterable[CodeType], names: Container[str]) -> bool:
     """Return whether some code may assign one of these globals, enclosing variables or attributes."""
     for code in codes:
         for op in instructions_of(code):
-            is_store = op.opname.startswith(("STORE_", "DELETE_")) and op.opname.endswith(("GLOBAL", "ATTR"))
-            if (
-                is_store or (op.opname == "STORE_DEREF" and op.argval in code.co_freevars)
-            ) and op.argval in names:
+            is_enclosing = op.kind is Op.STORE_CELL and op.value in code.co_freevars
+            if (op.kind in _STORES or is_enclosing) and op.value in names:
                 return True
         if not _REBINDERS.isdisjoint(code.co_names):
             return True

@@ -4,7 +4,7 @@ import sys
 from collections.abc import Callable, Mapping
 from functools import partial
 from inspect import BoundArguments, Parameter, Signature, unwrap
-from itertools import islice, pairwise
+from itertools import islice
 from traceback import walk_stack
 from types import FunctionType, MethodType
 from typing import Any, Final, Never
@@ -15,8 +15,8 @@ from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError
 from seatrial.objects.field_types import has_qualifier
 from seatrial.objects.fields import class_attribute, fields_of, scope_of
+from seatrial.objects.instructions import results_of
 from seatrial.objects.marks import action_methods
-from seatrial.objects.origin import instructions_of
 from seatrial.objects.process import (
     REFERENCE,
     STEP,
@@ -114,12 +114,7 @@ def _remote_only_handlers(cls: type) -> Mapping[str, str]:
         method = unwrap(class_attribute(cls, name))
         if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
             continue
-        instructions = instructions_of(method.__code__)
-        results = {
-            op.argval for op, following in pairwise(instructions) if following.opname == "RETURN_VALUE"
-        }
-        results |= {op.argval for op in instructions if op.opname == "RETURN_CONST"}
-        if results <= {None}:
+        if all(op.value is None for op in results_of(method.__code__)):
             owner = next(base for base in reversed(cls.__mro__) if name in vars(base))
             found[name] = f"{owner.__name__}.{name}"
     return found

@@ -1,6 +1,5 @@
 """Distinguish a model's code from that of libraries and of seatrial."""
 
-import dis
 import sys
 from collections.abc import Iterable, Mapping
 from functools import cache
@@ -38,11 +37,6 @@ _model_packages: set[str] = set()
 def original_code(code: CodeType) -> CodeType:
     """Return code as it was before instrumentation."""
     return ORIGINALS.get(id(code), code)
-
-
-def instructions_of(code: CodeType) -> list[dis.Instruction]:
-    """Return the instructions of a function as the user wrote it."""
-    return [item for item in dis.get_instructions(original_code(code)) if item.opname != "EXTENDED_ARG"]
 
 
 def add_model_package(module: str) -> None:

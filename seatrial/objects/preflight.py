@@ -18,7 +18,8 @@ from attrs import evolve
 
 from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.binding import IN_FLIGHT
-from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
+from seatrial.objects.bytecode import Body, reachable
+from seatrial.objects.instructions import ATTRIBUTE_LOADS, Op
 from seatrial.objects.origin import is_process, is_user_class, is_user_module
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
@@ -35,13 +36,13 @@ class Preflight:
         self._reachable, strings = _code_and_strings(function, self.bodies)
         self._attributes = {pair for body in self._reachable for pair in _attribute_reads(body)}
         ops = [op for body in self._reachable for op in body.instructions]
-        self.attributes = {op.argval for op in ops if isinstance(op.argval, str)} | strings
+        self.attributes = {op.value for op in ops if isinstance(op.value, str)} | strings
         """The names and strings in the code and its data, among them the attributes that it reads."""
         if any(_imports_mention(body, IN_FLIGHT) for body in self._reachable):
             self.attributes.add(IN_FLIGHT)
-        self.assigned = [op.argval for op in ops if op.opname == "STORE_ATTR"]
+        self.assigned = [op.value for op in ops if op.kind is Op.STORE_ATTRIBUTE]
         """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
-        if {"setattr", "__setattr__", "__getattribute__"}.intersection(map(loaded_name, ops)):
+        if {"setattr", "__setattr__", "__getattribute__"}.intersection(op.loaded for op in ops):
             self.assigned.append("__dict__")
 
     def validate(self, processes: Collection[str]) -> None:
@@ -116,10 +117,10 @@ def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Bo
 def _imports_mention(body: Body, word: str) -> bool:
     """Return whether some code imports a user's module that has a word, without running that module."""
     for index, op in enumerate(body.instructions):
-        if op.opname != "IMPORT_NAME":
+        if op.kind is not Op.IMPORT:
             continue
-        level, members = (other.argval for other in body.instructions[index - 2 : index])
-        module = "." * level + op.argval
+        level, members = (other.value for other in body.instructions[index - 2 : index])
+        module = "." * level + op.value
         for name in (module, *(f"{module.removesuffix('.')}.{member}" for member in members or ())):
             with suppress(ImportError, ValueError, OSError):
                 spec = find_spec(name, body.function.__globals__.get("__package__"))
@@ -169,31 +170,31 @@ def _attribute_reads(body: Body) -> Iterator[tuple[str, str]]:
     """Yield each attribute that is read, except for its length, with the attribute read from it, if any."""
     ops = body.instructions
     for index, op in enumerate(ops):
-        if op.opname in ATTRIBUTE_LOADS:
+        if op.kind in ATTRIBUTE_LOADS:
             following = ops[index + 1]
-            callee = body.callee(index + 1 + (following.opname == "PRECALL"))
-            if callee is None or loaded_name(callee) != "len":
-                yield op.argval, following.argval if following.opname in ATTRIBUTE_LOADS else ""
+            callee = body.callee(index + 1 + (following.kind is Op.PREPARE_CALL))
+            if callee is None or callee.loaded != "len":
+                yield op.value, following.value if following.kind in ATTRIBUTE_LOADS else ""
 
 
 def _labels_tested(body: Body) -> Iterator[str]:
     """Yield the strings in tests such as ``thread.at in {"inside"}``, which hashing hides at run time."""
     ops = body.instructions
     for index, op in enumerate(ops):
-        if op.opname != "CONTAINS_OP" and not (op.opname == "COMPARE_OP" and op.argval in {"==", "!="}):
+        if op.kind is not Op.CONTAINS and not (op.kind is Op.COMPARE and op.value in {"==", "!="}):
             continue
         middle = body.start(index - 1)
         sides = ops[body.start(middle - 1) : middle], ops[middle:index]
         for subject, other in (sides, sides[::-1]):
-            attributes = {part.argval for part in subject if part.opname in ATTRIBUTE_LOADS}
-            if attributes != {"at"} or subject[-1].opname not in {"LOAD_ATTR", "BUILD_SET"}:
+            attributes = {part.value for part in subject if part.kind in ATTRIBUTE_LOADS}
+            if attributes != {"at"} or subject[-1].kind not in {Op.ATTRIBUTE, Op.MAKE_SET}:
                 continue
-            literal = ("LOAD_CONST", "LOAD_GLOBAL", "LOAD_DEREF", "BUILD_SET", "SET_UPDATE")
-            for part in other if all(part.opname in literal for part in other) else ():
-                value = part.argval if part.opname == "LOAD_CONST" else body.variables.get(loaded_name(part))
+            literal = (Op.CONSTANT, Op.GLOBAL, Op.CELL, Op.MAKE_SET, Op.EXTEND_SET)
+            for part in other if all(part.kind in literal for part in other) else ():
+                value = part.value if part.kind is Op.CONSTANT else body.variables.get(part.loaded)
                 if isinstance(value, set | frozenset | dict):
                     yield from (label for label in value if isinstance(label, str))
-                elif isinstance(value, str) and "BUILD_SET" in {subject[-1].opname, other[-1].opname}:
+                elif isinstance(value, str) and Op.MAKE_SET in {subject[-1].kind, other[-1].kind}:
                     yield value
 
 

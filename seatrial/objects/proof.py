@@ -13,8 +13,6 @@ import gc
 import sys
 from collections.abc import Iterable
 from contextlib import suppress
-from functools import lru_cache
-from itertools import pairwise
 from types import (
     BuiltinFunctionType,
     CodeType,
@@ -27,10 +25,11 @@ from types import (
     TracebackType,
     WrapperDescriptorType,
 )
-from typing import Any, NamedTuple
+from typing import Any
 
+from seatrial.objects.instructions import Op, facts_of
 from seatrial.objects.layout import is_library
-from seatrial.objects.origin import instructions_of, is_generated, is_process, is_user_module, original_code
+from seatrial.objects.origin import is_generated, is_process, is_user_module, original_code
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
 
@@ -51,6 +50,8 @@ _UNPROVABLE = frozenset({
     "_lru_cache_wrapper", "cache", "lru_cache", "singledispatch", "singledispatchmethod",
 })  # fmt: skip
 
+_UNPROVABLE_OPS = frozenset({Op.IMPORT, Op.DEFINE_CLASS, Op.STORE_GLOBAL, Op.DELETE_GLOBAL, Op.UNKNOWN})
+
 _HARMLESS_SPECIAL_NAMES = frozenset(
     f"__{name}__"
     for name in ("class", "contains", "eq", "getitem", "hash", "init", "len", "lt", "name", "post_init")
@@ -63,18 +64,6 @@ _DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, Wr
 
 class _UnprovableError(Exception):
     pass
-
-
-class _Facts(NamedTuple):
-    """What a code object and those nested in it do."""
-
-    globals: frozenset[str]
-    attributes: frozenset[str]
-    stored_attributes: frozenset[str]
-    stored_cells: frozenset[str]
-    is_plain: bool
-    """Whether it neither imports nor assigns a global."""
-    compares_identity: bool
 
 
 class Proof:
@@ -165,8 +154,8 @@ class Proof:
         if _is_ours(module) or _is_pure(module, code.co_name):
             return held[len(function.__defaults__ or ()) :]  # those are the library's own
         _require(is_user_module(namespace))
-        facts = _facts(code, id(code))
-        _require(facts.is_plain and facts.stored_cells.isdisjoint(code.co_freevars))
+        facts = facts_of(code)
+        _require(facts.kinds.isdisjoint(_UNPROVABLE_OPS) and facts.stored_cells.isdisjoint(code.co_freevars))
         _require(is_generated(code) or all(map(_is_ordinary, facts.attributes)))
         self.definitions.append(function)
         self._attributes |= facts.attributes
@@ -230,39 +219,3 @@ def _members(owner: Any, names: set[str]) -> list[Any]:
     if owner is sys.modules["seatrial"]:  # it imports them on demand
         return [getattr(owner, name) for name in names.intersection(owner.__all__)]
     return [vars(owner)[name] for name in names & vars(owner).keys() if not _is_special(name)]
-
-
-@lru_cache(4096)
-def _facts(code: CodeType, _identity: int) -> _Facts:
-    """Memoize by identity too: code objects of different files can be equal."""
-    ops = instructions_of(code)
-
-    def names(*opnames: str) -> frozenset[str]:
-        return frozenset(op.argval for op in ops if op.opname in opnames)
-
-    loaded, stored = names("LOAD_GLOBAL", "LOAD_NAME"), names("STORE_ATTR", "DELETE_ATTR")
-    attributes = stored | names("LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR")
-    if any(op.opname == "MATCH_CLASS" for op in ops):  # a pattern names attributes in a constant
-        attributes |= {
-            name for names_ in code.co_consts if type(names_) is tuple for name in map(str, names_)
-        }
-    own = _Facts(
-        loaded,
-        attributes,
-        stored,
-        names("STORE_DEREF", "DELETE_DEREF"),
-        not any(op.opname in _UNPLAIN for op in ops),
-        any(
-            op.opname == "IS_OP" and (before.opname != "LOAD_CONST" or op.is_jump_target)
-            for before, op in pairwise(ops)
-        ),
-    )
-    for nested in (_facts(item, id(item)) for item in code.co_consts if isinstance(item, CodeType)):
-        sets = (mine | theirs for mine, theirs in zip(own[:4], nested[:4], strict=True))
-        own = _Facts(
-            *sets, own.is_plain and nested.is_plain, own.compares_identity or nested.compares_identity
-        )  # type: ignore[call-arg, arg-type]
-    return own
-
-
-_UNPLAIN = frozenset({"IMPORT_NAME", "LOAD_BUILD_CLASS", "STORE_GLOBAL", "DELETE_GLOBAL"})

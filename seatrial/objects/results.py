@@ -5,19 +5,18 @@ A witness may return a string because it is reached, or to say why it is not. Th
 statements decide both, once, so the meaning does not depend on which states an engine visits first.
 """
 
-import dis
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 from functools import cached_property
 from inspect import isawaitable, isroutine
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name
+from seatrial.objects.bytecode import Body
+from seatrial.objects.instructions import ATTRIBUTE_LOADS, JUMPS, Instruction, Op, ends_with_or
 from seatrial.objects.reason import Reason
 
-_COMPARISONS = {"COMPARE_OP", "CONTAINS_OP", "IS_OP", "UNARY_NOT"}
+_COMPARISONS = {Op.COMPARE, Op.CONTAINS, Op.IS, Op.NOT}
 _PREDICATES = {"all", "any", "bool", "isinstance", "isdisjoint", "issubset", "issuperset", "startswith"}
-_FORMATTING = {"BUILD_STRING", "FORMAT_SIMPLE", "FORMAT_VALUE", "FORMAT_WITH_SPEC"}
 
 
 class _Value(Enum):
@@ -101,19 +100,19 @@ class Interpreter:
         return False
 
 
-def _line(op: dis.Instruction) -> int:
-    return (op.positions and op.positions.lineno) or 0
+def _line(op: Instruction) -> int:
+    return op.span.lineno or 0
 
 
-def _is_library_assertion(body: Body, load: dis.Instruction) -> bool:
+def _is_library_assertion(body: Body, load: Instruction) -> bool:
     """Recognize ``assertEqual``, ``assert_allclose``, ``pytest.fail`` and the like."""
-    name = loaded_name(load)
+    name = load.loaded
     return (name.startswith("assert") or name == "fail") and all(
         not helper.is_user_code for helper in body.resolve(load)
     )
 
 
-def _helpers(body: Body, load: dis.Instruction, callers: tuple[Body, ...]) -> list[Body]:
+def _helpers(body: Body, load: Instruction, callers: tuple[Body, ...]) -> list[Body]:
     return [helper for helper in body.resolve(load) if helper not in {body, *callers} and helper.is_user_code]
 
 
@@ -121,7 +120,7 @@ def _assertion_lines(body: Body, callers: tuple[Body, ...]) -> Iterator[int]:
     """Yield the lines that assert or raise, or call a helper that does so and returns nothing."""
     for index, op in enumerate(body.instructions):
         load, path = body.callee(index), (*callers, body)
-        if op.opname == "RAISE_VARARGS" or (load and _is_library_assertion(body, load)):
+        if op.kind is Op.RAISE or (load and _is_library_assertion(body, load)):
             yield _line(op)
         for helper in _helpers(body, load, callers) if load else ():
             returns = {value for _, value in _returns(helper, path)}
@@ -133,64 +132,59 @@ def _assertion_lines(body: Body, callers: tuple[Body, ...]) -> Iterator[int]:
 def _discards_condition(body: Body) -> bool:
     """Return whether a statement computes a condition and ignores it, as when ``return`` is missing."""
     return any(
-        body.instructions[index].opname in ATTRIBUTE_LOADS
+        body.instructions[index].kind in ATTRIBUTE_LOADS
         or _values(body, index, ()) & {_Value.BOOLEAN, _Value.FALSE}
         for index, following in enumerate(body.instructions[1:])
-        if following.opname == "POP_TOP"
+        if following.kind is Op.DISCARD
     )
 
 
 def _returns(body: Body, callers: tuple[Body, ...]) -> Iterator[tuple[int, _Value]]:
     """Yield the line and the possible values of each return."""
     for index, op in enumerate(body.instructions):
-        if op.opname == "RETURN_CONST":
-            yield _line(op), _constant(op.argval)
-        elif op.opname == "RETURN_VALUE":
+        if op.kind is Op.RETURN:
             yield from ((_line(op), value) for value in _incoming(body, index, callers))
 
 
 def _incoming(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
     """Return the values that may be on top of the stack just before an instruction."""
     ops = body.instructions
-    for cleanup in (["SWAP", "POP_TOP"], ["SWAP", "POP_TOP", "POP_TOP"]):  # leaving a for loop
-        if [op.opname for op in ops[index - len(cleanup) : index]] == cleanup:
+    for cleanup in ([Op.SWAP, Op.DISCARD], [Op.SWAP, Op.DISCARD, Op.DISCARD]):  # leaving a for loop
+        if [op.kind for op in ops[index - len(cleanup) : index]] == cleanup:
             return _incoming(body, index - len(cleanup), callers)
-    falls_through = not ops[index - 1].opname.startswith(("RETURN_", "JUMP_FORWARD", "JUMP_BACKWARD"))
+    falls_through = ops[index - 1].kind not in {Op.RETURN, Op.JUMP}
     values = _values(body, index - 1, callers) if falls_through else set()
-    if _Value.TEXT in values:
-        start = body.start(index - 1)
-        previous = " ".join(op.opname for op in ops[:start][-2:])
-        if previous.endswith(("JUMP_IF_TRUE_OR_POP", "POP_JUMP_IF_TRUE POP_TOP")) and values == {_Value.TEXT}:
-            values = {_Value.FALLBACK_TEXT}
+    if values == {_Value.TEXT} and ends_with_or(ops[: body.start(index - 1)]):
+        values = {_Value.FALLBACK_TEXT}
     for source, op in enumerate(ops[:index]):
-        if op.opcode not in dis.hasjrel or not ops[index - 1].offset < op.argval <= ops[index].offset:
+        if op.kind not in JUMPS or not ops[index - 1].offset < op.value <= ops[index].offset:
             continue
-        if op.opname == "JUMP_FORWARD":
+        if op.kind is Op.JUMP:
             values |= _incoming(body, source, callers)
-        elif "IF_TRUE" in op.opname:
+        elif op.kind is Op.JUMP_IF_TRUE:
             values.add(_Value.TRUE)
         else:
-            operand = source - (2 if ops[source - 1].opname == "COPY" else 1)
-            values.add(_Value.FALSE if ops[operand].opname in _COMPARISONS else _Value.UNKNOWN)
+            operand = source - (2 if ops[source - 1].kind is Op.COPY else 1)
+            values.add(_Value.FALSE if ops[operand].kind in _COMPARISONS else _Value.UNKNOWN)
     return values
 
 
 def _values(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
     """Return the possible values of the expression that ends at an instruction."""
     op, load = body.instructions[index], body.callee(index)
-    name = loaded_name(load) if load else ""
-    if op.opname in {"LOAD_CONST", "LOAD_COMMON_CONSTANT"}:
-        return {_constant(op.argval)}
-    if op.opname in _COMPARISONS or name in _PREDICATES:
+    name = load.loaded if load else ""
+    if op.kind is Op.CONSTANT:
+        return {_constant(op.value)}
+    if op.kind in _COMPARISONS or name in _PREDICATES:
         return {_Value.BOOLEAN}
     if load and _is_library_assertion(body, load):
         return {_Value.NONE}
     if load and (helpers := _helpers(body, load, callers)):
         return {value for helper in helpers for _, value in _returns(helper, (*callers, body))}
-    is_text = op.opname in _FORMATTING or name in {"format", "join", "repr", "str"}
-    if op.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
-        is_text = _constant(body.variables.get(op.argval)) is _Value.TEXT
-    elif op.opname == "BINARY_OP" and op.argrepr in {"+", "%"}:
+    is_text = op.kind is Op.FORMAT or name in {"format", "join", "repr", "str"}
+    if op.kind in {Op.GLOBAL, Op.CELL}:
+        is_text = _constant(body.variables.get(op.value)) is _Value.TEXT
+    elif op.kind is Op.OPERATOR and op.symbol in {"+", "%"}:
         operands = index - 1, body.start(index - 1) - 1
         is_text = any(_Value.TEXT in _values(body, operand, callers) for operand in operands)
     return {_Value.TEXT if is_text else _Value.UNKNOWN}

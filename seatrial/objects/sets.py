@@ -5,18 +5,15 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, ItemsView, Iterable, Iterator, KeysView, ValuesView
 from dataclasses import fields, is_dataclass
 from numbers import Number
-from opcode import opmap
 from types import FrameType
 from typing import Any, Self
 
 from seatrial.objects.attempt import current, in_order, running_attempt, sort_key
+from seatrial.objects.instructions import is_starting_loop
 from seatrial.objects.origin import is_process
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
 """Modules that iterate during a call without showing the order to the model."""
-
-_LOOP_STARTS = bytes([opmap["GET_ITER"]]), bytes([opmap["CALL"], 0])
-"""The instructions that start a loop. From Python 3.15, calling a generator expression does."""
 
 _OPERATORS = ("and", "or", "sub", "xor")
 _COMBINERS = (
@@ -94,7 +91,7 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
     if not running_attempt() or _INSPECTORS.intersection(callers):
         return iter(members(container))
     iterator = SetIterator(container, len(container))
-    iterator.feeds_loop = caller.f_code.co_code.startswith(_LOOP_STARTS, caller.f_lasti)
+    iterator.feeds_loop = is_starting_loop(caller)
     return iterator
 
 

@@ -1,6 +1,5 @@
 """Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
 
-import dis
 from collections.abc import Callable
 from contextlib import suppress
 from operator import lt
@@ -8,6 +7,7 @@ from types import CodeType, GeneratorType
 from typing import Any
 
 from seatrial.objects.attempt import running_attempt
+from seatrial.objects.instructions import Op, instructions_of
 from seatrial.objects.sets import FrozenStateSet, StateSet, cannot_collide, is_from_state, members, original
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
@@ -20,15 +20,12 @@ def is_simple_generator(code: object) -> bool:
     if not isinstance(code, CodeType) or code.co_name != "<genexpr>":
         return False
     unknown_calls = 0
-    for instruction in dis.get_instructions(code):
-        name, argument = instruction.opname, instruction.argval
-        if name == "STORE_GLOBAL" or (name == "STORE_DEREF" and argument in code.co_freevars):
+    for op in instructions_of(code):
+        if op.kind is Op.STORE_GLOBAL or (op.kind is Op.STORE_CELL and op.value in code.co_freevars):
             return False
-        unknown_calls += name in {"CALL", "CALL_KW", "CALL_FUNCTION_EX"}
-        unknown_calls -= (
-            name == "LOAD_GLOBAL" and argument in _PURE_FUNCTIONS and "NULL" in instruction.argrepr
-        )
-        unknown_calls -= is_simple_generator(argument)
+        unknown_calls += op.kind is Op.CALL
+        unknown_calls -= op.kind is Op.GLOBAL and op.value in _PURE_FUNCTIONS and op.is_called
+        unknown_calls -= is_simple_generator(op.value)
     return unknown_calls == 0
 
 

@@ -8,7 +8,6 @@ copy protocol.
 # ruff: noqa: SLF001  # the dispatch tables are part of the two classes
 
 import copyreg
-import dis
 import sys
 import weakref
 from collections import defaultdict, deque
@@ -25,6 +24,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
 from seatrial.objects.constants import CopiedToken, code_constant, constant_of, is_importable
+from seatrial.objects.instructions import Op, instructions_of
 from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of, unpack_recipe
 from seatrial.objects.reducers import REDUCERS
 from seatrial.objects.scope import SCOPE
@@ -472,7 +472,7 @@ def _process_reference(name: str) -> Who:
 
 @cache
 def _assigned_cells(code: CodeType) -> frozenset[str]:
-    return frozenset(step.argval for step in dis.get_instructions(code) if step.opname == "STORE_DEREF")
+    return frozenset(step.value for step in instructions_of(code) if step.kind is Op.STORE_CELL)
 
 
 @cache

@@ -4,20 +4,20 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from enum import Enum, IntEnum
-from functools import cached_property, lru_cache, partial, partialmethod
-from inspect import CO_GENERATOR, isroutine
+from functools import cached_property, partial, partialmethod
+from inspect import isroutine
 from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
 from seatrial.objects import constants
+from seatrial.objects.instructions import CONSTRUCTORS, facts_of
 from seatrial.objects.layout import is_library, layout_of
-from seatrial.objects.origin import instructions_of, original_code
+from seatrial.objects.origin import original_code
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.sets import original
 from seatrial.objects.values import Named
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
-_CONSTRUCTORS = frozenset({"__init__", "__post_init__", "__attrs_post_init__", "__new__"})
 _WRAPPERS = (staticmethod, classmethod, property, cached_property, partial, partialmethod, MethodType)
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "IPython", "ipykernel"})
 
@@ -31,48 +31,6 @@ class Reach(IntEnum):
     """Through a variable that no step or property mentions."""
     MENTIONED = 2
     """Through a variable that a step or property mentions."""
-
-
-class _Names:
-    """The names that a code object and the code nested in it use."""
-
-    def __init__(self, code: CodeType) -> None:
-        self.loaded: set[str] = set()
-        self.stored: set[str] = set()
-        self.compared: set[str] = set()
-        """The names in the operands of ``is``."""
-        self.qualified_reads: set[str] = set()
-        """Attributes read from a global or enclosing variable, such as ``Server.LIMIT``."""
-        self.attributes: set[str] = set()
-        self.generators: list[CodeType] = []
-        self._read(code)
-
-    def _read(self, code: CodeType) -> None:
-        if code.co_flags & CO_GENERATOR and code.co_name != "<genexpr>":
-            self.generators.append(code)
-        self.attributes.update(code.co_names)
-        ops = instructions_of(code)
-        for index, op in enumerate(ops):
-            previous = ops[index - 1]
-            if op.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
-                self.loaded.add(op.argval)
-            elif op.opname in {"STORE_ATTR", "DELETE_ATTR"}:
-                is_own = {"self", *code.co_varnames[:1]}.intersection(previous.argrepr.split()[-1:])
-                if code.co_name not in _CONSTRUCTORS or not is_own:
-                    self.stored.add(op.argval)
-            elif op.opname == "IS_OP" and previous.opname != "LOAD_CONST":
-                self.compared.update(str(operand.argval) for operand in ops[max(index - 3, 0) : index])
-            elif op.opname == "LOAD_ATTR" and previous.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
-                self.qualified_reads.add(f"{previous.argval}.{op.argval}")
-        for nested in code.co_consts:
-            if isinstance(nested, CodeType):
-                self._read(nested)
-
-
-@lru_cache(4096)
-def _names_in(code: CodeType, _identity: int) -> _Names:
-    """Memoize by identity too: code objects of different files can be equal."""
-    return _Names(code)
 
 
 def _is_foreign(module: object) -> bool:
@@ -189,7 +147,7 @@ class ModelSurvey:
             is_method = hasattr(type(value), "__get__")
             if name.startswith(("__", "_abc_")) and not is_method:
                 continue
-            if cls not in self._process_bases or (is_method and name not in _CONSTRUCTORS):
+            if cls not in self._process_bases or (is_method and name not in CONSTRUCTORS):
                 self._add_variable(value, Reach.MENTIONED, name)
             else:
                 self._queue.append((value, Reach.FIELD, name))
@@ -200,22 +158,17 @@ class ModelSurvey:
         self._queue.append((vars(function).get("__wrapped__"), reach, ""))
         if _is_foreign(namespace.get("__name__")):
             return
-        names = _names_in(code, id(code))
+        facts = facts_of(code)
         self._namespaces[id(namespace)] = namespace
-        self._stored |= names.stored
-        if code.co_name not in _CONSTRUCTORS and names.attributes & {
-            "setattr",
-            "delattr",
-            "vars",
-            "__dict__",
-        }:
+        self._stored |= facts.reassigned_attributes
+        if code.co_name not in CONSTRUCTORS and facts.names & {"setattr", "delattr", "vars", "__dict__"}:
             self._stored.add("*")  # any attribute
-        self._compared |= names.compared
-        self._qualified_reads |= names.qualified_reads
-        self.generators.extend((generator, namespace) for generator in names.generators)
-        is_setup = reach is Reach.FIELD and code.co_name in _CONSTRUCTORS
+        self._compared |= facts.compared
+        self._qualified_reads |= facts.qualified_reads
+        self.generators.extend((generator, namespace) for generator in facts.generators)
+        is_setup = reach is Reach.FIELD and code.co_name in CONSTRUCTORS
         global_reach = Reach.DECLARED if is_setup else Reach.MENTIONED
-        variables = [(name, namespace.get(name), global_reach) for name in sorted(names.loaded)]
+        variables = [(name, namespace.get(name), global_reach) for name in sorted(facts.globals)]
         for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
             with suppress(ValueError):  # an empty cell
                 variables.append((name, cell.cell_contents, reach))
@@ -224,7 +177,7 @@ class ModelSurvey:
             self._add_variable(value, level, name)
             if isinstance(value, ModuleType) and value not in modules:
                 modules.add(value)
-                used = sorted(names.attributes & vars(value).keys())
+                used = sorted(facts.names & vars(value).keys())
                 variables.extend((attribute, vars(value)[attribute], level) for attribute in used)
         defaults = (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values())
         self._queue.extend((value, reach, "default") for value in defaults)

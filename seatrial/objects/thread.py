@@ -4,7 +4,6 @@ A generator has no snapshot, so the method is replaced by one that takes a singl
 and the live variables in fields.
 """
 
-import dis
 from collections.abc import Callable, Collection, Iterator
 from contextvars import ContextVar
 from dataclasses import field
@@ -15,6 +14,7 @@ from types import FunctionType
 from typing import Any
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.instructions import Op, instructions_of, results_of
 from seatrial.objects.marks import definitions_of, mode_of
 from seatrial.objects.origin import original_code
 from seatrial.objects.survey import ModelSurvey
@@ -105,10 +105,10 @@ def _attribute_names(cls: type) -> Iterator[str]:
         yield from {*vars(base), *class_annotations(base)} - generated
         for method in vars(base).values():
             if isinstance(method, FunctionType) and method.__code__.co_filename != "<string>":
-                for load, store in pairwise(dis.get_instructions(original_code(method.__code__))):
-                    is_own = tuple(load.argrepr.split()[-1:]) == method.__code__.co_varnames[:1]
-                    if store.opname == "STORE_ATTR" and is_own and "init" in method.__name__:
-                        yield store.argval
+                for load, store in pairwise(instructions_of(method.__code__)):
+                    is_own = load.loaded in method.__code__.co_varnames[:1]
+                    if store.kind is Op.STORE_ATTRIBUTE and is_own and "init" in method.__name__:
+                        yield store.value
 
 
 def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
@@ -155,10 +155,7 @@ def _is_wrapper(method: Any) -> bool:
         return True
     return not isgeneratorfunction(method) and (
         hasattr(method, "__wrapped__")
-        or any(
-            second.opname == "RETURN_VALUE" and first.opname != "LOAD_CONST"
-            for first, second in pairwise(dis.get_instructions(original_code(method.__code__)))
-        )
+        or any(op.kind is not Op.CONSTANT for op in results_of(method.__code__))
     )
 
 

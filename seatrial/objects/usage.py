@@ -3,15 +3,15 @@
 The results only decide what is supported. Each conclusion is checked again when a step runs.
 """
 
-import dis
 from collections.abc import Callable, Iterator
 from inspect import unwrap
 from itertools import pairwise
-from types import CodeType, FrameType, FunctionType
+from types import FrameType, FunctionType
 from typing import NamedTuple
 
+from seatrial.objects.instructions import Instruction, Op, all_instructions, instructions_of
 from seatrial.objects.marks import definitions_of
-from seatrial.objects.origin import instructions_of, is_internal, location, original_code
+from seatrial.objects.origin import is_internal, location
 from seatrial.objects.scope import per_check
 
 MUTATORS = frozenset({
@@ -39,28 +39,17 @@ def functions_of(cls: type) -> Iterator[tuple[type, FunctionType]]:
                 yield base, function
 
 
-def _nested(code: CodeType) -> Iterator[CodeType]:
-    yield code
-    for constant in original_code(code).co_consts:
-        if isinstance(constant, CodeType):
-            yield from _nested(constant)
-
-
-def _instructions(function: FunctionType) -> list[dis.Instruction]:
-    return [op for code in _nested(function.__code__) for op in instructions_of(code)]
-
-
 def attributes_read(function: FunctionType) -> tuple[set[str], set[str]]:
     """Return the attributes that a function reads from its first parameter, and those from other objects."""
     own, others = set[str](), set[str]()
-    receiver, instructions = list(function.__code__.co_varnames[:1]), _instructions(function)
+    receiver, instructions = function.__code__.co_varnames[:1], all_instructions(function.__code__)
     for index, op in enumerate(instructions):
-        if op.opname not in {"LOAD_ATTR", "LOAD_METHOD"}:
+        if op.kind is not Op.ATTRIBUTE:
             continue
-        if instructions[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
-            own.add(op.argval)
-        elif all(earlier.argval != "super" for earlier in instructions[max(index - 3, 0) : index]):
-            others.add(op.argval)
+        if instructions[index - 1].loaded in receiver:
+            own.add(op.value)
+        elif all(earlier.value != "super" for earlier in instructions[max(index - 3, 0) : index]):
+            others.add(op.value)
     return own, others
 
 
@@ -72,21 +61,21 @@ def _usage_of(cls: type) -> Usage:
         own, others = attributes_read(function)
         usage.read_from_self.update(own)
         usage.read_from_others.update(others)
-        instructions = _instructions(function)
+        instructions = all_instructions(function.__code__)
         for index, op in enumerate(instructions):
-            if op.opname == "STORE_ATTR":
-                usage.assigned.add(op.argval)
-            elif op.opname in {"LOAD_ATTR", "LOAD_METHOD"} and _mutates(instructions[index + 1 : index + 3]):
-                usage.mutated.add(op.argval)
+            if op.kind is Op.STORE_ATTRIBUTE:
+                usage.assigned.add(op.value)
+            elif op.kind is Op.ATTRIBUTE and _mutates(instructions[index + 1 : index + 3]):
+                usage.mutated.add(op.value)
     return usage
 
 
-def _mutates(following: list[dis.Instruction]) -> bool:
+def _mutates(following: list[Instruction]) -> bool:
     """Return whether two instructions change the value that was just loaded, or keep an alias of it."""
     first, last = following[0], following[-1]
-    if first.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
-        return first.argval in MUTATORS
-    return first.opname.startswith("LOAD") and last.opname in {"STORE_ATTR", "STORE_SUBSCR", "DELETE_SUBSCR"}
+    if first.kind is Op.ATTRIBUTE:
+        return first.value in MUTATORS
+    return first.family == "load" and last.kind in {Op.STORE_ATTRIBUTE, Op.CHANGE_ITEM}
 
 
 usage_of: Callable[[type], Usage] = per_check(_usage_of)
@@ -97,7 +86,9 @@ def is_passing_self(frame: FrameType) -> bool:
     code = frame.f_code
     position = list(code.co_positions())[frame.f_lasti // 2]
     return any(
-        "CALL" in call.opname and call.positions == position and (argument.argval,) == code.co_varnames[:1]
+        call.kind in {Op.PREPARE_CALL, Op.CALL}
+        and call.span == position
+        and (argument.value,) == code.co_varnames[:1]
         for argument, call in pairwise(instructions_of(code))
     )
 

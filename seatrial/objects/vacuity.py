@@ -7,14 +7,13 @@ estimates decide between "holds" and "vacuous"; they never change what is explor
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable
 from inspect import unwrap
-from itertools import pairwise
 from types import FunctionType
 
 from seatrial.objects.actions import kind_names
 from seatrial.objects.choices import choices_of
 from seatrial.objects.fields import class_attribute
+from seatrial.objects.instructions import Op, results_of
 from seatrial.objects.marks import step_methods
-from seatrial.objects.origin import instructions_of
 from seatrial.objects.process import Process
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.survey import ModelSurvey
@@ -76,7 +75,7 @@ def expects_messages(system: System, observers: Iterable[Callable[..., object]])
         results = _results(class_attribute(type(system.participants[process]), name))
         if name not in sent:
             return not results and name not in used
-        if results - {"CALL"}:  # a call may be the sending of another message
+        if results - {"call"}:  # a call may be the sending of another message
             return False
         return sends_by_name or (process in known if name in ambiguous else not is_alone)
 
@@ -91,14 +90,10 @@ def _names_in(functions: Iterable[FunctionType]) -> set[str]:
 
 
 def _results(method: Callable[..., object]) -> set[str]:
-    """Return the names of the instructions that compute a method's results other than None."""
+    """Return the families of the instructions that compute a method's results other than None."""
     function = unwrap(method)
-    ops = instructions_of(function.__code__) if isinstance(function, FunctionType) else []
-    results = [op for op, following in pairwise(ops) if following.opname == "RETURN_VALUE"]
-    results += [op for op in ops if op.opname == "RETURN_CONST"]
-    return {
-        op.opname.partition("_")[0] for op in results if "CONST" not in op.opname or op.argval is not None
-    }
+    results = results_of(function.__code__) if isinstance(function, FunctionType) else []
+    return {op.family for op in results if op.kind is not Op.CONSTANT or op.value is not None}
 
 
 def _known_to_others(system: System) -> Collection[str]:

@@ -1,11 +1,9 @@
 """Refuse members of a `Fuzz` class that look like checks, but that no run would evaluate."""
 
-import dis
 import re
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, ValuesView
 from inspect import getattr_static, isfunction
-from types import CodeType
 
 from hypothesis.stateful import RuleBasedStateMachine
 
@@ -13,6 +11,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
+from seatrial.objects.instructions import all_instructions, facts_of
 
 _INVARIANT = "hypothesis_stateful_invariant"
 
@@ -105,16 +104,18 @@ def used_names(test: object) -> set[str]:
             names.append(name)
             members[name] += getattr(getattr_static(test, name), _INVARIANT).preconditions
     for start in filter(isfunction, members.get("start_from", ())):
-        names += _attributes_in(start.__code__)
+        names += facts_of(start.__code__).attributes
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
         is_own = not base.__module__.startswith(("seatrial.", "builtins"))
         siblings: list[type] = type.__subclasses__(base) if is_own else []
         others = (item for sibling in siblings for item in vars(sibling).items())
         tests = (value for name, value in others if name.startswith("test") and isfunction(value))
-        names += [name for function in tests for name in _attributes_in(function.__code__)]
+        names += [name for function in tests for name in facts_of(function.__code__).attributes]
     for name in names:  # grows by the names that each member uses
         functions = (item for item in members.get(name, ()) if isfunction(item))
-        names += {other for function in functions for other in _attributes_in(function.__code__)} - {*names}
+        names += {other for function in functions for other in facts_of(function.__code__).attributes} - {
+            *names
+        }
     return {*names}
 
 
@@ -138,21 +139,10 @@ def _has(value: object, attribute: str) -> bool:
     return getattr_static(value, attribute, None) is not None
 
 
-def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
-    yield from dis.get_instructions(code)
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _instructions(constant)
-
-
-def _attributes_in(code: CodeType) -> set[str]:
-    return {op.argval for op in _instructions(code) if op.opname.endswith(("_ATTR", "_METHOD"))}
-
-
 def _asserts(function: object) -> bool:
     """Return whether a function has an assert statement, also after pytest has rewritten it."""
-    ops = _instructions(function.__code__) if isfunction(function) else ()
-    return any("ASSERTION" in op.opname or "AssertionError" in op.argrepr for op in ops)
+    ops = all_instructions(function.__code__) if isfunction(function) else ()
+    return any(op.is_assertion for op in ops)
 
 
 def _is_suspect(name: str, item: object) -> bool:
