@@ -64,12 +64,12 @@ _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "insp
 class ExternalState:
     """The objects that some functions can reach, with their last known contents.
 
-    If it `instruments`, every function and class of the model that is found on the way is instrumented.
+    If it `instruments`, every function and class of the model that is found on the way is instrumented;
+    or only the functions that `instruments` selects.
     """
 
-    def __init__(self, *, instruments: bool = True) -> None:
-        self._instrument = instrument if instruments else _leave
-        self._instrument_class = instrument_class if instruments else _leave
+    def __init__(self, *, instruments: bool | Callable[[FunctionType], bool] = True) -> None:
+        self._instruments = instruments
         self.codes: dict[int, CodeType] = {}
         self.caches: dict[int, Any] = {}
         """The `functools.cache` wrappers, by the id of the wrapped code."""
@@ -271,7 +271,8 @@ class ExternalState:
             self._visit_function(value)
         elif issubclass(kind, type):
             if is_user_class(value):
-                self._instrument_class(value)
+                if self._instruments:
+                    instrument_class(value)
                 self.add_namespace(value, f"{value.__name__}.")
                 self._follow([*value.__bases__, kind], label)
         elif issubclass(kind, ModuleType):
@@ -298,7 +299,8 @@ class ExternalState:
             wrapped = [*gc.get_referents(*cells.values()), getattr(function, "__wrapped__", None)]
             self._follow([value for value in wrapped if type(value) in {FunctionType, _CACHE}], name)
             return
-        self._instrument(function)
+        if self._instruments is True or (self._instruments and self._instruments(function)):
+            instrument(function)
         self.add_code(function.__code__, function.__globals__)
         self._pending.extend((cell, variable) for variable, cell in cells.items())
         self._follow([function.__defaults__, function.__kwdefaults__], f"default argument of {name}")
@@ -404,10 +406,6 @@ class ExternalState:
         if is_user_class(kind):
             self._probe(partial(type, value), label)
         self._watch(value, label)
-
-
-def _leave(_: object) -> None:
-    """Leave a function or class as it is."""
 
 
 def _cached_values(wrapper: Any) -> list[Any]:

@@ -39,6 +39,7 @@ class Op(Enum):
     CALL = "CALL CALL_FUNCTION_EX CALL_KW"
     RETURN = "RETURN_CONST RETURN_VALUE"
     RAISE = "RAISE_VARARGS"
+    CATCH = "PUSH_EXC_INFO"
     IMPORT = "IMPORT_NAME"
     DEFINE_CLASS = "LOAD_BUILD_CLASS"
     MATCH_CLASS = "MATCH_CLASS"
@@ -74,7 +75,7 @@ class Op(Enum):
         GET_YIELD_FROM_ITER KW_NAMES LIST_APPEND LIST_EXTEND LIST_TO_TUPLE LOAD_ASSERTION_ERROR LOAD_CLOSURE
         LOAD_FAST LOAD_FAST_AND_CLEAR LOAD_FAST_BORROW LOAD_FAST_BORROW_LOAD_FAST_BORROW LOAD_FAST_CHECK
         LOAD_FAST_LOAD_FAST LOAD_SPECIAL MAKE_CELL MAKE_FUNCTION MAP_ADD MATCH_KEYS MATCH_MAPPING MATCH_SEQUENCE
-        POP_EXCEPT POP_ITER PREP_RERAISE_STAR PUSH_EXC_INFO PUSH_NULL RERAISE RETURN_GENERATOR SET_ADD
+        POP_EXCEPT POP_ITER PREP_RERAISE_STAR PUSH_NULL RERAISE RETURN_GENERATOR SET_ADD
         SET_FUNCTION_ATTRIBUTE STORE_FAST STORE_FAST_LOAD_FAST STORE_FAST_STORE_FAST STORE_SLICE UNARY_INVERT
         UNARY_NEGATIVE UNARY_POSITIVE UNPACK_EX UNPACK_SEQUENCE WITH_EXCEPT_START YIELD_VALUE
     """
@@ -206,6 +207,7 @@ class Facts:
         """The names in the operands of ``is``."""
         self.compares_identity = False
         """Whether the right side of some ``is`` may be other than a constant."""
+        self.has_set_literal = False
         self.generators: list[CodeType] = []
         for part in nested_code(code):
             self._read(part)
@@ -216,6 +218,7 @@ class Facts:
         self.names.update(code.co_names)
         ops = instructions_of(code)
         self.kinds.update(op.kind for op in ops)
+        self.has_set_literal |= any(op.kind is Op.MAKE_SET or type(op.value) is frozenset for op in ops)
         for index, op in enumerate(ops):
             previous = ops[index - 1]
             if op.kind is Op.GLOBAL:

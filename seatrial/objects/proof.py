@@ -30,6 +30,7 @@ from typing import Any
 from seatrial.objects.instructions import Op, facts_of
 from seatrial.objects.layout import is_library
 from seatrial.objects.origin import is_generated, is_process, is_user_module, original_code
+from seatrial.objects.sets import UnorderedDict
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
 
@@ -59,6 +60,7 @@ _HARMLESS_SPECIAL_NAMES = frozenset(
 _REFLECTIVE_NAMES = frozenset({
     "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame", "defaults_", "reader_", "source_", "writer_",
 })  # fmt: skip
+_SETS = (set, frozenset, UnorderedDict)
 _DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, WrapperDescriptorType)
 
 
@@ -72,14 +74,13 @@ class Proof:
     Attributes:
         holds: Whether the proof succeeded. The other attributes are incomplete unless it did.
         definitions: The model's functions and classes.
-        stored_attributes: The names of the attributes that the code assigns or deletes.
-        compares_identity: Whether the code may apply ``is`` to two immutable values.
+        notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
         self.definitions: list[Any] = []
-        self.stored_attributes: set[str] = set()
-        self.compares_identity = False
+        self.notices_sharing = False
+        self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
         self._attributes: set[str] = set()
         self._namespaces: list[ModuleType | FunctionType] = []
         self._seen: dict[int, object] = {}
@@ -88,6 +89,11 @@ class Proof:
             self.holds = True
         except _UnprovableError:
             self.holds = False
+
+    def needs_instrumentation(self, function: FunctionType) -> bool:
+        """Return whether a function of the model may do anything that `seatrial.objects.instrument` observes."""
+        facts = facts_of(original_code(function.__code__))
+        return self._is_observed or facts.compares_identity or Op.CATCH in facts.kinds
 
     def _follow(self, pending: list[Any]) -> None:
         while pending:
@@ -103,6 +109,8 @@ class Proof:
 
     def _reachable_from(self, value: Any) -> Iterable[Any]:
         kind = type(value)
+        cls = value if issubclass(kind, type) else kind
+        self._is_observed |= issubclass(cls, _SETS) or value is hash or value is id or "dict_" in cls.__name__
         if kind is FunctionType:
             return self._of_function(value)
         if issubclass(kind, type):
@@ -117,6 +125,7 @@ class Proof:
             self._namespaces.append(value)
             return ()
         if issubclass(kind, _DESCRIPTORS):
+            self._is_observed |= value.__name__ in {"keys", "items"}
             owner = getattr(value, "__self__", None) or getattr(value, "__objclass__", None)
             is_function = type(owner) is ModuleType
             _require(_is_pure(owner.__name__, value.__name__) if is_function else _is_method(value.__name__))  # type: ignore[union-attr]
@@ -159,8 +168,9 @@ class Proof:
         _require(is_generated(code) or all(map(_is_ordinary, facts.attributes)))
         self.definitions.append(function)
         self._attributes |= facts.attributes
-        self.stored_attributes |= facts.stored_attributes
-        self.compares_identity |= facts.compares_identity and not is_generated(code)
+        self._is_observed |= facts.has_set_literal or not facts.attributes.isdisjoint({"keys", "items"})
+        is_reinitialized = "__init__" in facts.attributes and "super" not in facts.globals
+        self.notices_sharing |= (facts.compares_identity or is_reinitialized) and not is_generated(code)
         self._namespaces.append(function)
         variables = [namespace.get(name, function.__builtins__.get(name)) for name in facts.globals]  # type: ignore[attr-defined]
         return [*held, *variables]

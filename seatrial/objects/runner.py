@@ -102,8 +102,8 @@ class ProvenRunner(Runner):
     def __init__(self, proof: Proof) -> None:
         from seatrial.objects.external import ExternalState  # noqa: PLC0415  # `bytecode` is slow to import
 
-        self.shares_values = not proof.compares_identity
-        self._external = ExternalState()
+        self.shares_values = not proof.notices_sharing
+        self._external = ExternalState(instruments=proof.needs_instrumentation)
         self._external.add(tuple(proof.definitions), "")
         self._external.undo_changes(restore=False)
         self._external_ids = self._external.objects.keys()
