@@ -101,7 +101,7 @@ def with_properties(
 
 
 def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) -> Property | LivenessProperty:
-    from seatrial.objects.view_property import view_property  # noqa: PLC0415  # slow to import
+    from seatrial.checker.view_property import view_property  # noqa: PLC0415  # slow to import
 
     if isinstance(value, Property | LivenessProperty):
         return evolve(value, source=_reference(value))
@@ -146,8 +146,8 @@ def find_function(reference: str) -> Any:
 
     The name may come from a trace file, so nothing but the user's own functions is accepted.
     """
+    from seatrial.checker.view_property import INVARIANT  # noqa: PLC0415
     from seatrial.objects.origin import is_user_module  # noqa: PLC0415  # slow to import
-    from seatrial.objects.view_property import INVARIANT  # noqa: PLC0415
 
     if isinstance(reference, LocalName):
         return reference.target
