@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from functools import wraps
+from importlib import import_module
 from types import ModuleType
 from typing import Any
 
@@ -63,7 +64,20 @@ def patch_python_system(module: ModuleType) -> None:
             raise module.WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
         self.sequence_modulus, self.records_messages = capacity + 1, False
 
-    module.System.use_sequence_numbers = use_sequence_numbers
+    module.System.use_sequence_numbers, module.System.sequence_modulus = use_sequence_numbers, 0
+
+
+def patch_python_actions(module: ModuleType) -> None:
+    compile_plain = module.compile_system
+
+    @wraps(compile_plain)
+    def compile_system(system: Any) -> Any:
+        compiled, modulus = compile_plain(system), system.sequence_modulus
+        if not modulus:
+            return compiled
+        return import_module("seatrial._compat.python_models").with_sequence_numbers(compiled, modulus)
+
+    vars(module)["compile_system"] = compile_system
 
 
 def patch_property(module: ModuleType) -> None:

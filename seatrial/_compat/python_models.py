@@ -7,16 +7,19 @@ from collections.abc import Mapping, Sequence
 from types import ModuleType
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from seatrial._compat.migrations import mentions_instance
 from seatrial._compat.snapshots import UNSUPPORTED, LegacyFreezer
 from seatrial.core.encoding import Json
-from seatrial.core.system import Action, System
+from seatrial.core.network import Messages
+from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
+from seatrial.core.system import Action, ActionKind, Branching, System
 from seatrial.objects.actions import compile_system
-from seatrial.objects.events import With
+from seatrial.objects.events import ReceiveOnce, With, without_choices
 from seatrial.objects.message import Call
 from seatrial.objects.snapshot import Thawer
+from seatrial.objects.system import State, with_links
 
 
 def patch_scenario(module: ModuleType) -> None:
@@ -48,6 +51,73 @@ def with_released_states(scenario: Any) -> Any:
         return compile_system(system)
 
     return evolve(scenario, build=build) if scenario.is_ordered else scenario
+
+
+@frozen(cache_hash=True)
+class Miss:
+    """The event at a receiver that the next numbered message is lost."""
+
+    message: Message
+
+
+def with_sequence_numbers(system: System, modulus: int) -> System:
+    """Return a system whose links are ordered by numbering their messages. ``links_`` holds the counters.
+
+    The modulus must be such that no two messages on a link have the same number.
+    """
+
+    def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
+        if not isinstance(local, State):
+            return system.react(process, local, event)
+        links, step = local.links_, without_choices(event.event if isinstance(event, With) else event)
+        if isinstance(step, Miss | Receive) and process == step.message.destination:
+            if (advanced := accept(links, step.message, modulus)) is None:
+                return None
+            if isinstance(step, Miss):
+                return Outcome(with_links(local, advanced))
+            links = links if isinstance(step, ReceiveOnce) else advanced
+        outcome = system.react(process, local, event)
+        if outcome is None or isinstance(outcome, Branching) or not isinstance(outcome.local, State):
+            return outcome
+        links, sends = number_messages(links, outcome.sends, modulus)
+        if links is local.links_:
+            return outcome
+        return Outcome(with_links(outcome.local, links), sends, outcome.passes)
+
+    kinds = tuple(_with_misses(kind) if kind.name == "lose" else kind for kind in system.kinds)
+    return evolve(system, react=react, kinds=kinds)
+
+
+def _with_misses(kind: ActionKind) -> ActionKind:
+    def lose(message: Message) -> Action | None:
+        action = kind.for_message and kind.for_message(message)
+        return action and evolve(action, parts=((message.destination, Miss(message)), *action.parts))
+
+    return evolve(kind, for_message=lose)
+
+
+def _advance(links: Any, direction: str, other: ProcessId, modulus: int) -> tuple[int, Any]:
+    """Return the next sequence number of a link, and the counters after it is used."""
+    counters = {(way, name): number for way, name, number in links}
+    current = counters.get((direction, other), 0)
+    counters[direction, other] = (current + 1) % modulus
+    return current, tuple(sorted((*link, number) for link, number in counters.items() if number))
+
+
+def number_messages(links: Any, sends: Messages, modulus: int) -> tuple[Any, Messages]:
+    """Return the sender's new counters, and its messages with their sequence numbers."""
+    numbered = []
+    for message in sends:
+        number, links = _advance(links, "to", message.destination, modulus)
+        assert isinstance(message.payload, Call)
+        numbered.append(evolve(message, payload=evolve(message.payload, number=number)))
+    return links, tuple(numbered)
+
+
+def accept(links: Any, message: Message, modulus: int) -> Any:
+    """Return the receiver's counters after a message, or None if it is not the next on its link."""
+    number, links = _advance(links, "from", message.source, modulus)
+    return links if isinstance(message.payload, Call) and message.payload.number == number else None
 
 
 def is_stable_text(_scenario: Any, text: str) -> bool:

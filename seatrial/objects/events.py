@@ -47,13 +47,6 @@ class Drop:
 
 
 @frozen(cache_hash=True)
-class Miss:
-    """The event at a receiver that the next numbered message is lost."""
-
-    message: Message
-
-
-@frozen(cache_hash=True)
 class Chosen:
     """An event with the result of each call of `choose` in its step."""
 

@@ -9,7 +9,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import ANONYMOUS, Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
-from seatrial.objects.events import Crash, Dequeue, Drop, Miss, ReceiveOnce, Stop, With
+from seatrial.objects.events import Crash, Dequeue, Drop, ReceiveOnce, Stop, With
 from seatrial.objects.process import Process
 from seatrial.objects.system import System
 
@@ -55,10 +55,8 @@ def faults_of(system: System) -> Iterator[ActionKind]:
 
     def lose(message: Message) -> Action:
         bookkeeper = system.mailbox or (message.source if system.records_messages else None)
-        missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
-        if bookkeeper:
-            missed = ((bookkeeper, Drop(message)),)
-        parts = (*missed, *_spend_budget(system, "losses"))
+        dropped: Parts = ((bookkeeper, Drop(message)),) if bookkeeper else ()
+        parts = (*dropped, *_spend_budget(system, "losses"))
         return Action("lose", parts, message, description=f"{message} is lost", bookkeeper=bookkeeper)
 
     def duplicate(message: Message) -> Action:

@@ -35,7 +35,7 @@ def field_bounds(system: System) -> tuple[Bound, ...]:
     if system.limits.get("link") is not None:
         if not system.ordered:
             raise WrongUsage('the limit on link needs ordered=True; otherwise limit "messages" or "copies"')
-        if not system.sequence_modulus:
+        if system.records_messages:
             bounds.append(
                 Bound("link", system.limits["link"], State, lambda state: longest_queue(state.links_))
             )

@@ -1,7 +1,7 @@
 """The links between processes. The engines' network is unordered, so local states keep the order in `links_`.
 
 If links are ordered, or a property reads the messages in flight, each sender records its own. That adds no
-states beyond the order itself. Traces of release 0.1 have sequence numbers instead.
+states beyond the order itself.
 """
 
 from collections import Counter
@@ -9,12 +9,9 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
 
-from attrs import evolve
-
 from seatrial.core.network import Messages, order_of
 from seatrial.core.process import Message, ProcessId
 from seatrial.objects.events import Dequeue
-from seatrial.objects.message import Call
 
 Links = Any
 """A frozenset of (destination, queue), or () if there is no message. On an ordered link, the queue is a tuple
@@ -84,30 +81,3 @@ def in_flight(source: ProcessId, links: Links) -> Iterator[Message]:
     for destination, queue in sorted(links, key=lambda link: link[0]):
         calls = queue if type(queue) is tuple else sorted(Counter(dict(queue)).elements(), key=order_of)
         yield from (Message(source, destination, call) for call in calls)
-
-
-# Sequence numbers. Here `links_` holds the counters.
-
-
-def _advance(links: Any, direction: str, other: ProcessId, modulus: int) -> tuple[int, Any]:
-    """Return the next sequence number of a link, and the counters after it is used."""
-    counters = {(way, name): number for way, name, number in links}
-    current = counters.get((direction, other), 0)
-    counters[direction, other] = (current + 1) % modulus
-    return current, tuple(sorted((*link, number) for link, number in counters.items() if number))
-
-
-def number_messages(links: Any, sends: Messages, modulus: int) -> tuple[Any, Messages]:
-    """Return the sender's new counters, and its messages with their sequence numbers."""
-    numbered = []
-    for message in sends:
-        number, links = _advance(links, "to", message.destination, modulus)
-        assert isinstance(message.payload, Call)
-        numbered.append(evolve(message, payload=evolve(message.payload, number=number)))
-    return links, tuple(numbered)
-
-
-def accept(links: Any, message: Message, modulus: int) -> Any:
-    """Return the receiver's counters after a message, or None if it is not the next on its link."""
-    number, links = _advance(links, "from", message.source, modulus)
-    return links if isinstance(message.payload, Call) and message.payload.number == number else None

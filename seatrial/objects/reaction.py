@@ -28,12 +28,11 @@ from seatrial.objects.events import (
     Dequeue,
     Do,
     Drop,
-    Miss,
     ReceiveOnce,
     With,
     without_choices,
 )
-from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
+from seatrial.objects.links import dequeue, drop, enqueue
 from seatrial.objects.marks import action_methods
 from seatrial.objects.process import Shared
 from seatrial.objects.runner import runner_for
@@ -112,8 +111,6 @@ class Reactions:
             return self._step((local, *event.seen), event.event, results)
         if kind is Dequeue:
             return _relinked(local, dequeue(local.links_, event, ordered=system.ordered))
-        if kind is Miss:
-            return _relinked(local, accept(local.links_, event.message, system.sequence_modulus))
         if type(without_choices(event)) is Drop:
             return self._drop(local, event)
         if process == system.environment:
@@ -154,11 +151,6 @@ class Reactions:
         if local.is_stopped_ or (is_action and event.at is not None and not _can_run(local, event)):
             return None
         is_message = not is_action and isinstance(event, Receive)
-        if is_message and system.sequence_modulus:
-            advanced = accept(links, event.message, system.sequence_modulus)
-            if advanced is None:
-                return None
-            links = links if isinstance(event, ReceiveOnce) else advanced
         result: _Found
         if choices:
             key = states, event
@@ -212,8 +204,6 @@ class Reactions:
             sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
         elif sends and system.records_messages:
             links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
-        elif system.sequence_modulus:
-            links, sends = number_messages(links, sends, system.sequence_modulus)
         local = states[0] if links is states[0].links_ else with_links(states[0], links)
         return Outcome(local, sends, _write_back(states))
 

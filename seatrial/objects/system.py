@@ -170,8 +170,6 @@ class System:
         )
         self.records_messages = self.ordered
         """Whether each state has its process's messages in flight; see `seatrial.objects.links`."""
-        self.sequence_modulus = 0
-        """The modulus of sequence numbers, such that no two messages on a link have the same; 0 if unused."""
 
         self.groups: dict[str, tuple[str, ...]] = {}
         self.participants: dict[str, Participant] = {}

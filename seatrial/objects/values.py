@@ -3,7 +3,6 @@
 import dataclasses
 from collections.abc import Callable, Iterator, Mapping
 from enum import Enum
-from functools import cached_property
 from typing import Any
 
 from attrs import field, frozen
@@ -128,10 +127,6 @@ class Dict(Opaque):
     """A dict, in insertion order."""
 
     pairs: tuple[tuple[Any, Any], ...]
-
-    @cached_property
-    def key_order(self) -> tuple[Any, ...]:
-        return tuple([key for key, _ in self.pairs])
 
     def __iter__(self) -> Iterator[tuple[Any, Any]]:
         return iter(self.pairs)
