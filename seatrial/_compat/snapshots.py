@@ -6,6 +6,7 @@ from pickle import PicklingError
 from types import BuiltinFunctionType, FunctionType
 from typing import Any
 
+from seatrial._compat.stored_names import stored_module
 from seatrial.core.encoding import format_value
 from seatrial.core.process import ProcessId
 from seatrial.objects import values
@@ -34,7 +35,7 @@ class LegacyFreezer:
             return values.Member(cls.__qualname__, value) if isinstance(value, int | str) else value
         if isinstance(value, type | FunctionType | BuiltinFunctionType):
             return values.Constant(
-                value.__module__ or "builtins", value.__qualname__, values.Reference(value)
+                stored_module(value.__module__ or "builtins"), value.__qualname__, values.Reference(value)
             )
         if cls is tuple:
             return values.Tuple(self._each(value))

@@ -159,3 +159,14 @@ def _replace(value: Any, names: Mapping[str, str]) -> Any:
         items = [_replace(item, names) for item in value]
         return items if isinstance(value, list) else tuple(items)
     return value
+
+
+def stored_module(module: str) -> str:
+    """Return the name under which snapshots, and so trace ids, record a module.
+
+    The modules of `seatrial.objects` have kept their last names, but were not in groups, except ``threads``.
+    """
+    match module.split("."):
+        case ["seatrial", "objects", group, name] if group != "threads":
+            return f"seatrial.objects.{name}"
+    return module

@@ -57,7 +57,9 @@ class Attempt:
     caught_errors = 0
     """How many times the model's handlers have caught a ModelError or the watchdog's interruption."""
 
-    def __init__(self) -> None:
+    def __init__(self, is_same: Callable[[Any, Any], bool]) -> None:
+        self.is_same = is_same
+        """Stands for the ``is`` operator."""
         self.substitutes: dict[int, tuple[Any, Any]] = {}
         """Pairs of an object and its stand-in, by the object's id."""
         self._orders: dict[frozenset[Any], int] = {}

@@ -13,6 +13,7 @@ from types import CodeType
 from typing import Any, Never
 
 from seatrial._compat.snapshots import describe_contents
+from seatrial._compat.stored_names import stored_module
 from seatrial.core.errors import ModelError
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.values import Constant, Reference
@@ -46,13 +47,13 @@ def _add(value: object, module: str, name: str) -> Constant:
 
 
 def name_of(definition: Any) -> tuple[str, str]:
-    """Return the module and qualified name of a class or function."""
-    return definition.__module__ or "builtins", definition.__qualname__
+    """Return the module and qualified name of a class or function, as snapshots record them."""
+    return stored_module(definition.__module__ or "builtins"), definition.__qualname__
 
 
 def is_importable(definition: Any) -> bool:
     """Return whether a class or function is found under its own name."""
-    module, name = name_of(definition)
+    module, name = definition.__module__ or "builtins", definition.__qualname__
     try:
         return reduce(getattr, name.split("."), sys.modules.get(module)) is definition
     except AttributeError:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, Plan, current, other_plans
+from seatrial.objects.identity import is_same
 from seatrial.objects.origin import user_location
 from seatrial.objects.watchdog import call_with_timeout
 from seatrial.support.cleanup import on_finish
@@ -76,7 +77,7 @@ class _Evaluation(Generic[T]):
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
         outer = current.attempt
         while True:
-            attempt = self._attempt = Attempt()
+            attempt = self._attempt = Attempt(is_same)
             attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
             attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
             try:

@@ -22,7 +22,6 @@ from bytecode import Bytecode, Instr, Label
 from seatrial.core.errors import ModelError
 from seatrial.objects.assembly import assemble
 from seatrial.objects.attempt import running_attempt
-from seatrial.objects.identity import is_same
 from seatrial.objects.origin import ORIGINALS, original_code
 from seatrial.objects.purity import guard_impure
 from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, SetMirror, StandIn, StateSet, mirror, original
@@ -146,7 +145,7 @@ def _is_same(left: object, right: object) -> bool:
     if right is None:
         return False
     attempt, left, right = running_attempt(), original(left), original(right)
-    return is_same(left, right) if attempt and not attempt.is_setup else left is right
+    return attempt.is_same(left, right) if attempt and not attempt.is_setup else left is right
 
 
 def _note_exception(error: BaseException) -> BaseException:

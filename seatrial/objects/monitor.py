@@ -13,6 +13,7 @@ from typing import Any
 from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, sort_key
 from seatrial.objects.external import ExternalState
+from seatrial.objects.identity import is_same
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
     add_model_package,
@@ -50,7 +51,7 @@ class Monitor:
         self._function = function
         self._classes: set[type] = set()
         self._surveys: dict[type, ModelSurvey] = {}
-        self._attempt = Attempt()
+        self._attempt = Attempt(is_same)
         self._is_seeded: dict[Random, bool] = {}
         self._stale_caches: list[Any] = []
         self._pending_error: ModelError | None = None

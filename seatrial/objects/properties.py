@@ -16,9 +16,10 @@ from seatrial.objects.actions import fairness_of
 from seatrial.objects.anonymous import StateOrMailbox, reading_mailbox
 from seatrial.objects.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.bytecode import layers
+from seatrial.objects.checks import only_links_differ, state_check, step_check, transition_check
 from seatrial.objects.inflight import MessageList, messages_of
 from seatrial.objects.message import Call
-from seatrial.objects.predicate import Predicate, States, located, only_links_differ
+from seatrial.objects.predicate import Predicate, States, located
 from seatrial.objects.system import State, System, with_links
 
 PropertyFunction = Callable[..., Any]
@@ -66,7 +67,7 @@ class PropertyDefinition:
         ):
             predicate.preflight.validate(system.participants)
             system.records_messages |= bool(whole.names)
-            prop = self._property(Shape.TRANSITION, State, predicate.transition_check(whole))
+            prop = self._property(Shape.TRANSITION, State, transition_check(predicate, whole))
             return [
                 _reading_messages(system, prop) if whole.names else evolve(prop, skips=_changes_only_links)
             ]
@@ -74,7 +75,7 @@ class PropertyDefinition:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
             states = _StatesOf("State", (), {"processes": processes})
-            prop = self._property(Shape.STEP, states, predicate.step_check(binding))
+            prop = self._property(Shape.STEP, states, step_check(predicate, binding))
             return [evolve(prop, skips=only_links_differ)]
         bindings = self._bindings(binder, predicate)
         if not bindings[0].names:
@@ -123,7 +124,7 @@ class PropertyDefinition:
         checks: dict[tuple[str, ...], list[Callable[[States], PropertyResult]]] = {}
         for binding in bindings:
             checks.setdefault(predicate.preflight.scope(binding.names), []).append(
-                predicate.state_check(binding)
+                state_check(predicate, binding)
             )
         used = {name for scope in checks for name in scope}
 
@@ -196,7 +197,7 @@ def _only(processes: frozenset[str]) -> Projection:
 
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
     """Return a function of all local states that gives the first check's message, or `text` instead."""
-    checks = [predicate.state_check(binding) for binding in bindings]
+    checks = [state_check(predicate, binding) for binding in bindings]
     names = {name for binding in bindings for name in binding.names}
 
     def goal(local_states: tuple[State, ...], *, describes: bool = True) -> PropertyResult:

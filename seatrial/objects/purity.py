@@ -38,7 +38,7 @@ _TOOL_PACKAGES = {
     "inspect",
     "linecache",
 }
-_GUARDS = {"seatrial.objects.monitor", "seatrial.objects.runner"}
+_GUARDS = {f"seatrial.objects.guard.{name}" for name in ("monitor", "runner")}
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = (

@@ -7,10 +7,7 @@ from typing import Any
 from seatrial.core.encoding import format_value
 from seatrial.objects.process import WHOLE_OBJECT
 from seatrial.objects.scope import per_check
-from seatrial.objects.snapshot import Freezer
-
-Read = tuple[Any, Any]
-"""The key of a local state, such as the name of its process, and an attribute."""
+from seatrial.objects.system import Read, value_of
 
 UNSEEN = "<unseen>"
 """In place of an attribute: any field may have been read. Messages do not show it."""
@@ -50,13 +47,6 @@ def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
         elif name in WHOLE_OBJECT or name == UNSEEN:
             found |= {(process, field): None for field in fields}
     return list(found)
-
-
-def value_of(state: Any, field: str) -> Any:
-    """Return the frozen value of a field for display, with aliases of other fields expanded."""
-    if not state.has_aliases_ or field not in state.names_:
-        return getattr(state, field)
-    return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
 
 
 _format_value: Callable[[Any], str] = per_check(format_value)

@@ -13,6 +13,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.guard import Interruption
 from seatrial.objects.attempt import Attempt, DetourError, Plan, current
 from seatrial.objects.determinism import monitor_of
+from seatrial.objects.identity import is_same
 from seatrial.objects.proof import Proof
 from seatrial.objects.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish
@@ -49,7 +50,7 @@ class Runner:
         self._current: dict[str, Any] = {}
 
     def _new_attempt(self, plan: Plan) -> Attempt:
-        attempt = Attempt()
+        attempt = Attempt(is_same)
         attempt.plan, attempt.external_ids = plan, self._external_ids
         return attempt
 

@@ -12,7 +12,7 @@ from seatrial.objects.attempt import current, in_order, running_attempt, sort_ke
 from seatrial.objects.instructions import is_starting_loop
 from seatrial.objects.origin import is_process
 
-_INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
+_INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
 """Modules that iterate during a call without showing the order to the model."""
 
 _OPERATORS = ("and", "or", "sub", "xor")

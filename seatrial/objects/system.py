@@ -42,7 +42,6 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
-from seatrial.objects.read_cache import Read, value_of
 from seatrial.objects.scope import SCOPE, per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
@@ -50,6 +49,9 @@ from seatrial.objects.thread import DONE, link_threads
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
 from seatrial.objects.wiring import wire
+
+Read = tuple[Any, Any]
+"""The key of a local state, such as the name of its process, and an attribute."""
 
 _HOOKS = frozenset({"__getattribute__", "__setattr__", "__delattr__"})
 MAILBOX = ProcessId("in flight")
@@ -93,6 +95,13 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
     getter = attrgetter(*fields, "place_", "place_")  # it returns a tuple only for several names
     cls.names_, cls.snapshots_of_ = fields, lambda state: getter(state)[:-2]
     return cls
+
+
+def value_of(state: Any, field: str) -> Any:
+    """Return the frozen value of a field for display, with aliases of other fields expanded."""
+    if not state.has_aliases_ or field not in state.names_:
+        return getattr(state, field)
+    return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
 
 
 def with_links(state: State, links: Any) -> State:

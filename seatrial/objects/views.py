@@ -12,12 +12,13 @@ from seatrial.objects.attempt import Attempt, current
 from seatrial.objects.cells import Cell, NoCellError
 from seatrial.objects.copier import copiers_of
 from seatrial.objects.fields import class_attribute
+from seatrial.objects.identity import is_same
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader, set_role
-from seatrial.objects.read_cache import UNSEEN, Read
+from seatrial.objects.read_cache import UNSEEN
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import PLAIN
-from seatrial.objects.system import State, System, as_position, set_fields
+from seatrial.objects.system import Read, State, System, as_position, set_fields
 from seatrial.objects.values import Unset
 
 MAX_VIEWS = 1 << 12
@@ -212,7 +213,7 @@ class _Fields(dict[str, Any]):
 
     def _copy(self, snapshot: Any) -> Any:
         """Return the value of a snapshot. Its constructors and hashes are not part of the property."""
-        hook, attempt, views = sys.getprofile(), current.attempt or Attempt(), self._slot.views
+        hook, attempt, views = sys.getprofile(), current.attempt or Attempt(is_same), self._slot.views
         was_running, attempt.is_running = attempt.is_running, False
         try:
             if type(hook) is FunctionType:
