@@ -68,12 +68,12 @@ if TYPE_CHECKING:
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.choose import choose
     from seatrial.objects.history import History, linearizable
-    from seatrial.objects.marks import initially, may, timeout, will
+    from seatrial.objects.declarations.marks import initially, may, timeout, will
     from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, remote, require
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
-    from seatrial.objects.unordered import UnorderedDict
+    from seatrial.objects.runtime.unordered import UnorderedDict
     from seatrial.testing.assertion import check
     from seatrial.testing.fuzz import Fuzz
 else:
@@ -92,8 +92,8 @@ else:
         "seatrial.objects.process": ("Durable", "Process", "Shared", "remote", "require"),
         "seatrial.objects.choose": ("choose",),
         "seatrial.objects.history": ("History", "linearizable"),
-        "seatrial.objects.unordered": ("UnorderedDict",),
-        "seatrial.objects.marks": ("initially", "may", "timeout", "will"),
+        "seatrial.objects.runtime.unordered": ("UnorderedDict",),
+        "seatrial.objects.declarations.marks": ("initially", "may", "timeout", "will"),
         "seatrial.objects.scenario": ("Scenario", "scenario"),
         "seatrial.objects.system": ("System",),
     }

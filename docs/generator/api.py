@@ -10,7 +10,7 @@ from typing import Any
 
 import seatrial
 from seatrial import Durable, core
-from seatrial.objects import field_types
+from seatrial.objects.declarations import field_types
 
 GROUPS = {
     "Models": ("Process", "Shared", "Durable", "may", "will", "timeout", "require", "remote", "System"),

@@ -147,7 +147,7 @@ def find_function(reference: str) -> Any:
     The name may come from a trace file, so nothing but the user's own functions is accepted.
     """
     from seatrial.checker.view_property import INVARIANT  # noqa: PLC0415
-    from seatrial.objects.origin import is_user_module  # noqa: PLC0415  # slow to import
+    from seatrial.objects.inspection.origin import is_user_module  # noqa: PLC0415  # slow to import
 
     if isinstance(reference, LocalName):
         return reference.target

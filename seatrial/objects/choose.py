@@ -11,8 +11,8 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
-from seatrial.objects.sets import UnorderedDict, members
-from seatrial.objects.snapshot import PLAIN, Freezer
+from seatrial.objects.runtime.sets import UnorderedDict, members
+from seatrial.objects.state.snapshot import PLAIN, Freezer
 
 T = TypeVar("T")
 

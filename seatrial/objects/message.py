@@ -13,10 +13,10 @@ from attrs import frozen
 
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError
-from seatrial.objects.field_types import has_qualifier
-from seatrial.objects.fields import class_attribute, fields_of, scope_of
-from seatrial.objects.instructions import results_of
-from seatrial.objects.marks import action_methods
+from seatrial.objects.declarations.field_types import has_qualifier
+from seatrial.objects.declarations.fields import class_attribute, fields_of, scope_of
+from seatrial.objects.inspection.instructions import results_of
+from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.process import (
     REFERENCE,
     STEP,
@@ -28,9 +28,9 @@ from seatrial.objects.process import (
     name_of,
     set_role,
 )
-from seatrial.objects.scope import per_check
-from seatrial.objects.snapshot import Freezer
-from seatrial.objects.usage import usage_of
+from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.snapshot import Freezer
+from seatrial.objects.declarations.usage import usage_of
 from seatrial.support.annotations import signature
 
 

@@ -11,8 +11,8 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
-from seatrial.objects.field_types import Durable as Durable  # noqa: PLC0414  # public here
-from seatrial.objects.fields import (
+from seatrial.objects.declarations.field_types import Durable as Durable  # noqa: PLC0414  # public here
+from seatrial.objects.declarations.fields import (
     UNKNOWN,
     Slot,
     Unknown,
@@ -25,12 +25,12 @@ from seatrial.objects.fields import (
     may_be_wired,
     user_bases,
 )
-from seatrial.objects.marks import action_methods
-from seatrial.objects.scope import per_check
-from seatrial.objects.snapshot import PLAIN, copy_default
-from seatrial.objects.thread import make_thread
-from seatrial.objects.usage import is_passing_self
-from seatrial.objects.values import Named
+from seatrial.objects.declarations.marks import action_methods
+from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.snapshot import PLAIN, copy_default
+from seatrial.objects.threads.thread import make_thread
+from seatrial.objects.declarations.usage import is_passing_self
+from seatrial.objects.state.values import Named
 from seatrial.support.annotations import class_annotations
 
 T = TypeVar("T")

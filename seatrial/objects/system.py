@@ -16,10 +16,10 @@ from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import check_process_count
-from seatrial.objects.borrowed import Borrowed
-from seatrial.objects.budgets import Budgets, check_budget
-from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
-from seatrial.objects.fields import (
+from seatrial.objects.state.borrowed import Borrowed
+from seatrial.objects.construction.budgets import Budgets, check_budget
+from seatrial.objects.construction.crash import Reset, check_can_crash, check_durable_syntax
+from seatrial.objects.declarations.fields import (
     UNKNOWN,
     class_attribute,
     class_location,
@@ -42,20 +42,20 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
-from seatrial.objects.scope import SCOPE, per_check
-from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
-from seatrial.objects.survey import register_model
-from seatrial.objects.thread import DONE, link_threads
-from seatrial.objects.usage import usage_of
-from seatrial.objects.values import At, Named, Unset
-from seatrial.objects.wiring import wire
+from seatrial.objects.state.scope import SCOPE, per_check
+from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
+from seatrial.objects.state.survey import register_model
+from seatrial.objects.threads.thread import DONE, link_threads
+from seatrial.objects.declarations.usage import usage_of
+from seatrial.objects.state.values import At, Named, Unset
+from seatrial.objects.construction.wiring import wire
 
 Read = tuple[Any, Any]
 """The key of a local state, such as the name of its process, and an attribute."""
 
 _HOOKS = frozenset({"__getattribute__", "__setattr__", "__delattr__"})
 MAILBOX = ProcessId("in flight")
-"""See `seatrial.objects.anonymous`. The name has a space, so that no process can have it."""
+"""See `seatrial.objects.steps.anonymous`. The name has a space, so that no process can have it."""
 
 
 @frozen(cache_hash=True)
@@ -63,7 +63,7 @@ class State:
     """The frozen state of a process. A subclass adds the fields of the process.
 
     Names that end in an underscore are seatrial's. `place_` is the name of the process. See
-    `seatrial.objects.links` for `links_`, and `seatrial.objects.borrowed` for `borrowed_`.
+    `seatrial.objects.steps.links` for `links_`, and `seatrial.objects.state.borrowed` for `borrowed_`.
     """
 
     names_: ClassVar[tuple[str, ...]] = ()
@@ -178,7 +178,7 @@ class System:
             bool, switches.values()
         )
         self.records_messages = self.ordered
-        """Whether each state has its process's messages in flight; see `seatrial.objects.links`."""
+        """Whether each state has its process's messages in flight; see `seatrial.objects.steps.links`."""
 
         self.groups: dict[str, tuple[str, ...]] = {}
         self.participants: dict[str, Participant] = {}
@@ -225,7 +225,7 @@ class System:
         self.arguments: list[object] = []
         """The values that actions get as arguments."""
         self.copiers: dict[bool, Any] = {}
-        """See `seatrial.objects.copier.copiers_of`."""
+        """See `seatrial.objects.copying.copier.copiers_of`."""
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
 

@@ -11,7 +11,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
-from seatrial.objects.instructions import all_instructions, facts_of
+from seatrial.objects.inspection.instructions import all_instructions, facts_of
 
 _INVARIANT = "hypothesis_stateful_invariant"
 

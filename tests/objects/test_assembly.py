@@ -8,8 +8,8 @@ from types import CodeType, FunctionType
 
 import pytest
 
-from seatrial.objects.assembly import find_problem
-from seatrial.objects.instrument import instrument_code
+from seatrial.objects.runtime.assembly import find_problem
+from seatrial.objects.runtime.instrument import instrument_code
 
 
 def function_of(source):
@@ -75,7 +75,7 @@ def test_invalid_code_is_detected():
 @pytest.mark.slow
 def test_code_without_columns():
     script = (
-        "import contextlib, seatrial.objects.instrument as i; i.instrument(contextlib.ExitStack.__exit__)"
+        "import contextlib, seatrial.objects.runtime.instrument as i; i.instrument(contextlib.ExitStack.__exit__)"
     )
     subprocess.run(
         [sys.executable, "-B", "-c", script], env=os.environ | {"PYTHONNODEBUGRANGES": "1"}, check=True

@@ -228,7 +228,7 @@ def endless_loop():
     ],
 )
 def test_unbounded_or_unsupported_options_are_refused(monkeypatch, compute, message):
-    monkeypatch.setattr("seatrial.objects.step.MAX_CHOICES", 20)
+    monkeypatch.setattr("seatrial.objects.steps.step.MAX_CHOICES", 20)
     with pytest.raises(WrongUsage, match=message):
         search(once(compute))
 

@@ -10,8 +10,8 @@ import pytest
 
 from seatrial import check
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.determinism import evaluate
-from seatrial.objects.sets import StateSet
+from seatrial.objects.guard.determinism import evaluate
+from seatrial.objects.runtime.sets import StateSet
 
 MODEL = """\
 import contextlib, copy, datetime, enum, itertools, logging, random, re, sys, time, warnings
@@ -249,8 +249,8 @@ def test_a_check_restores_functions_and_classes(model):
 def test_a_timeout_does_not_outlast_its_check(model, monkeypatch):
     scenario = model()
     with monkeypatch.context() as patch:
-        patch.setattr("seatrial.objects.runner.MAX_POLLS", 0)
-        patch.setattr("seatrial.objects.watchdog.MAX_CALL_SECONDS", 0)
+        patch.setattr("seatrial.objects.guard.runner.MAX_POLLS", 0)
+        patch.setattr("seatrial.objects.runtime.watchdog.MAX_CALL_SECONDS", 0)
         check(scenario, violates="invariant")
     assert check(scenario).result.states == 3
 

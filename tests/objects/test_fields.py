@@ -10,7 +10,7 @@ import pytest
 import seatrial
 from seatrial import Durable, InFlight, Process, System, check, may, require
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.crash import durable_fields
+from seatrial.objects.construction.crash import durable_fields
 from seatrial.objects.scenario import Scenario
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")

@@ -1,4 +1,4 @@
-"""The vocabulary of `seatrial.objects.instructions`, which must be the same in every Python version."""
+"""The vocabulary of `seatrial.objects.inspection.instructions`, which must be the same in every Python version."""
 
 import dis
 import re
@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 import seatrial
-from seatrial.objects import instructions
-from seatrial.objects.instructions import Op, facts_of, results_of
-from seatrial.objects.proof import Proof
+from seatrial.objects.inspection import instructions
+from seatrial.objects.inspection.instructions import Op, facts_of, results_of
+from seatrial.objects.guard.proof import Proof
 
 LIMIT = 3
 

@@ -20,7 +20,7 @@ from hypothesis import strategies as st
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.process import Process
-from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.state.snapshot import Freezer, Thawer
 from seatrial.objects.system import System
 
 LEAVES = (

@@ -11,7 +11,7 @@ import pytest
 
 from seatrial import Process, Shared, System, check, may, require, scenario, will
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.actions import compile_system
+from seatrial.objects.steps.actions import compile_system
 
 
 def final_logs(**processes):

@@ -23,7 +23,7 @@ from seatrial import Process, System, check, may, remote, require, scenario, wil
 from seatrial.checker.check import check as search
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.network import order_of
-from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.state.snapshot import Freezer, Thawer
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*The scenario has no properties")
 

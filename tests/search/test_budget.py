@@ -217,8 +217,8 @@ def test_table_is_incomplete_at_the_memory_limit(capsys):
 @pytest.mark.parametrize("enabled", [True, False])
 def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     """Whatever a method does after catching the watchdog's exception, it has failed."""
-    monkeypatch.setattr("seatrial.objects.watchdog.process_time", itertools.count().__next__)
-    monkeypatch.setattr("seatrial.objects.watchdog.MAX_CALL_SECONDS", 0.1)
+    monkeypatch.setattr("seatrial.objects.runtime.watchdog.process_time", itertools.count().__next__)
+    monkeypatch.setattr("seatrial.objects.runtime.watchdog.MAX_CALL_SECONDS", 0.1)
 
     class Stubborn(Process):
         @may

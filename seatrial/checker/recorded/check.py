@@ -13,7 +13,7 @@ from seatrial.checker.recorded.report import HistoryReport, brief, describe, exp
 from seatrial.checker.recorded.specification import DETERMINISM, Specification
 from seatrial.core.errors import CheckFailed, ModelError, WrongUsage, unknown_name
 from seatrial.core.linearizability import Prefix, Span, explore
-from seatrial.objects.scope import SCOPE, Scope
+from seatrial.objects.state.scope import SCOPE, Scope
 from seatrial.support.text import plural
 
 VERDICTS = ("holds", "violated", "vacuous", "incomplete")

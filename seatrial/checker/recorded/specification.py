@@ -10,8 +10,8 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.linearizability import Operation
 from seatrial.objects.history import check_call, run_operation, with_own_defaults
 from seatrial.objects.process import StepDisabled
-from seatrial.objects.snapshot import PLAIN, Freezer
-from seatrial.objects.survey import ModelSurvey
+from seatrial.objects.state.snapshot import PLAIN, Freezer
+from seatrial.objects.state.survey import ModelSurvey
 
 DETERMINISM = "make the specification deterministic, and keep all its state in the instance"
 

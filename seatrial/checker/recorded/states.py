@@ -10,9 +10,9 @@ from collections.abc import Hashable
 from io import BytesIO
 from typing import Any, NoReturn
 
-from seatrial.objects.layout import layout_of
-from seatrial.objects.scope import SCOPE
-from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.state.layout import layout_of
+from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.state.snapshot import Freezer, Thawer
 
 
 class _PlainPickler(pickle.Pickler):

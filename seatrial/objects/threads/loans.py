@@ -10,10 +10,10 @@ from types import GeneratorType
 from typing import Any, Never
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.layout import layout_of
-from seatrial.objects.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
-from seatrial.objects.scope import SCOPE
-from seatrial.objects.survey import ModelSurvey
+from seatrial.objects.state.layout import layout_of
+from seatrial.objects.state.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
+from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.threads.cursor import Cursor
 from seatrial.objects.threads.resumable import Frame
 

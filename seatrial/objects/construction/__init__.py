@@ -1,0 +1,1 @@
+"""What `System` works out once: the peers in `wiring`, the fault `budgets`, and what a `crash` resets."""

@@ -1,0 +1,128 @@
+"""Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
+
+from typing import Any, NamedTuple
+
+from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
+from seatrial.objects.state.snapshot import PLAIN
+from seatrial.objects.system import State, System, get_fields, is_stopped
+from seatrial.objects.state.values import Unset
+
+MAX_IMAGES = 1 << 16
+"""How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""
+
+Selection = dict[str, int]
+"""The index of each of some fields, by name."""
+
+Changes = list[tuple[int, Part]]
+"""The index and the new part of each field that a step changed."""
+
+
+class Image(NamedTuple):
+    """A state with the part for each of its fields. `canonical` is one object for all equal states."""
+
+    state: State
+    parts: list[Part]
+    canonical: State
+
+
+class Copier:
+    """Copies the fields of one process, including those that `System` filled in."""
+
+    def __init__(self, system: System, name: str, cells: Cells) -> None:
+        self.process = system.participants[name]
+        self._system, self._name, self._cells = system, name, cells
+        self._size = len(system.start[name].names_)
+        self._wired = tuple(system.wired[name].values())
+        self.everything = {
+            field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
+        }
+        self._optional = system.optional[name]
+        self._fixed = {*system.visible_fields(name), *system.wired[name]}
+        self.images: dict[int, Image] = {}
+        """By the id of the state."""
+        self._successors: dict[tuple[Any, ...], State] = {}
+        self._states: dict[State, State] = {}
+
+    def forget(self) -> None:
+        """Drop everything that refers to cells."""
+        for table in (self.images, self._successors, self._states):
+            table.clear()
+
+    def image(self, state: State) -> Image:
+        """Return the image of a state. Raises NoCellError if it has none."""
+        if image := self.images.get(id(state)):
+            return image
+        if state.has_aliases_ or state.borrowed_ or state.is_stopped_:
+            raise NoCellError
+        of_snapshot = self._cells.of_snapshot
+        parts = [
+            value if type(value) in PLAIN else of_snapshot(value)
+            for value in (*state.snapshots_of_(), *self._wired)
+        ]
+        if len(self.images) >= MAX_IMAGES:
+            self.images.clear()
+        image = self.images[id(state)] = Image(state, parts, self._states.setdefault(state, state))
+        return image
+
+    def fill(self, values: dict[str, Any], parts: list[Part], selection: Selection) -> None:
+        """Put copies of some fields into a dict."""
+        for name, index in selection.items():
+            part = parts[index]
+            values[name] = part if type(part) is not Cell else part.build() if part.build else part.value
+        for name in self._optional:
+            if values.get(name) is Unset.UNSET:
+                del values[name]
+
+    def changes(self, parts: list[Part], selection: Selection) -> Changes:
+        """Compare the process, which has only some fields, with their parts. Raises NoCellError or KeyError."""
+        values, recognize, changes = get_fields(self.process), self._cells.recognize, []
+        if self._optional:
+            values = dict.fromkeys(selection.keys() & self._optional, Unset.UNSET) | values
+        if len(values) != len(selection) or is_stopped(self.process) is not False:
+            raise NoCellError
+        for name, index in selection.items():
+            value = values[name]
+            part = value if type(value) in PLAIN else recognize[type(value)](value)
+            if part != parts[index]:
+                if name in self._fixed:
+                    raise NoCellError
+                changes.append((index, part))
+        return changes
+
+    def successor(self, image: Image, changes: Changes) -> State:
+        """Return a state with some changes: that of the image itself, if they are equal."""
+        before, parts, canonical = image
+        parts = parts.copy()
+        for index, part in changes:
+            parts[index] = part
+        state = self._successors.get(key := (before.links_, *parts))
+        if state is None:
+            snapshots = map(self._cells.snapshot_of, parts[: self._size])
+            state = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
+            # Instances have different cells if their attributes were created in a different order.
+            state = self._successors[key] = self._states.setdefault(state, state)
+        return before if state is canonical else state
+
+
+class Copiers:
+    """The cells of a system, and a `Copier` for each process. See `Cells` for `shares`."""
+
+    def __init__(self, system: System, *, shares: bool) -> None:
+        self.cells = Cells(system.scope, shares=shares)
+        self.of = {name: Copier(system, name, self.cells) for name in system.participants}
+        self.generation = 0
+        """How often the cells were forgotten."""
+
+    def trim(self) -> None:
+        """Bound the memory. Call this between steps."""
+        if self.cells.trim():
+            self.generation += 1
+            for copier in self.of.values():
+                copier.forget()
+
+
+def copiers_of(system: System, *, shares: bool) -> Copiers:
+    """Return the copiers of a system, which its steps and properties have in common."""
+    if shares not in system.copiers:
+        system.copiers[shares] = Copiers(system, shares=shares)
+    return system.copiers[shares]  # type: ignore[no-any-return]

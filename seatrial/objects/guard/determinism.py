@@ -1,0 +1,124 @@
+"""Run a model's code, and refuse it unless its result depends only on the state and its arguments."""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Hashable
+from functools import lru_cache, partial
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from seatrial.core.errors import ModelError
+from seatrial.objects.runtime.attempt import Attempt, Plan, current, other_plans
+from seatrial.objects.state.identity import is_same
+from seatrial.objects.inspection.origin import user_location
+from seatrial.objects.runtime.watchdog import call_with_timeout
+from seatrial.support.cleanup import on_finish
+
+if TYPE_CHECKING:
+    from seatrial.objects.guard.monitor import Monitor
+
+T = TypeVar("T")
+
+
+class OrderError(ModelError):
+    """A result depends on the iteration order of a set."""
+
+
+def evaluate(
+    attempt: Callable[[Callable[..., Any]], T],
+    key: Callable[[T], object] | None = None,
+    *,
+    cache_key: Hashable = None,
+    is_setup: bool = False,
+) -> T:
+    """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
+
+    `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
+    results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that a timeout is
+    waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
+
+    Raises ModelError with the file and line, also for a ModelError that the model caught.
+    """
+    evaluation = _Evaluation(attempt, cache_key, is_setup=is_setup)
+    try:
+        first, result = evaluation.run()
+        if first.choices or is_setup:
+            return evaluation.compare_orders(first, result, key or (lambda value: value))
+    except ModelError as error:
+        where = user_location(error) or evaluation.location
+        if where and not re.search(r", line \d+", str(error)):
+            error.args = (f"{error} ({where})",)
+        raise
+    return result
+
+
+@lru_cache(maxsize=1024)
+def monitor_of(function: Callable[..., Any]) -> "Monitor":
+    """Return the monitor of a function, which lasts until the check ends."""
+    from seatrial.objects.guard.monitor import Monitor  # noqa: PLC0415  # the bytecode library is slow to import
+
+    return Monitor(function)
+
+
+on_finish(monitor_of.cache_clear)
+
+
+class _Evaluation(Generic[T]):
+    """The attempts of one call of `evaluate`."""
+
+    location = ""
+    _unordered: frozenset[Hashable] = frozenset()
+    _use_shortcuts = True
+
+    def __init__(
+        self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
+    ) -> None:
+        self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
+
+    def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
+        outer = current.attempt
+        while True:
+            attempt = self._attempt = Attempt(is_same)
+            attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
+            attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
+            try:
+                current.attempt = attempt
+                result = self._body(self._call)
+                if not attempt.must_repeat:
+                    return attempt, result
+            except Exception:
+                if not attempt.must_repeat:
+                    raise
+            finally:
+                current.attempt = outer
+            self._use_shortcuts = attempt.use_shortcuts
+
+    def _call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        monitor = monitor_of(function)
+        self.location = monitor.location
+        call = partial(monitor.call, self._attempt, args, kwargs)
+        if self._is_setup:
+            return call()
+        return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
+
+    def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
+        """Return the result that all iteration orders agree on."""
+        expected = key(result)
+        if self._is_setup and key(self.run()[1]) != expected:
+            raise ModelError("it builds a different system each time; use only its parameters and constants")
+        self._attempt = first
+        for plan in other_plans(lambda: self._attempt):
+            other, other_result = self.run(plan)
+            if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
+                return self.compare_orders(*self.run(), key)
+            if key(other_result) != expected:
+                reordered = Counter(first.dict_orders) - Counter(other.dict_orders)
+                if keys := set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders)):
+                    self._unordered |= keys
+                    return self.compare_orders(*self.run(), key)
+                choices = self.run(plan, is_locating=True)[0].choices[: len(plan)]
+                where = choices[-1][1] if choices else self.location
+                raise OrderError(
+                    "its result depends on the iteration order of a set, or of a dict filled from a set; "
+                    f"use sorted() or choose(), or make the choice a parameter of an action ({where})"
+                )
+        return result

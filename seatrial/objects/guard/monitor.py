@@ -1,0 +1,286 @@
+"""Call a model's function under a profile hook that sees every function it calls in turn."""
+
+import builtins
+import gc
+import sys
+from collections.abc import Callable, Hashable
+from enum import Enum
+from inspect import getargvalues, unwrap
+from random import Random
+from types import CodeType, FrameType, FunctionType
+from typing import Any
+
+from seatrial.core.errors import ModelError
+from seatrial.objects.runtime.attempt import Attempt, sort_key
+from seatrial.objects.guard.external import ExternalState
+from seatrial.objects.state.identity import is_same
+from seatrial.objects.state.layout import layout_of
+from seatrial.objects.inspection.origin import (
+    add_model_package,
+    is_generated,
+    is_internal,
+    is_process,
+    is_user_class,
+    is_user_code,
+    is_user_module,
+    location,
+    original_code,
+)
+from seatrial.objects.runtime.purity import (
+    CHOICE_REMEDY,
+    GLOBAL_RANDOM,
+    PURE_OWNERS,
+    impure_name,
+    is_exempt,
+    refuse_call,
+)
+from seatrial.objects.state.reducers import REBUILT
+from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.state.survey import ModelSurvey
+
+_SEED = Random.seed.__code__
+
+_cached_results: dict[Any, Any] = {}
+"""The results of cached methods since a system was last built."""
+
+
+class Monitor:
+    """Guards the calls of one action, handler, property or scenario function."""
+
+    def __init__(self, function: Callable[..., Any]) -> None:
+        self._function = function
+        self._classes: set[type] = set()
+        self._surveys: dict[type, ModelSurvey] = {}
+        self._attempt = Attempt(is_same)
+        self._is_seeded: dict[Random, bool] = {}
+        self._stale_caches: list[Any] = []
+        self._pending_error: ModelError | None = None
+        self._discovered: set[tuple[CodeType, str, str]] = set()
+        code = getattr(unwrap(function), "__code__", None)
+        self.location = location(code) if code else ""
+        add_model_package(str(getattr(function, "__module__", None)))
+        self._reset()
+
+    def _reset(self) -> None:
+        self._external = ExternalState()
+        self._external.add(self._function, "")
+        self._classes.clear()
+        self._discovered.clear()
+        self._hook = self._make_hook()
+
+    def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        """Call the function. Raise ModelError if it is impure, whatever else it returns or raises."""
+        if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
+            self._reset()  # the program changed something between two calls
+        if not self._classes.issuperset(map(type, args)):
+            self._add_classes(args)
+        if self._external.caches:
+            self._external.refresh_caches()
+        if attempt.is_setup:
+            _cached_results.clear()
+        self._attempt, attempt.external_ids = attempt, self._external.objects.keys()
+        profiler, was_gc_enabled, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
+        try:
+            gc.disable()  # unrelated finalizers must not be attributed to the model
+            attempt.is_running = True
+            sys.setprofile(self._hook)
+            return self._function(*args, **kwargs)
+        finally:
+            sys.setprofile(None)
+            attempt.is_running = was_running
+            if was_gc_enabled:
+                gc.enable()
+            if profiler is not None:
+                _restore_profiler(profiler)
+            self._finish(attempt)
+
+    def insist_on(self, error: ModelError) -> None:
+        """Raise an error from `call` once more, if repeating that call might not: its change cannot be undone."""
+        if not self._external.is_restorable:
+            self._pending_error = error
+
+    def _add_classes(self, values: Any) -> None:
+        for value in values:
+            self._classes.add(type(value))
+            self._external.add(type(value), "")
+            if type(value) is list:
+                self._add_classes(filter(is_process, value))
+            elif is_process(value):  # decorated methods share their code, so the hook notices only the first
+                for base in type(value).__mro__:
+                    for member in list(vars(base).values()):
+                        if type(member) is FunctionType and member.__code__.co_name != member.__name__:
+                            self._external.add(member, "")
+
+    def _finish(self, attempt: Attempt) -> None:
+        self._is_seeded.clear()
+        if self._external.may_bypass_attributes:
+            attempt.may_bypass_attributes = True
+        name = None
+        while self._stale_caches:
+            wrapper, external = self._stale_caches.pop()
+            wrapper.cache_clear()
+            name = name or external.undo_changes()
+        if not (attempt.is_setup or name or self._external.is_unchanged()):
+            name = self._external.undo_changes()
+        error, self._pending_error = attempt.model_error or self._pending_error, None
+        if error:
+            raise error
+        if name and not attempt.is_setup:
+            subject = name if " " in name else f"global {name}"
+            raise ModelError(
+                f"it changes the {subject}, which is not part of the state; {self._remedy(name)}"
+            )
+
+    def _remedy(self, name: str) -> str:
+        if name == "numpy.random":
+            return CHOICE_REMEDY
+        if name.startswith("cached result"):
+            return "change a copy of it, or remove the decorator"
+        is_lookup = self._external.has_defaultdict(name)
+        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
+        return f"keep it in a field of a process or of a Shared object, or {alternative}"
+
+    def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
+        codes, caches = self._external.codes, self._external.caches
+
+        def hook(frame: FrameType, event: str, argument: Any) -> None:
+            if event == "return":
+                if caches and id(frame.f_code) in caches:
+                    self._on_result(frame, argument)
+            elif event == "c_call":
+                owner = argument.__self__
+                is_pure = type(owner) in PURE_OWNERS or owner is sys or owner is builtins or owner is set
+                if not is_pure or argument is input:
+                    self._on_c_call(frame, argument)
+            elif event == "call" and id(frame.f_code) not in codes:
+                self._on_new_code(frame)
+
+        return hook
+
+    def _on_c_call(self, frame: FrameType, function: Any) -> None:
+        owner = function.__self__
+        if issubclass(type(owner), Random) and (owner is not GLOBAL_RANDOM or self._attempt.is_setup):
+            if function.__name__ == "setstate":
+                self._is_seeded[owner] = True
+            elif function.__name__ != "seed" and not self._is_seeded.get(owner, owner is not GLOBAL_RANDOM):
+                refuse_call(f"random.{function.__name__}", frame, "use a seeded generator: random.Random(1)")
+        elif not self._attempt.is_setup and (name := impure_name(function)):
+            refuse_call(name, frame)
+
+    def _on_new_code(self, frame: FrameType) -> None:
+        code, external = frame.f_code, self._external
+        if code is _SEED:
+            self._is_seeded[frame.f_locals["self"]] = frame.f_locals["a"] is not None  # `a` is the seed
+        elif (
+            self._attempt.is_setup
+            and code.co_qualname == "System.__init__"
+            and is_internal(frame.f_globals["__name__"])
+        ):
+            sys.setprofile(None)  # the initial state is complete, and validating it under the hook is slow
+        elif code.co_name == "<module>":
+            if frame.f_globals.get("__file__") == code.co_filename:
+                external.codes[id(code)] = code
+                external.caches[id(code)] = None  # makes `_on_result` watch the module once it is imported
+        elif not is_user_code(code, frame.f_globals) or (self._attempt.is_setup and is_generated(code)):
+            external.add_library_code(code, frame.f_globals)
+        elif id(code) in REBUILT:
+            external.add_code(code, frame.f_globals)
+            external.add(None, "")  # visits what `add_code` queued
+        elif not is_exempt(frame):
+            identity = code, code.co_filename, code.co_qualname
+            if identity in self._discovered and not external.find_functions(code):
+                return  # recompiled in every call, as by eval()
+            functions = external.find_functions(code) or _functions_of(frame)
+            external.add(tuple(functions), "")
+            external.codes[id(code)] = code
+            if identity not in self._discovered and original_code(code) is code and not is_generated(code):
+                self._attempt.must_repeat = True  # this frame still runs without instrumentation
+            self._discovered.add(identity)
+
+    def _on_result(self, frame: FrameType, result: Any) -> None:
+        """Watch a module that was just imported, or a result that is about to be cached."""
+        code = frame.f_code
+        wrapper = self._external.caches[id(code)]
+        if wrapper is None:
+            del self._external.caches[id(code)]
+            name = frame.f_globals["__name__"]
+            if name == "numpy" or (is_user_module(frame.f_globals)):
+                self._external.add(sys.modules.get(name), name)
+            return
+        names, rest, keywords, variables = getargvalues(frame)
+        arguments = (*map(variables.get, [*names, rest or ""]), *variables.get(keywords or "", {}).items())
+        external = self._external
+        if takes_state := self._is_mutable(arguments):
+            self._check_constant(code, arguments, result)
+        if takes_state or self._attempt.choices:  # the result may be wrong for the next attempt
+            external = ExternalState()
+            self._stale_caches.append((wrapper, external))
+        external.add(result, f"cached result of {code.co_name}")
+
+    def _is_mutable(self, argument: Any) -> bool:
+        """Return whether an argument of a cached function can change while its cache entry stays."""
+        if is_process(argument):
+            return True
+        if isinstance(argument, tuple | frozenset):
+            return any(map(self._is_mutable, layout_of(type(argument)).native.__iter__(argument)))
+        if (
+            not is_user_class(type(argument))
+            or isinstance(argument, type | Enum)
+            or id(argument) in SCOPE.get().constants
+        ):
+            return False
+        layout = layout_of(type(argument))
+        return not layout.is_frozen or any(map(self._is_mutable, layout.attributes(argument).values()))
+
+    def _cache_key(self, argument: Any) -> object:
+        """Return a key that is equal for all copies of an argument, whatever steps have changed in them."""
+        if is_process(argument) or not self._is_mutable(argument):
+            return sort_key(argument)
+        cls, layout = type(argument), layout_of(type(argument))
+        if isinstance(argument, tuple | frozenset):
+            return layout.native(map(self._cache_key, layout.native.__iter__(argument)))
+        attributes = layout.attributes(argument)
+        if layout.is_frozen:
+            return cls, self._cache_key(tuple(attributes.values()))
+        if layout.is_hashed_by_value and any("__eq__" in vars(base) for base in cls.__mro__[:-1]):
+            return cls, hash(argument)
+        if cls not in self._surveys:
+            self._surveys[cls] = ModelSurvey([cls, self._function, *self._classes])
+        return cls, frozenset(
+            (name, sort_key(value))
+            for name, value in attributes.items()
+            if isinstance(value, Hashable)
+            and not (self._is_mutable(value) or self._surveys[cls].may_assign(name))
+        )
+
+    def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
+        """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
+        value = sort_key(result)
+        if _cached_results.setdefault((code, self._cache_key(arguments)), value) != value:
+            self._attempt.model_error = ModelError(
+                f"the cache of {code.co_name} is not part of the state, but its result varies; "
+                f"remove the decorator or use functools.cached_property ({location(code)})"
+            )
+
+
+def _restore_profiler(profiler: Any) -> None:
+    if callable(profiler):
+        sys.setprofile(profiler)
+    elif hasattr(profiler, "enable"):  # cProfile on Python 3.11
+        profiler.enable()
+
+
+def _functions_of(frame: FrameType) -> list[Any]:
+    """Return the functions that have the code of a frame.
+
+    Scanning the heap takes long in a large process, so it is avoided for the usual case: the generated
+    constructor of a named tuple, which is the only function with its code.
+    """
+    code = frame.f_code
+    if code.co_varnames[:1] == ("_cls",) and "_tuple_new" in frame.f_globals:
+        cls = frame.f_locals["_cls"]
+        for base in cls.__mro__ if isinstance(cls, type) else ():
+            function = getattr(vars(base).get("__new__"), "__func__", None)
+            if type(function) is FunctionType and function.__code__ is code:
+                return [function]
+    return [value for value in gc.get_referrers(code) if type(value) is FunctionType]

@@ -1,0 +1,231 @@
+"""Prove from its bytecode that a model can call nothing impure, so that it can run without the profile hook.
+
+The proof starts from the processes, and follows everything that their code can get hold of: the variables
+that it names, all members of the classes that it meets, and the contents of containers and instances. It
+succeeds if that is only the model's own code, plain data, and functions that are known to be pure, and if the
+code has no way to find more: no reflection, no import, no special attribute. Every value that a step can
+compute is then made of the same things, so the proof covers all later states.
+
+Anything that is not recognized fails the proof, which only makes the model slower.
+"""
+
+import gc
+import sys
+from collections.abc import Iterable
+from contextlib import suppress
+from types import (
+    BuiltinFunctionType,
+    CodeType,
+    FrameType,
+    FunctionType,
+    GeneratorType,
+    MethodDescriptorType,
+    MethodWrapperType,
+    ModuleType,
+    TracebackType,
+    WrapperDescriptorType,
+)
+from typing import Any
+
+from seatrial.objects.inspection.instructions import Op, facts_of
+from seatrial.objects.state.layout import is_library
+from seatrial.objects.inspection.origin import is_generated, is_process, is_user_module, original_code
+from seatrial.objects.runtime.sets import UnorderedDict
+
+_ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
+
+_PURE_MODULES = frozenset({
+    "_bisect", "_collections", "_functools", "_heapq", "_operator", "abc", "bisect", "builtins", "collections",
+    "copy", "dataclasses", "enum", "functools", "heapq", "itertools", "math", "operator", "reprlib", "typing",
+})  # fmt: skip
+"""Modules whose functions and classes only compute with their arguments, except for `_UNPROVABLE`."""
+
+_UNPROVABLE = frozenset({
+    # These reach outside the process.
+    "breakpoint", "input", "open",
+    # These find objects by a name that is computed, or run code that is.
+    "__import__", "attrgetter", "compile", "dataclass", "delattr", "eval", "exec", "fields", "get_type_hints",
+    "getattr", "globals", "locals", "make_dataclass", "methodcaller", "namedtuple", "setattr", "update_wrapper",
+    "vars", "wraps",
+    # These keep results between calls.
+    "_lru_cache_wrapper", "cache", "lru_cache", "singledispatch", "singledispatchmethod",
+})  # fmt: skip
+
+_UNPROVABLE_OPS = frozenset({Op.IMPORT, Op.DEFINE_CLASS, Op.STORE_GLOBAL, Op.DELETE_GLOBAL, Op.UNKNOWN})
+
+_HARMLESS_SPECIAL_NAMES = frozenset(
+    f"__{name}__"
+    for name in ("class", "contains", "eq", "getitem", "hash", "init", "len", "lt", "name", "post_init")
+)
+_REFLECTIVE_NAMES = frozenset({
+    "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame", "defaults_", "reader_", "source_", "writer_",
+})  # fmt: skip
+_SETS = (set, frozenset, UnorderedDict)
+_DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, WrapperDescriptorType)
+
+
+class _UnprovableError(Exception):
+    pass
+
+
+class Proof:
+    """The result of the proof for some roots: processes, functions, and the arguments that they will get.
+
+    Attributes:
+        holds: Whether the proof succeeded. The other attributes are incomplete unless it did.
+        definitions: The model's functions and classes.
+        notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
+    """
+
+    def __init__(self, roots: Iterable[object]) -> None:
+        self.definitions: list[Any] = []
+        self.notices_sharing = False
+        self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
+        self._attributes: set[str] = set()
+        self._namespaces: list[ModuleType | FunctionType] = []
+        self._seen: dict[int, object] = {}
+        try:
+            self._follow([*roots])
+            self.holds = True
+        except _UnprovableError:
+            self.holds = False
+
+    def needs_instrumentation(self, function: FunctionType) -> bool:
+        """Return whether a function of the model may do anything that `seatrial.objects.runtime.instrument` observes."""
+        facts = facts_of(original_code(function.__code__))
+        return self._is_observed or facts.compares_identity or Op.CATCH in facts.kinds
+
+    def _follow(self, pending: list[Any]) -> None:
+        while pending:
+            while pending:
+                value = pending.pop()
+                if type(value) not in _ATOMS and id(value) not in self._seen:
+                    self._seen[id(value)] = value
+                    pending += self._reachable_from(value)
+            members = (member for owner in self._namespaces for member in _members(owner, self._attributes))
+            pending = [
+                value for value in members if type(value) not in _ATOMS and id(value) not in self._seen
+            ]
+
+    def _reachable_from(self, value: Any) -> Iterable[Any]:
+        kind = type(value)
+        cls = value if issubclass(kind, type) else kind
+        self._is_observed |= issubclass(cls, _SETS) or value is hash or value is id or "dict_" in cls.__name__
+        if kind is FunctionType:
+            return self._of_function(value)
+        if issubclass(kind, type):
+            return self._of_class(value)
+        if kind is ModuleType:
+            _require(value is sys.modules["seatrial"] or "__getattr__" not in vars(value))
+            _require(
+                value is sys.modules["seatrial"]
+                or is_user_module(vars(value))
+                or _is_pure(value.__name__, "")
+            )
+            self._namespaces.append(value)
+            return ()
+        if issubclass(kind, _DESCRIPTORS):
+            self._is_observed |= value.__name__ in {"keys", "items"}
+            owner = getattr(value, "__self__", None) or getattr(value, "__objclass__", None)
+            is_function = type(owner) is ModuleType
+            _require(_is_pure(owner.__name__, value.__name__) if is_function else _is_method(value.__name__))  # type: ignore[union-attr]
+            return () if is_function else [owner]
+        if is_process(value):
+            return [kind, *object.__getattribute__(value, "__dict__").values()]
+        if kind.__module__ == "typing":
+            return [getattr(value, name, None) for name in ("__origin__", "__args__", "__supertype__")]
+        _require(kind not in {CodeType, FrameType, GeneratorType, TracebackType})
+        return [kind, *gc.get_referents(value), *(dict.keys(value) if issubclass(kind, dict) else ())]
+
+    def _of_class(self, cls: type) -> Iterable[Any]:
+        if _is_ours(cls.__module__) or _is_pure(cls.__module__, cls.__name__):
+            if cls.__flags__ & _HEAP_TYPE == 0 or hasattr(sys.modules[cls.__module__], cls.__name__):
+                return ()
+        else:
+            _require(is_user_module(getattr(sys.modules.get(cls.__module__), "__dict__", {"__name__": "_"})))
+        self.definitions.append(cls)
+        members = (
+            value
+            for name, value in vars(cls).items()
+            if not name.startswith(("_abc_impl", "__annotate"))
+            and (not _is_special(name) or callable(value) or _is_descriptor(name, value))
+        )
+        return [type(cls), *cls.__bases__, *members]
+
+    def _of_function(self, function: FunctionType) -> Iterable[Any]:
+        code, namespace, module = original_code(function.__code__), function.__globals__, _module_of(function)
+        held = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
+        for cell in function.__closure__ or ():
+            with suppress(ValueError):  # an empty cell
+                held.append(cell.cell_contents)
+        if _is_ours(module) and "__wrapped__" in vars(function):
+            return [vars(function)["__wrapped__"]]
+        if _is_ours(module) or _is_pure(module, code.co_name):
+            return held[len(function.__defaults__ or ()) :]  # those are the library's own
+        _require(is_user_module(namespace))
+        facts = facts_of(code)
+        _require(facts.kinds.isdisjoint(_UNPROVABLE_OPS) and facts.stored_cells.isdisjoint(code.co_freevars))
+        _require(is_generated(code) or all(map(_is_ordinary, facts.attributes)))
+        self.definitions.append(function)
+        self._attributes |= facts.attributes
+        self._is_observed |= facts.has_set_literal or not facts.attributes.isdisjoint({"keys", "items"})
+        is_reinitialized = "__init__" in facts.attributes and "super" not in facts.globals
+        self.notices_sharing |= (facts.compares_identity or is_reinitialized) and not is_generated(code)
+        self._namespaces.append(function)
+        variables = [namespace.get(name, function.__builtins__.get(name)) for name in facts.globals]  # type: ignore[attr-defined]
+        return [*held, *variables]
+
+
+_HEAP_TYPE = 1 << 9
+
+
+def _require(condition: object) -> None:
+    if not condition:
+        raise _UnprovableError
+
+
+def _module_of(function: FunctionType) -> str:
+    return str(function.__globals__.get("__name__"))
+
+
+def _is_ours(module: str) -> bool:
+    return module.startswith("seatrial.objects.")
+
+
+def _is_pure(module: str, name: str) -> bool:
+    return module in _PURE_MODULES and is_library(module) and name not in _UNPROVABLE
+
+
+def _is_special(name: str) -> bool:
+    return name.startswith("__") and name.endswith("__")
+
+
+def _is_descriptor(name: str, value: object) -> bool:
+    return hasattr(type(value), "__get__") and name not in {"__dict__", "__weakref__"}
+
+
+def _is_ordinary(attribute: str) -> bool:
+    """Return whether an attribute leads only to what the proof has followed."""
+    if _is_special(attribute):
+        return attribute in _HARMLESS_SPECIAL_NAMES
+    return attribute not in _REFLECTIVE_NAMES
+
+
+def _is_method(name: str) -> bool:
+    """Return whether a method of a built-in class is safe. The class itself is checked too."""
+    return _is_ordinary(name) or name in {
+        "__new__",
+        "__str__",
+        "__repr__",
+        "__format__",
+        "__gt__",
+        "__le__",
+        "__ge__",
+    }
+
+
+def _members(owner: Any, names: set[str]) -> list[Any]:
+    """Return the attributes of a module or function that have one of some names."""
+    if owner is sys.modules["seatrial"]:  # it imports them on demand
+        return [getattr(owner, name) for name in names.intersection(owner.__all__)]
+    return [vars(owner)[name] for name in names & vars(owner).keys() if not _is_special(name)]

@@ -1,0 +1,174 @@
+"""Guard the calls of the direct path: many in a row, with the watchdog armed once.
+
+Code that has a `Proof` runs without the profile hook, and is only watched for changes outside the state. Other
+code runs under its `Monitor`. Either way, the runner explains nothing: it raises `DetourError`, and the caller
+repeats the call with `evaluate`.
+"""
+
+from collections.abc import Callable, Iterable, Set
+from functools import lru_cache, partial
+from typing import Any, TypeVar
+
+from seatrial.core.errors import ModelError
+from seatrial.core.guard import Interruption
+from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current
+from seatrial.objects.guard.determinism import monitor_of
+from seatrial.objects.state.identity import is_same
+from seatrial.objects.guard.proof import Proof
+from seatrial.objects.runtime.watchdog import Interrupted
+from seatrial.support.cleanup import on_finish
+from seatrial.support.platform import call_with_watchdog
+
+T = TypeVar("T")
+
+MAX_POLLS = 20
+"""After the watchdog has seen one call so many times, which takes a second, the runner closes."""
+
+STRICT_INTERVAL = 64
+"""Every proven call is checked for changes outside the state, and one in so many for equal replacements too."""
+
+Roots = Callable[[], Iterable[object]]
+"""Returns the processes, functions and arguments from which a `Proof` starts."""
+
+
+class Runner:
+    """Runs code without a proof. Call `run` inside `batch`.
+
+    Attributes:
+        attempt: The record of the last run.
+        is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, runs this code.
+        shares_values: Whether the code cannot tell a shared immutable value from a copy.
+    """
+
+    shares_values = False
+    _external_ids: Set[int] = frozenset()
+
+    def __init__(self) -> None:
+        self.attempt = self._idle = self._new_attempt(())
+        self.is_open = MAX_POLLS > 0
+        self._runs = self._runs_at_last_poll = self._polls = 0
+        self._current: dict[str, Any] = {}
+
+    def _new_attempt(self, plan: Plan) -> Attempt:
+        attempt = Attempt(is_same)
+        attempt.plan, attempt.external_ids = plan, self._external_ids
+        return attempt
+
+    def is_current(self) -> bool:
+        """Return whether the program has left everything that the runner relies on as it was."""
+        return True
+
+    def batch(self, function: Callable[[], T]) -> T:
+        """Call a function that calls `run`. Raises DetourError if one run takes long."""
+        self._current, outer = vars(current), current.attempt
+        self._runs += 1
+        try:
+            return call_with_watchdog(function, self._is_stuck, Interrupted)
+        except Interrupted:
+            raise DetourError from None
+        finally:
+            current.attempt = outer
+
+    def _is_stuck(self) -> bool:
+        if self.is_open:
+            self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
+            self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
+        return not self.is_open
+
+    def run(self, call: partial[Any], plan: Plan = (), allowed: Any = ()) -> Any:
+        """Return the result of a call, or None after an `allowed` exception. Raises DetourError otherwise."""
+        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan)
+        monitor, result, is_usual = monitor_of(call.func), None, True
+        self._runs += 1
+        try:
+            result = monitor.call(attempt, call.args, call.keywords)
+        except allowed:
+            pass
+        except (KeyboardInterrupt, MemoryError, Interruption):
+            raise
+        except BaseException as error:  # noqa: BLE001  # `evaluate` will see it again
+            is_usual = False
+            if isinstance(error, ModelError):
+                monitor.insist_on(error)
+        finally:
+            self._current["attempt"] = None
+        if not (is_usual and self.is_open) or attempt.must_repeat:
+            raise DetourError
+        return result
+
+
+class ProvenRunner(Runner):
+    """Runs code whose proof holds."""
+
+    def __init__(self, proof: Proof) -> None:
+        from seatrial.objects.guard.external import ExternalState  # noqa: PLC0415  # `bytecode` is slow to import
+
+        self.shares_values = not proof.notices_sharing
+        self._external = ExternalState(instruments=proof.needs_instrumentation)
+        self._external.add(tuple(proof.definitions), "")
+        self._external.undo_changes(restore=False)
+        self._external_ids = self._external.objects.keys()
+        self.is_watchable = self._external.is_restorable
+        super().__init__()
+        self._take_sample()
+
+    def _take_sample(self) -> None:
+        self._sample = self._external.sampler()
+        self._expected = self._sample()
+
+    def is_current(self) -> bool:
+        try:
+            if self._sample() == self._expected:
+                return True
+        except Exception:  # noqa: BLE001, S110  # comparing a new value may raise anything
+            pass
+        is_current = not self._external.undo_changes(restore=False)
+        self._take_sample()
+        return is_current
+
+    def run(self, call: partial[Any], plan: Plan = (), allowed: Any = ()) -> Any:
+        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
+        result, is_usual = None, True
+        self._runs += 1
+        try:
+            attempt.is_running = True
+            result = call()
+        except allowed:
+            pass
+        except (KeyboardInterrupt, MemoryError, Interruption):
+            raise
+        except BaseException:  # noqa: BLE001  # `evaluate` will see it again
+            is_usual = False
+        finally:
+            attempt.is_running, self._current["attempt"] = False, None
+            if attempt.choices or attempt.substitutes or attempt.model_error or attempt.must_repeat:
+                self._idle = self._new_attempt(())
+                is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
+        try:
+            is_same = self._sample() == self._expected
+        except Exception:  # noqa: BLE001  # as above
+            is_same = False
+        if not (is_same and (self._runs % STRICT_INTERVAL or self._external.is_unchanged())):
+            is_usual &= not self._external.undo_changes()
+            self._take_sample()
+        if not (is_usual and self.is_open):
+            raise DetourError
+        return result
+
+
+def runner_for(roots: Roots) -> Runner:
+    """Return the runner for the code that some roots can reach."""
+    runner = _runner(roots)
+    if runner.is_current():
+        return runner
+    _runner.cache_clear()
+    return _runner(roots)
+
+
+@lru_cache(maxsize=1024)
+def _runner(roots: Roots) -> Runner:
+    proof = Proof(roots())
+    return runner if proof.holds and (runner := ProvenRunner(proof)).is_watchable else Runner()
+
+
+on_finish(_runner.cache_clear)

@@ -1,0 +1,256 @@
+"""Read bytecode, and describe it in terms that are the same in every Python version.
+
+Only this module and the rewriter (`instrument` and `assembly`) know opcodes. To support a new Python, add its
+opcodes to `Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no proof of purity.
+"""
+
+import dis
+from collections.abc import Iterator, Sequence
+from enum import Enum
+from functools import lru_cache
+from inspect import CO_GENERATOR
+from itertools import pairwise
+from types import CodeType, FrameType
+from typing import Any
+
+from seatrial.objects.inspection.origin import original_code
+
+CONSTRUCTORS = frozenset({"__init__", "__post_init__", "__attrs_post_init__", "__new__"})
+
+
+class Op(Enum):
+    """What an instruction does. The value lists the opcodes that do so in any supported version."""
+
+    CONSTANT = "LOAD_COMMON_CONSTANT LOAD_CONST LOAD_SMALL_INT"
+    GLOBAL = "LOAD_GLOBAL LOAD_NAME"
+    CELL = "LOAD_DEREF"
+    ATTRIBUTE = "LOAD_ATTR LOAD_METHOD"
+    SUPER_ATTRIBUTE = "LOAD_SUPER_ATTR"
+
+    STORE_GLOBAL = "STORE_GLOBAL"
+    STORE_CELL = "STORE_DEREF"
+    STORE_ATTRIBUTE = "STORE_ATTR"
+    CHANGE_ITEM = "DELETE_SUBSCR STORE_SUBSCR"
+    DELETE_GLOBAL = "DELETE_GLOBAL"
+    DELETE_CELL = "DELETE_DEREF"
+    DELETE_ATTRIBUTE = "DELETE_ATTR"
+
+    PREPARE_CALL = "PRECALL"
+    CALL = "CALL CALL_FUNCTION_EX CALL_KW"
+    RETURN = "RETURN_CONST RETURN_VALUE"
+    RAISE = "RAISE_VARARGS"
+    CATCH = "PUSH_EXC_INFO"
+    IMPORT = "IMPORT_NAME"
+    DEFINE_CLASS = "LOAD_BUILD_CLASS"
+    MATCH_CLASS = "MATCH_CLASS"
+
+    COMPARE = "COMPARE_OP"
+    CONTAINS = "CONTAINS_OP"
+    IS = "IS_OP"
+    NOT = "UNARY_NOT"
+    OPERATOR = "BINARY_OP"
+    FORMAT = "BUILD_STRING FORMAT_SIMPLE FORMAT_VALUE FORMAT_WITH_SPEC"
+    MAKE_SET = "BUILD_SET"
+    EXTEND_SET = "SET_UPDATE"
+
+    JUMP = "JUMP_BACKWARD JUMP_BACKWARD_NO_INTERRUPT JUMP_FORWARD"
+    JUMP_IF_TRUE = "JUMP_IF_TRUE_OR_POP POP_JUMP_BACKWARD_IF_TRUE POP_JUMP_FORWARD_IF_TRUE POP_JUMP_IF_TRUE"
+    BRANCH = """
+        FOR_ITER JUMP_IF_FALSE_OR_POP POP_JUMP_BACKWARD_IF_FALSE POP_JUMP_BACKWARD_IF_NONE
+        POP_JUMP_BACKWARD_IF_NOT_NONE POP_JUMP_FORWARD_IF_FALSE POP_JUMP_FORWARD_IF_NONE
+        POP_JUMP_FORWARD_IF_NOT_NONE POP_JUMP_IF_FALSE POP_JUMP_IF_NONE POP_JUMP_IF_NOT_NONE SEND
+    """
+
+    COPY = "COPY"
+    SWAP = "SWAP"
+    DISCARD = "POP_TOP"
+    NOTHING = "CACHE NOP NOT_TAKEN RESUME TO_BOOL"
+    """Affects neither control flow nor what a value means."""
+
+    OTHER = """
+        ASYNC_GEN_WRAP BEFORE_ASYNC_WITH BEFORE_WITH BINARY_SLICE BINARY_SUBSCR BUILD_CONST_KEY_MAP
+        BUILD_INTERPOLATION BUILD_LIST BUILD_MAP BUILD_SLICE BUILD_TEMPLATE BUILD_TUPLE CALL_INTRINSIC_1
+        CALL_INTRINSIC_2 CHECK_EG_MATCH CHECK_EXC_MATCH CLEANUP_THROW CONVERT_VALUE COPY_FREE_VARS DELETE_FAST
+        DICT_MERGE DICT_UPDATE END_ASYNC_FOR END_FOR END_SEND GET_AITER GET_ANEXT GET_AWAITABLE GET_ITER
+        GET_LEN GET_YIELD_FROM_ITER KW_NAMES LIST_APPEND LIST_EXTEND LIST_TO_TUPLE LOAD_ASSERTION_ERROR
+        LOAD_CLOSURE LOAD_FAST LOAD_FAST_AND_CLEAR LOAD_FAST_BORROW LOAD_FAST_BORROW_LOAD_FAST_BORROW
+        LOAD_FAST_CHECK LOAD_FAST_LOAD_FAST LOAD_SPECIAL MAKE_CELL MAKE_FUNCTION MAP_ADD MATCH_KEYS
+        MATCH_MAPPING MATCH_SEQUENCE POP_EXCEPT POP_ITER PREP_RERAISE_STAR PUSH_NULL RERAISE
+        RETURN_GENERATOR SET_ADD SET_FUNCTION_ATTRIBUTE STORE_FAST STORE_FAST_LOAD_FAST STORE_FAST_STORE_FAST
+        STORE_SLICE UNARY_INVERT UNARY_NEGATIVE UNARY_POSITIVE UNPACK_EX UNPACK_SEQUENCE WITH_EXCEPT_START
+        YIELD_VALUE
+    """
+    """Uses only local variables and the stack. `seatrial.objects.guard.proof` relies on that."""
+
+    UNKNOWN = ""
+    """Any other opcode, including those that only modules and class bodies have."""
+
+
+ATTRIBUTE_LOADS = (Op.ATTRIBUTE, Op.SUPER_ATTRIBUTE)
+JUMPS = (Op.JUMP, Op.JUMP_IF_TRUE, Op.BRANCH)
+
+_KINDS = {name: kind for kind in Op for name in kind.value.split()}
+
+_LOOP_STARTS = bytes([dis.opmap["GET_ITER"]]), bytes([dis.opmap["CALL"], 0])
+"""The instructions that start a loop. From Python 3.15, calling a generator expression does."""
+
+
+class Instruction:
+    """One instruction.
+
+    Attributes:
+        value: The name, constant or comparison that it refers to; for a jump, the offset of the target.
+        loaded: The variable or attribute that it loads, or an empty string.
+        span: The first and last line and column of its source.
+    """
+
+    __slots__ = ("_raw", "is_jump_target", "kind", "loaded", "offset", "span", "value")
+
+    def __init__(self, raw: dis.Instruction) -> None:
+        self._raw, self.kind = raw, _KINDS.get(raw.opname, Op.UNKNOWN)
+        self.value: Any = raw.argval
+        self.offset, self.is_jump_target = raw.offset, raw.is_jump_target
+        self.span = raw.positions or dis.Positions()
+        self.loaded = ""
+        if "LOAD_" in raw.opname and self.kind is not Op.CONSTANT:
+            name = raw.argval[-1] if isinstance(raw.argval, tuple) else raw.argval  # 3.13 fuses two loads
+            self.loaded = name if isinstance(name, str) else ""
+
+    @property
+    def family(self) -> str:
+        """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
+        return self._raw.opname.partition("_")[0].lower()
+
+    @property
+    def symbol(self) -> str:
+        """The sign of an `Op.OPERATOR`, such as ``+``."""
+        return self._raw.argrepr
+
+    @property
+    def is_called(self) -> bool:
+        """Whether an `Op.GLOBAL` loads the function of a call."""
+        return "NULL" in self._raw.argrepr
+
+    @property
+    def is_assertion(self) -> bool:
+        """Whether it belongs to an assert statement, also after pytest has rewritten that."""
+        return "ASSERTION" in self._raw.opname or "AssertionError" in self._raw.argrepr
+
+    @property
+    def stack_effect(self) -> int:
+        """How many values it adds to the stack if it does not jump."""
+        return dis.stack_effect(self._raw.opcode, self._raw.arg, jump=False)
+
+
+def instructions_of(code: CodeType) -> list[Instruction]:
+    """Return the instructions of a function as the user wrote it, without those of nested functions."""
+    found = []
+    for raw in dis.get_instructions(original_code(code)):
+        if raw.opname == "RETURN_CONST":  # only 3.12 and 3.13 fuse these two
+            parts = ("LOAD_CONST", raw.arg, raw.argval), ("RETURN_VALUE", None, None)
+            found += [
+                Instruction(raw._replace(opname=name, opcode=dis.opmap[name], arg=arg, argval=value))
+                for name, arg, value in parts
+            ]
+        elif raw.opname != "EXTENDED_ARG":
+            found.append(Instruction(raw))
+    return found
+
+
+def nested_code(code: CodeType) -> Iterator[CodeType]:
+    """Yield some code as the user wrote it, and all that is nested in it."""
+    code = original_code(code)
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from nested_code(constant)
+
+
+def all_instructions(code: CodeType) -> list[Instruction]:
+    """Return the instructions of a function and of those nested in it."""
+    return [op for part in nested_code(code) for op in instructions_of(part)]
+
+
+def results_of(code: CodeType) -> list[Instruction]:
+    """Return the instruction before each return."""
+    return [op for op, following in pairwise(instructions_of(code)) if following.kind is Op.RETURN]
+
+
+def ends_with_or(ops: Sequence[Instruction]) -> bool:
+    """Return whether what follows some instructions is the right side of ``or``."""
+    names = [op._raw.opname for op in ops[-2:]]  # noqa: SLF001
+    return names[-1:] == ["JUMP_IF_TRUE_OR_POP"] or names == ["POP_JUMP_IF_TRUE", "POP_TOP"]
+
+
+def is_starting_loop(frame: FrameType) -> bool:
+    """Return whether a frame's current instruction gets the iterator of a loop."""
+    return frame.f_code.co_code.startswith(_LOOP_STARTS, frame.f_lasti)
+
+
+class Facts:
+    """What a code object and the code nested in it use."""
+
+    def __init__(self, code: CodeType) -> None:
+        self.kinds: set[Op] = set()
+        self.globals: set[str] = set()
+        """The global and built-in variables that it reads."""
+        self.attributes: set[str] = set()
+        """The attributes that it reads, assigns or deletes."""
+        self.names: set[str] = set()
+        """All global variables, attributes and modules that it names."""
+        self.qualified_reads: set[str] = set()
+        """Attributes read from a global or enclosing variable, such as ``Server.LIMIT``."""
+        self.stored_attributes: set[str] = set()
+        self.reassigned_attributes: set[str] = set()
+        """The `stored_attributes` except those that a constructor sets on its own object."""
+        self.stored_cells: set[str] = set()
+        self.compared: set[str] = set()
+        """The names in the operands of ``is``."""
+        self.compares_identity = False
+        """Whether the right side of some ``is`` may be other than a constant."""
+        self.has_set_literal = False
+        self.generators: list[CodeType] = []
+        for part in nested_code(code):
+            self._read(part)
+
+    def _read(self, code: CodeType) -> None:  # noqa: C901  # one case per kind
+        if code.co_flags & CO_GENERATOR and code.co_name != "<genexpr>":
+            self.generators.append(code)
+        self.names.update(code.co_names)
+        ops = instructions_of(code)
+        self.kinds.update(op.kind for op in ops)
+        self.has_set_literal |= any(op.kind is Op.MAKE_SET or type(op.value) is frozenset for op in ops)
+        for index, op in enumerate(ops):
+            previous = ops[index - 1]
+            if op.kind is Op.GLOBAL:
+                self.globals.add(op.value)
+            elif op.kind in ATTRIBUTE_LOADS:
+                self.attributes.add(op.value)
+                if op._raw.opname == "LOAD_ATTR" and previous.kind in {Op.GLOBAL, Op.CELL}:  # noqa: SLF001
+                    self.qualified_reads.add(f"{previous.value}.{op.value}")
+            elif op.kind in {Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE}:
+                self.attributes.add(op.value)
+                self.stored_attributes.add(op.value)
+                if code.co_name not in CONSTRUCTORS or previous.loaded not in {"self", *code.co_varnames[:1]}:
+                    self.reassigned_attributes.add(op.value)
+            elif op.kind in {Op.STORE_CELL, Op.DELETE_CELL}:
+                self.stored_cells.add(op.value)
+            elif op.kind is Op.MATCH_CLASS:  # a pattern names attributes in a constant
+                self.attributes.update(
+                    str(name) for names in code.co_consts if type(names) is tuple for name in names
+                )
+            elif op.kind is Op.IS:
+                self.compares_identity |= previous.kind is not Op.CONSTANT or op.is_jump_target
+                if previous.kind is not Op.CONSTANT:
+                    self.compared.update(str(operand.value) for operand in ops[max(index - 3, 0) : index])
+
+
+def facts_of(code: CodeType) -> Facts:
+    """Return the facts about some code. The result is shared, so do not change it."""
+    return _facts_of(code, id(code))
+
+
+@lru_cache(4096)
+def _facts_of(code: CodeType, _identity: int) -> Facts:
+    """Memoize by identity too: code objects of different files can be equal."""
+    return Facts(code)

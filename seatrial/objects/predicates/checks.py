@@ -1,0 +1,201 @@
+"""Apply a property function to local states, and memoize it by the fields that it reads."""
+
+from collections.abc import Callable, Hashable, Sequence
+from functools import cache, partial
+from itertools import product
+from operator import attrgetter
+from typing import Any
+
+from seatrial.core.property import PropertyResult
+from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
+from seatrial.objects.predicates.inflight import messages_of
+from seatrial.objects.predicates.predicate import NETWORKS, Predicate, Result, States
+from seatrial.objects.predicates.footprint import UNSEEN, describe_state, describe_step, fields_read
+from seatrial.objects.system import Read, State, System
+from seatrial.objects.predicates.views import CachedViews, NeedsAllFields, Side, Views
+
+_Describe = Callable[[States, Result, Sequence[Read]], PropertyResult]
+
+MAX_RESULTS = 1 << 18
+"""The number of results at which a memo is emptied, which bounds the memory of long runs."""
+
+
+class Check:
+    """A predicate with one binding, memoized by the fields that it has read in any state so far."""
+
+    def __init__(
+        self,
+        predicate: Predicate,
+        binding: Binding,
+        sides: Sequence[Side],
+        describe: _Describe,
+        *,
+        linked: bool,
+    ) -> None:
+        self._predicate, self._binding, self._describe = predicate, binding, describe
+        self._sides, self._linked = sides, linked
+        predicate.bind(binding)
+        self._keys = [key for side in sides for key in side]
+        self._assigned = [*product(self._keys, predicate.preflight.assigned)]
+        names = (name for side in sides for name in side.values())
+        self._can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
+        self._views: dict[tuple[System, bool], CachedViews] = {}
+        self._footprint: dict[Any, list[str]] = {}
+        self._getters: list[tuple[Any, Callable[[Any], Hashable]]] = []
+        self._memo: dict[Hashable, Result] = {}
+
+    def __call__(self, states: States) -> PropertyResult:
+        """Return a message if the property is violated, or the witness is reached."""
+        result = self.result(states)
+        if result[0] != self._predicate.is_condition:
+            return None
+        if result[1] or self._predicate.is_condition:
+            return self._describe(states, result, ())
+        views = Views(self._system_of(states), self._sides, linked=self._linked)
+        reads = self._predicate.evaluate(self._binding, states, views)[1]
+        return self._describe(states, result, [read for read in reads if read[1] != UNSEEN])
+
+    def result(self, states: States) -> Result:
+        """Return whether the function is satisfied, and its own message."""
+        has_aliases = any(map(_has_aliases, states.values()))
+        key = self._key(states, has_aliases)
+        if (result := self._memo.get(key)) is None:
+            result, reads = self._evaluate(states, can_cache=self._can_cache and not has_aliases)
+            if reads is not None and self._extend(states, reads):
+                key = self._key(states, has_aliases)
+            if len(self._memo) >= MAX_RESULTS:
+                self._memo.clear()
+            self._memo[key] = result
+        return result
+
+    def _key(self, states: States, has_aliases: bool) -> Hashable:  # noqa: FBT001  # private
+        if has_aliases:  # a field may refer to an object in another
+            return frozenset(states.items())
+        return tuple([get(states[key]) for key, get in self._getters])
+
+    def _system_of(self, states: States) -> System:
+        return states[self._keys[0]].system_ if self._keys else self._predicate.system
+
+    def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, Sequence[Read] | None]:
+        """Return the result, and the reads unless they are known to be in the footprint."""
+        predicate, system = self._predicate, self._system_of(states)
+        if can_cache:
+            runner = predicate.runner(system)
+            key = system, runner.shares_values
+            if key not in self._views:
+                self._views[key] = CachedViews(system, self._sides, linked=self._linked, shares=key[1])
+            views = self._views[key]
+            try:
+                if runner.is_open:
+                    result = runner.batch(
+                        partial(predicate.evaluate_directly, self._binding, states, views, runner)
+                    )
+                    return result, views.new_reads()
+            except DetourError:
+                views.is_abandoned = True  # it may have changed a copy
+            except NeedsAllFields:
+                self._can_cache = False
+        return predicate.evaluate(self._binding, states, Views(system, self._sides, linked=self._linked))
+
+    def _extend(self, states: States, reads: Sequence[Read]) -> bool:
+        """Add some reads to the footprint. Return whether it has grown."""
+        networks = [(key, "messages") for key in NETWORKS if key in states]
+        fields = fields_read(states, [*reads, *networks, *self._assigned])
+        added = [(key, name) for key, name in fields if name not in self._footprint.get(key, ())]
+        for key, name in added:
+            self._footprint.setdefault(key, []).append(name)
+        if added:
+            self._memo.clear()
+            self._getters = [(key, attrgetter(*names)) for key, names in self._footprint.items()]
+            self._predicate.footprint.add(added)
+        return bool(added)
+
+
+_has_aliases = attrgetter("has_aliases_")
+
+
+def state_check(predicate: Predicate, binding: Binding) -> Check:
+    """Return a memoized check of local states, which are passed by process name.
+
+    A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `MessageList`.
+    """
+    processes = binding.processes
+    sides: list[Side] = [{name: name for name in predicate.preflight.scope(processes)}]
+
+    def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
+        parts = [*map(str, states[MESSAGE].messages)] if MESSAGE in binding.names else []
+        subject = ", ".join([*parts, *processes]) or "the messages in flight"
+        return predicate.message(result, subject, lambda: _describe_with_messages(states, binding, reads))
+
+    return Check(predicate, binding, sides, describe, linked=True)
+
+
+def step_check(predicate: Predicate, binding: Binding) -> Callable[[State, State], PropertyResult]:
+    """Return a memoized check of one process before and after a step."""
+
+    def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
+        before, after = states[BEFORE], states[AFTER]
+        own = [(after.place_, field) for _, field in reads]
+        return predicate.message(
+            result, f"a step of {after.place_}", lambda: describe_step(before, after, own)
+        )
+
+    @cache
+    def check_of(name: str) -> Callable[[States], PropertyResult]:
+        # The process exists twice, so its references to itself point to neither copy.
+        return Check(predicate, binding, [{BEFORE: name}, {AFTER: name}], describe, linked=False)
+
+    return lambda before, after: check_of(after.place_)({BEFORE: before, AFTER: after})
+
+
+def transition_check(
+    predicate: Predicate, binding: Binding
+) -> Callable[[Sequence[State], Sequence[State]], PropertyResult]:
+    """Return a memoized check of all processes before and after a step."""
+    names, has_messages = [*predicate.system.participants], MESSAGES in binding.names
+    sides: list[Side] = [{(side, name): name for name in names} for side in (BEFORE, AFTER)]
+    keys = [key for side in sides for key in side]
+
+    def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
+        own = [(name, field) for (_, name), field in reads if name != MESSAGES]
+        parts = (
+            describe_step(
+                states[BEFORE, name], states[AFTER, name], [read for read in own if read[0] == name]
+            )
+            for name in names
+        )
+        return predicate.message(result, "a step", lambda: ", ".join(filter(None, parts)))
+
+    # As in `step_check`, so that a reference is the same process on both sides, whatever its fields are.
+    memoized = Check(predicate, binding, sides, describe, linked=False)
+
+    def check(before: Sequence[State], after: Sequence[State]) -> PropertyResult:
+        if len(before) < len(names):  # a step has failed, which no-failure reports
+            return None
+        states: dict[Any, Any] = dict(zip(keys, (*before, *after), strict=True))
+        if has_messages:
+            states |= {(BEFORE, MESSAGES): messages_of(before), (AFTER, MESSAGES): messages_of(after)}
+        return memoized(states)
+
+    return check
+
+
+def _describe_with_messages(states: States, binding: Binding, reads: Sequence[Read]) -> str:
+    """Describe the messages that a property was given, and the fields that it read."""
+    parts = [describe_state(states, [read for read in reads if read[0] not in {MESSAGE, MESSAGES}])]
+    for key in {MESSAGE, MESSAGES}.intersection(binding.names):
+        listed = "; ".join(map(str, states[key].messages))
+        parts.append(f"in flight: {listed or 'nothing'}")
+    return ", ".join(filter(None, parts))
+
+
+def only_links_differ(before: object, after: object) -> bool:
+    """Return whether a step changed nothing but the bookkeeping of links."""
+    if not isinstance(before, State) or not isinstance(after, State):
+        return False
+    return before.links_ != after.links_ and _visible(before) == _visible(after)
+
+
+def _visible(state: State) -> tuple[Any, ...]:
+    return state.is_stopped_, *state.snapshots_of_()

@@ -1,0 +1,139 @@
+"""Present the messages in flight to a property."""
+
+from collections.abc import Iterable
+from operator import is_
+from typing import Any, ClassVar, Self
+
+from attrs import frozen
+
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.process import ANONYMOUS, Message, ProcessId
+from seatrial.objects.steps.links import Links, in_flight
+from seatrial.objects.message import InFlight
+from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.system import State, System
+
+
+@frozen(cache_hash=True)
+class MessageList:
+    """Some messages in flight. It has the form of a local state, so that properties are memoized by it."""
+
+    names_: ClassVar = ("messages",)
+    has_aliases_: ClassVar = False
+
+    messages: tuple[Message, ...]
+
+
+def messages_of(states: Iterable[State]) -> MessageList:
+    """Return the messages that some processes have in flight."""
+    messages: list[Message] = []
+    for state in states:
+        if not state.system_.records_messages:
+            raise WrongUsage(
+                "a trace with numbered messages cannot be used with a property of both "
+                "messages and processes; remove the property, or check the model again"
+            )
+        if state.links_:
+            messages += _in_flight(ANONYMOUS if state.system_.mailbox else state.place_, state.links_)
+    return MessageList(tuple(messages))
+
+
+@per_check
+def _in_flight(source: ProcessId, links: Links) -> tuple[Message, ...]:
+    return tuple(in_flight(source, links))
+
+
+class _ProcessName(str):
+    """A process inside a message: its name, which also passes ``isinstance`` for the process's class."""
+
+    __slots__ = ("class_", "name_")
+    class_: type
+    name_: str
+
+    def __getattribute__(self, name: str) -> Any:
+        return super().__getattribute__("class_" if name == "__class__" else name)
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):
+            raise AttributeError(name)
+        raise ModelError(
+            f"it reads {self}.{name}, but InFlight has only the names of processes; take the process as a "
+            "parameter too"
+        )
+
+    def __deepcopy__(self, _: object) -> Self:
+        return self
+
+
+class _Anonymous(InFlight):
+    """A message in flight whose sender is not part of the state."""
+
+    __slots__ = ()
+
+    @property
+    def source(self) -> str:
+        raise ModelError(
+            "it reads the source of a message, which anonymous_messages leaves out; remove that option, or "
+            "pass the sender as an argument of the handler"
+        )
+
+    @source.setter
+    def source(self, _: str) -> None: ...
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {"method": self.method, "arguments": self.arguments, "destination": self.destination}
+
+    def __eq__(self, other: object) -> bool:
+        if type(other) is _Anonymous:
+            return self.__getstate__() == other.__getstate__()
+        return isinstance(other, InFlight) and self.source == other.source  # refused
+
+    __hash__ = InFlight.__hash__
+
+    def __repr__(self) -> str:
+        return f"InFlight({', '.join(f'{name}={value!r}' for name, value in self.__getstate__().items())})"
+
+
+def view_of(message: Message, system: System) -> InFlight:
+    """Return a fresh copy of a message, in which processes appear by name."""
+    template = _template(message, system)
+    if template is None:
+        return _thaw(message, system)
+    source = ANONYMOUS if type(template) is _Anonymous else template.source
+    return type(template)(template.method, {**template.arguments}, source, template.destination)
+
+
+def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: System) -> bool:
+    """Return whether the results of `view_of` still have the arguments of their messages."""
+    for view, message in zip(views, messages, strict=True):
+        if template := _template(message, system):
+            arguments = view.arguments
+            if arguments.keys() != template.arguments.keys() or not all(
+                map(is_, arguments.values(), template.arguments.values())
+            ):
+                return False
+        elif Freezer().freeze(view.arguments) != Freezer().freeze(_thaw(message, system).arguments):
+            return False
+    return True
+
+
+@per_check
+def _template(message: Message, system: System) -> InFlight | None:
+    """Return a copy of a message whose arguments other copies can share, or None if they are mutable."""
+    call: Any = message.payload
+    return _thaw(message, system) if all(type(value) in ATOMS for _, value in call.arguments) else None
+
+
+def _thaw(message: Message, system: System) -> InFlight:
+    def named(name: str) -> str:
+        process = _ProcessName(name)
+        process.name_, process.class_ = str(name), type(system.participants[name])
+        return process
+
+    call: Any = message.payload
+    thawer = Thawer(named)
+    arguments = {name: thawer.thaw(value) for name, value in call.arguments}
+    if message.source == ANONYMOUS:
+        return _Anonymous(call.method, arguments, ANONYMOUS, named(message.destination))
+    return InFlight(call.method, arguments, named(message.source), named(message.destination))

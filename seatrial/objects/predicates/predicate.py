@@ -1,0 +1,200 @@
+"""Evaluate a property function on frozen states, under the determinism guard."""
+
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from functools import partial
+from operator import itemgetter
+from typing import Any
+
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.guard import describe_exception
+from seatrial.core.liveness import TemporalOperator
+from seatrial.core.process import Message
+from seatrial.core.property import PropertyKind, PropertyResult
+from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
+from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
+from seatrial.objects.inspection.bytecode import defined_at
+from seatrial.objects.guard.determinism import evaluate
+from seatrial.objects.predicates.inflight import are_intact, view_of
+from seatrial.objects.message import InFlight
+from seatrial.objects.predicates.preflight import Preflight
+from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
+from seatrial.objects.predicates.footprint import FieldFootprint
+from seatrial.objects.reason import under_both_readings, was_tested
+from seatrial.objects.predicates.results import Interpreter
+from seatrial.objects.guard.runner import Roots, Runner, runner_for
+from seatrial.objects.system import Read, System
+from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
+
+States = Mapping[Any, Any]
+"""The local states that a check needs, by process name or another key."""
+
+Result = tuple[bool, str]
+"""Whether the function is satisfied, and its message, which may be empty."""
+
+
+NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
+"""The keys under which `States` may have a `MessageList`."""
+
+_SATISFIED = True, ""
+
+
+def located(name: str, function: Callable[..., Any], text: object) -> str:
+    """Prefix a message with the name of a property and where its function is defined."""
+    where = defined_at(function)
+    return f"property {name}{where}: {str(text).removesuffix(where)}"
+
+
+class Predicate:
+    """The function of a property or trigger. Its checks raise WrongUsage if it is unsupported.
+
+    A check returns a message if the property is violated or a witness (`PropertyKind.SOMETIMES`) is reached.
+    """
+
+    def __init__(
+        self, name: str, function: Callable[..., Any], when: PropertyKind | TemporalOperator, system: System
+    ) -> None:
+        self._name, self._function, self._when, self.system = name, function, when, system
+        # The guard keeps its records by function, and an instance of a dataclass cannot be a key.
+        self._callable = function if isinstance(function, Hashable) else partial(function)
+        self.preflight = Preflight(function, system)
+        self.footprint = FieldFootprint()
+        self._arguments: list[object] = []
+        self._roots: dict[System, Roots] = {}
+        self.is_condition = when is PropertyKind.SOMETIMES
+        self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
+
+    def runner(self, system: System) -> Runner:
+        """Return the runner for the function on the states of a system."""
+        if system not in self._roots:
+            self._roots[system] = lambda: [*system.roots(), self._callable, *self._arguments]
+        return runner_for(self._roots[system])
+
+    def bind(self, binding: Binding) -> None:
+        """Note the arguments of a binding, which a proof must cover. Call this before any evaluation."""
+        self._arguments += [value.value for value in binding.arguments.values() if isinstance(value, Fixed)]
+
+    def title(self, subject: str) -> str:
+        """Return how messages refer to the property: ``“is free” of lock``."""
+        return f"“{self._name.replace('-', ' ')}” of {subject}"
+
+    def message_check(self, binding: Binding) -> Callable[[Message], PropertyResult]:
+        """Return a check of one message in flight."""
+        self.bind(binding)
+
+        def check(message: Message) -> PropertyResult:
+            def attempt(call: Callable[..., Any]) -> Result:
+                views = self._views_of([message])
+                result = self._call(call, binding, {MESSAGE: views})
+                if not are_intact(views, [message], self.system):
+                    raise read_only_error("the message")
+                return result
+
+            return self.message(self._guarded(attempt, [message]), str(message), str)
+
+        return check
+
+    def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[Result, list[Read]]:
+        """Return the result, and what was read under any order of the sets."""
+        networks = {key: states[key].messages for key in NETWORKS if key in states}
+        reads = list[Read]()
+
+        def attempt(call: Callable[..., Any]) -> Result:
+            objects = views.open(states)
+            messages = {key: self._views_of(network) for key, network in networks.items()}
+            result = self._call(call, binding, {**objects, **messages} if messages else objects)
+            reads.extend(views.close(states))
+            if not all(are_intact(messages[key], networks[key], self.system) for key in messages):
+                raise read_only_error("a message")
+            return result
+
+        return self._guarded(attempt, [*binding.singles, *states.values()]), reads
+
+    def evaluate_directly(
+        self, binding: Binding, states: States, views: Views, runner: Runner, plan: Plan = ()
+    ) -> Result:
+        """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise."""
+        objects, messages = views.open(states), {}
+        if binding.has_messages:
+            messages = {key: self._views_of(states[key].messages) for key in NETWORKS if key in states}
+            objects = {**objects, **messages}
+        args, kwargs = binding.fill(objects)
+        try:
+            value = runner.run(partial(self._callable, *args, **kwargs), plan)
+        finally:
+            views.close(states)
+        if was_tested() or runner.attempt.may_bypass_attributes:
+            raise DetourError
+        for key, copies in messages.items():
+            if not are_intact(copies, states[key].messages, self.system):
+                raise DetourError
+        try:
+            result = (
+                _SATISFIED
+                if value is True
+                else (self._interpreter.is_satisfied(value), str(value) if isinstance(value, str) else "")
+            )
+        except (Exception, ModelError):  # noqa: BLE001  # the truth of a user's object
+            raise DetourError from None
+        if runner.attempt.choices and not plan:
+            for other in other_plans(lambda: runner.attempt):
+                if self.evaluate_directly(binding, states, views, runner, other)[0] != result[0]:
+                    raise DetourError
+        return result
+
+    def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:
+        return [view_of(message, self.system) for message in messages]
+
+    def _guarded(self, attempt: Callable[[Callable[..., Any]], Result], inputs: Sequence[Any]) -> Result:
+        try:
+            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs))
+        except ModelError as error:
+            raise WrongUsage(located(self._name, self._function, error)) from error
+
+    def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> Result:
+        once = partial(self._call_once, call, binding, objects)
+        return once() if self._when is PropertyKind.SOMETIMES else under_both_readings(once)
+
+    def _call_once(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> Result:
+        args, kwargs = binding.fill(objects)
+        try:
+            result = call(self._callable, *args, **kwargs)
+            return self._interpreter.is_satisfied(result), str(result) if isinstance(result, str) else ""
+        except AssertionError as error:
+            message = str(error).partition("\n")[0]
+            return False, "" if message.startswith("assert ") else message  # pytest adds the comparison
+        except NeedsAllFields:
+            raise
+        except StepDisabled:
+            raise ModelError(
+                "require() works only in a step; write `if not condition: return True`"
+            ) from None
+        except (Exception, SystemExit) as error:  # noqa: BLE001  # the user's code
+            if (
+                isinstance(error, AttributeError)
+                and isinstance(error.obj, Participant)
+                and role_of(error.obj) is VIEW
+            ):
+                vars(error.obj)  # needs all fields, because the message suggests one
+            return self._failure(error)
+        except BaseException as error:
+            if type(error).__name__ != "Failed":  # from pytest.fail; pytest is not a dependency
+                raise
+            return False, str(error)
+
+    def _failure(self, error: BaseException) -> Result:
+        """Turn an exception into a violation. Only safety properties can be violated by a single state."""
+        if isinstance(refusal := as_model_error(error), ModelError | WrongUsage):
+            raise refusal
+        if self._when not in {PropertyKind.ALWAYS, PropertyKind.STEP}:
+            raise ModelError(
+                f"it raised {describe_exception(error)}; it must return a result in every reachable state"
+            )
+        return False, f"{self._name} raised {describe_exception(error)}"
+
+    def message(self, result: Result, subject: str, describe: Callable[[], str]) -> PropertyResult:
+        """Return a message if the property is violated, or the witness is reached."""
+        is_satisfied, message = result
+        # Tests generated by ``--format pytest`` compare these messages exactly.
+        if self._when is PropertyKind.SOMETIMES:
+            return (message or f"seen of {subject}") if is_satisfied else None
+        return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"

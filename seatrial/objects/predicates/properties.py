@@ -1,0 +1,246 @@
+"""Compile a property of a Python model into the properties that the engines check."""
+
+import warnings
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
+from itertools import chain
+from typing import Any
+
+from attrs import evolve, field, frozen
+
+from seatrial.core.errors import ModelError, ModelWarning, WrongUsage
+from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator, with_shortcut
+from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
+from seatrial.core.rule import description_of
+from seatrial.objects.steps.actions import fairness_of
+from seatrial.objects.steps.anonymous import StateOrMailbox, reading_mailbox
+from seatrial.objects.predicates.binding import MESSAGE, MESSAGES, Binder, Binding
+from seatrial.objects.inspection.bytecode import layers
+from seatrial.objects.predicates.checks import only_links_differ, state_check, step_check, transition_check
+from seatrial.objects.predicates.inflight import MessageList, messages_of
+from seatrial.objects.message import Call
+from seatrial.objects.predicates.predicate import Predicate, States, located
+from seatrial.objects.system import State, System, with_links
+
+PropertyFunction = Callable[..., Any]
+
+
+class _StatesOf(type):
+    """Metaclass of a class whose instances are the states of some processes: engines select by class."""
+
+    processes: Collection[str]
+
+    def __instancecheck__(cls, state: object) -> bool:
+        return isinstance(state, State) and state.place_ in cls.processes
+
+
+@frozen
+class PropertyDefinition:
+    """A property as the user wrote it: its `function`, `when` it must hold, and its trigger `after`."""
+
+    name: str
+    function: PropertyFunction
+    when: PropertyKind | TemporalOperator
+    after: PropertyFunction | None = None
+    _warned: set[str] = field(factory=set, init=False, eq=False, repr=False)
+
+    @property
+    def description(self) -> str:
+        """The summary in its docstring, or its name in words."""
+        summaries = filter(None, map(description_of, layers(self.function)))
+        return next(summaries, f"{self.name.replace('-', ' ').capitalize()}.")
+
+    def compile(self, system: System, parameters: Mapping[str, Any]) -> Sequence[Property | LivenessProperty]:
+        """Return one property, or one liveness property per binding. Raises WrongUsage if it is invalid."""
+        try:
+            return list(self._compile(system, parameters))
+        except ModelError as error:
+            raise WrongUsage(located(self.name, self.function, error)) from None
+
+    def _compile(
+        self, system: System, parameters: Mapping[str, Any]
+    ) -> Iterable[Property | LivenessProperty]:
+        binder = Binder(self.function, system, parameters)
+        predicate = Predicate(self.name, self.function, self.when, system)
+        if self.when is PropertyKind.STEP and (
+            whole := binder.transition_binding(predicate.preflight.attributes)
+        ):
+            predicate.preflight.validate(system.participants)
+            system.records_messages |= bool(whole.names)
+            prop = self._property(Shape.TRANSITION, State, transition_check(predicate, whole))
+            return [
+                _reading_messages(system, prop) if whole.names else evolve(prop, skips=_changes_only_links)
+            ]
+        if self.when is PropertyKind.STEP:
+            binding, processes = binder.step_binding()
+            predicate.preflight.validate(processes)
+            states = _StatesOf("State", (), {"processes": processes})
+            prop = self._property(Shape.STEP, states, step_check(predicate, binding))
+            return [evolve(prop, skips=only_links_differ)]
+        bindings = self._bindings(binder, predicate)
+        if not bindings[0].names:
+            raise ModelError(
+                "it takes no process; add a parameter named like one, or annotated with its class"
+            )
+        if bindings[0].names == (MESSAGE,):
+            return [self._property(Shape.MESSAGE, Call, predicate.message_check(bindings[0]))]
+        if isinstance(self.when, TemporalOperator):
+            return self._liveness(system, parameters, predicate, bindings)
+        if bindings[0].has_messages:
+            system.records_messages = True
+            prop = _reading_messages(system, self._property(Shape.ALL, State, _goal(predicate, bindings)))
+            return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
+        return [self._state_property(predicate, bindings)]
+
+    def _bindings(
+        self, binder: Binder, predicate: Predicate, goal_binding: Binding | None = None
+    ) -> list[Binding]:
+        """Return the validated bindings of the property or its trigger."""
+        bindings = binder.bindings(goal_binding)
+        if not bindings:
+            raise ModelError(
+                "it needs more distinct processes than the System has; remove a parameter or add a process"
+            )
+        names = {name for binding in bindings for name in binding.names}
+        if MESSAGE in names and isinstance(self.when, TemporalOperator):
+            raise ModelError(
+                "a liveness property cannot take one message; take list[InFlight], and use any() or all()"
+            )
+        predicate.preflight.validate(names - {MESSAGE, MESSAGES})
+        if binder.warnings and not self._warned:
+            text = located(self.name, self.function, binder.warnings[0])
+            warnings.warn(text, ModelWarning, stacklevel=1)
+            self._warned.add(text)
+        return bindings
+
+    def _property(
+        self, shape: Shape, of: type, check: Callable[..., PropertyResult], projection: Projection = None
+    ) -> Property:
+        assert isinstance(self.when, PropertyKind)
+        return Property(self.name, self.description, "", self.when, shape, of, check, projection)
+
+    def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
+        """Return a property of the narrowest shape, which the engines tabulate best."""
+        checks: dict[tuple[str, ...], list[Callable[[States], PropertyResult]]] = {}
+        for binding in bindings:
+            checks.setdefault(predicate.preflight.scope(binding.names), []).append(
+                state_check(predicate, binding)
+            )
+        used = {name for scope in checks for name in scope}
+
+        all_checks = [*chain(*checks.values())]
+
+        def check_some(*local_states: State) -> PropertyResult:
+            states = _by_name(local_states)
+            return _first_message(checks.get(tuple(states), ()), states)
+
+        def check_all(local_states: tuple[State | None, ...]) -> PropertyResult:
+            states = _by_name(local_states)
+            if states.keys() >= used:
+                return _first_message(all_checks, states)
+            complete = (checks[scope] for scope in checks if states.keys() >= {*scope})
+            return _first_message(chain(*complete), states)  # no-failure reports the other processes
+
+        size = len(bindings[0].singles)
+        if size == 2 and all(len(scope) == size for scope in checks):
+            return self._property(Shape.PAIR, State, check_some, _without_links)
+        if size < 2 and all(len(scope) == size for scope in checks):
+            return self._property(Shape.ONE, State, check_some)
+        prop = self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
+        return evolve(prop, footprint=predicate.footprint)
+
+    def _liveness(
+        self, system: System, parameters: Mapping[str, Any], goal: Predicate, bindings: Sequence[Binding]
+    ) -> Iterator[LivenessProperty]:
+        assert isinstance(self.when, TemporalOperator)
+        for binding in bindings:
+            trigger = None
+            system.records_messages |= binding.has_messages
+            if self.after is not None:
+                condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
+                trigger_bindings = self._bindings(Binder(self.after, system, parameters), condition, binding)
+                system.records_messages |= trigger_bindings[0].has_messages
+                subject = ", ".join(binding.processes) or "the messages in flight"
+                trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
+            prop = LivenessProperty(
+                name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.processes]),
+                description=self.description,
+                cites="",
+                when=self.when,
+                of=State,
+                fairness=fairness_of(system),
+                unmet_goal=_after_start(_goal(goal, [binding])),
+                trigger=trigger,
+                family=self.name,
+            )
+            if system.mailbox:
+                unmet_goal, trigger = reading_mailbox(prop.unmet_goal), trigger and reading_mailbox(trigger)
+                prop = evolve(prop, of=StateOrMailbox, unmet_goal=unmet_goal, trigger=trigger)
+            yield prop
+
+
+def _reading_messages(system: System, prop: Property) -> Property:
+    """Give a property the record of the messages in flight, if the senders do not keep it."""
+    return evolve(prop, of=StateOrMailbox, check=reading_mailbox(prop.check)) if system.mailbox else prop
+
+
+def _without_links(state: State) -> State:
+    """Project away the messages that a process has in flight, which would multiply a property's arguments."""
+    return with_links(state, ()) if state.links_ else state
+
+
+@cache
+def _only(processes: frozenset[str]) -> Projection:
+    """Return the projection on some processes. Properties with the same one are checked together."""
+    return lambda state: _without_links(state) if state.place_ in processes else None
+
+
+def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
+    """Return a function of all local states that gives the first check's message, or `text` instead."""
+    checks = [state_check(predicate, binding) for binding in bindings]
+    names = {name for binding in bindings for name in binding.names}
+
+    def goal(local_states: tuple[State, ...], *, describes: bool = True) -> PropertyResult:
+        if not local_states or len(local_states) < len(local_states[0].system_.participants):
+            return None  # the system has not started, or a step has failed, which no-failure reports
+        variants = [_by_name(local_states)]
+        if MESSAGES in names:
+            variants = [{**variants[0], MESSAGES: messages_of(local_states)}]
+        elif MESSAGE in names:
+            messages = dict.fromkeys(messages_of(local_states).messages)
+            variants = [{**variants[0], MESSAGE: MessageList((message,))} for message in messages]
+        for states in variants:
+            for check in checks:
+                if check.result(states)[0] == predicate.is_condition:
+                    return text or (check(states) if describes else "")
+        return None
+
+    return goal
+
+
+def _after_start(goal: Goal) -> Goal:
+    """Return a goal that is unmet until the system has an initial state."""
+
+    def unmet(local_states: tuple[State, ...], **options: bool) -> PropertyResult:
+        return goal(local_states, **options) if local_states else "the system has not started"
+
+    return with_shortcut(unmet, partial(unmet, describes=False))
+
+
+def _has_no_message(local_states: Sequence[State]) -> bool:
+    return not any(state.links_ for state in local_states)
+
+
+def _changes_only_links(before: Sequence[State], after: Sequence[State]) -> bool:
+    return all(old == new or only_links_differ(old, new) for old, new in zip(before, after, strict=True))
+
+
+def _first_message(checks: Iterable[Callable[[States], PropertyResult]], states: States) -> PropertyResult:
+    for check in checks:
+        if (message := check(states)) is not None:
+            return message
+    return None
+
+
+def _by_name(local_states: Iterable[State | None]) -> States:
+    return {state.place_: state for state in local_states if state is not None}

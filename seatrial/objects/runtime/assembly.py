@@ -1,0 +1,114 @@
+"""Turn instructions of the `bytecode` library into a code object, and validate it.
+
+The interpreter trusts a code object: a bad line table, jump or stack size corrupts memory instead of raising.
+`bytecode` 0.19 writes columns from 128 to 255 as bytes that mark the start of an entry, so the line table is
+encoded here. CPython describes the format in ``InternalDocs/code_objects.md``.
+"""
+
+import dis
+import sys
+from collections.abc import Iterator, Sequence
+from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE, CO_GENERATOR
+from itertools import groupby
+from types import CodeType
+
+from bytecode import Bytecode, Instr
+from bytecode.instr import InstrLocation
+
+from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import location
+
+Position = tuple[int | None, int | None, int | None, int | None]
+"""The first and last line and column of an instruction, as in ``co_positions``."""
+
+_NOWHERE: Position = (None, None, None, None)
+_ENTRY, _LONG_FORM, _NO_LOCATION = 0x80, 14 << 3, 15 << 3
+_MAX_UNITS = 8
+"""The number of code units that one entry can cover."""
+
+_ENDS = {"RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE"}
+_ALWAYS_JUMPS = {"JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT"}
+_RESUMABLE = CO_GENERATOR | CO_COROUTINE | CO_ASYNC_GENERATOR
+
+
+def assemble(program: Bytecode) -> CodeType:
+    """Return the code of a program, whose locations are overwritten. Raises ModelError if it is invalid."""
+    # The library only gets line numbers, which stand for the real positions.
+    numbers: dict[Position, int] = {}
+    for item in program:
+        if isinstance(item, Instr):
+            at = item.location
+            position = (at.lineno, at.end_lineno, at.col_offset, at.end_col_offset) if at else _NOWHERE
+            number = numbers.setdefault(position, len(numbers) + 1)
+            item.location = InstrLocation(number, number, None, None)
+    draft, by_number = program.to_code(), {number: position for position, number in numbers.items()}
+    positions = [by_number[number or 0] for number, *_ in draft.co_positions()]
+    code = draft.replace(co_linetable=bytes(_line_table(positions, draft.co_firstlineno)))
+    if problem := find_problem(code, positions):
+        raise ModelError(
+            f"seatrial cannot instrument {code.co_qualname}: {problem}; report this bug, and meanwhile "
+            f"split or simplify the function ({location(code)})"
+        )
+    return code
+
+
+def _line_table(positions: Sequence[Position], previous_line: int) -> Iterator[int]:
+    """Encode the position of each code unit. The long form fits every position."""
+    for (line, end_line, column, end_column), run in groupby(positions):
+        for remaining in range(len([*run]), 0, -_MAX_UNITS):
+            length = min(remaining, _MAX_UNITS) - 1
+            if line is None:
+                yield _ENTRY | _NO_LOCATION | length
+                continue
+            delta, previous_line = line - previous_line, line
+            yield _ENTRY | _LONG_FORM | length
+            yield from _varint(abs(delta) << 1 | (delta < 0))
+            yield from _varint((line if end_line is None else end_line) - line)
+            for offset in (column, end_column):
+                yield from _varint(0 if offset is None else offset + 1)
+
+
+def _varint(number: int) -> Iterator[int]:
+    while number >= 0x40:
+        yield 0x40 | number & 0x3F
+        number >>= 6
+    yield number
+
+
+def find_problem(code: CodeType, positions: Sequence[Position]) -> str | None:
+    """Return why the interpreter must not run some code that should have these positions, if it must not."""
+    units = len(code.co_code) // 2
+    # Python finds a line by the bytes that start an entry, and a position by decoding every entry.
+    covered = sum((byte & 7) + 1 for byte in code.co_linetable if byte & _ENTRY)
+    if covered != units or [*code.co_positions()] != [*positions]:
+        return "its line table does not match its instructions"
+    return _stack_problem(code)
+
+
+def _stack_problem(code: CodeType) -> str | None:
+    """Follow every path, and check that each reaches instructions with one depth that fits the stack."""
+    listing = dis.Bytecode(code)
+    ops = [*listing]
+    indexes = {op.offset: index for index, op in enumerate(ops)}
+    # Before Python 3.13, no instruction accounts for the value that starts a generator.
+    pending = [(0, int(bool(code.co_flags & _RESUMABLE) and sys.version_info < (3, 13)))]
+    handlers = listing.exception_entries  # type: ignore[attr-defined]
+    pending += [(entry.target, entry.depth + entry.lasti + 1) for entry in handlers]
+    depths: dict[int, int] = {}
+    while pending:
+        offset, depth = pending.pop()
+        if offset not in indexes:
+            return f"no instruction is at offset {offset}"
+        if not 0 <= depth <= code.co_stacksize or depths.get(offset, depth) != depth:
+            return f"its stack is inconsistent at offset {offset}"
+        if offset in depths:
+            continue
+        depths[offset], op = depth, ops[indexes[offset]]
+        if (
+            op.opcode in dis.hasjrel and op.opname != "END_ASYNC_FOR"
+        ):  # in 3.14 it has a target, but never jumps
+            pending.append((op.argval, depth + dis.stack_effect(op.opcode, op.arg, jump=True)))
+        if op.opname not in _ENDS and op.opname not in _ALWAYS_JUMPS:
+            following = len(code.co_code) if op is ops[-1] else ops[indexes[offset] + 1].offset
+            pending.append((following, depth + dis.stack_effect(op.opcode, op.arg, jump=False)))
+    return None

@@ -1,0 +1,147 @@
+"""One run of a model's code, with one iteration order for each set."""
+
+import threading
+from collections import deque
+from collections.abc import Callable, Hashable, Iterable, Iterator, Set
+from enum import Enum
+from itertools import islice, permutations
+from math import factorial
+from types import FrameType, FunctionType
+from typing import Any
+
+from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import is_process, user_location
+
+MAX_PERMUTED = 4
+"""Sets up to this size are tried in every order, larger ones in every rotation, forward and backward."""
+
+_SORTABLE = {int}, {str}
+
+Plan = tuple[int, ...]
+"""The alternative to take at each choice point. Choice points beyond its end take alternative 0."""
+
+
+MAX_COMBINATIONS = 64
+"""How many runs may vary several sets at once, after each set has been varied on its own."""
+
+
+class DetourError(Exception):
+    """The direct path cannot decide a result."""
+
+
+class Attempt:
+    """The record of one run. Every step creates one, so rare attributes have class defaults."""
+
+    plan: Plan = ()
+    choices: tuple[tuple[int, str], ...] = ()
+    """The number of alternatives and the source location of each choice point so far."""
+    unordered: frozenset[Hashable] = frozenset()
+    """The field and keys of the dicts that are known to be filled in set order."""
+    dict_orders: tuple[tuple[Any, ...], ...] = ()
+    """The field and keys of each dict that was frozen after a choice point."""
+    external_ids: Set[int] = frozenset()
+    """The ids of the objects outside the state that the code can reach."""
+    use_shortcuts = True
+    reducing: FrameType | None = None
+    """The generator expression, if any, whose consumer ignores order."""
+    skipped_choices = 0
+    is_locating = False
+    """Whether to record the locations of choice points, which is slow."""
+    is_running = False
+    is_setup = False
+    """Whether the code is the scenario function, which may have side effects."""
+    must_repeat = False
+    may_bypass_attributes = False
+    """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
+    model_error: ModelError | None = None
+    caught_errors = 0
+    """How many times the model's handlers have caught a ModelError or the watchdog's interruption."""
+
+    def __init__(self, is_same: Callable[[Any, Any], bool]) -> None:
+        self.is_same = is_same
+        """Stands for the ``is`` operator."""
+        self.substitutes: dict[int, tuple[Any, Any]] = {}
+        """Pairs of an object and its stand-in, by the object's id."""
+        self._orders: dict[frozenset[Any], int] = {}
+
+    def choose(self, alternatives: int) -> int:
+        """Record a choice point, and return the alternative to take."""
+        index = len(self.choices)
+        self.choices += ((alternatives, user_location() if self.is_locating else ""),)
+        return self.plan[index] % alternatives if index < len(self.plan) else 0
+
+    def arrange(self, items: list[Any]) -> list[Any]:
+        """Return sorted items in this run's order. Equal sets get the same order."""
+        size, content = len(items), frozenset(items)
+        if content not in self._orders:
+            self._orders[content] = self.choose(factorial(size) if size <= MAX_PERMUTED else 2 * size)
+        order = self._orders[content]
+        if size <= MAX_PERMUTED:
+            return list(next(islice(permutations(items), order, None)))
+        is_backward, start = divmod(order, size)
+        return (items[start:] + items[:start])[:: -1 if is_backward else 1]
+
+    def alternatives(self) -> Iterator[Plan]:
+        """Yield each plan that deviates from this one at one later choice point."""
+        for index, (count, _) in enumerate(self.choices[len(self.plan) :]):
+            for alternative in range(1, count):
+                yield (*self.plan, *[0] * index, alternative)
+
+    def abandon_shortcuts(self) -> None:
+        """Ask for another run, in which every iteration is a choice point."""
+        self.use_shortcuts, self.must_repeat = False, True
+
+
+def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
+    """Yield the plans to compare a run with. `latest` returns that run, and later the one for the last plan."""
+    plans, budget = deque(latest().alternatives()), MAX_COMBINATIONS
+    while plans:
+        yield plans.popleft()
+        combinations = list(islice(latest().alternatives(), budget))
+        budget -= len(combinations)
+        plans += combinations
+
+
+class _Current(threading.local):
+    attempt: Attempt | None = None
+
+
+current = _Current()
+
+
+def running_attempt() -> Attempt | None:
+    """Return the current attempt if the model's code is running in this thread."""
+    attempt = current.attempt
+    return attempt if attempt is not None and attempt.is_running else None
+
+
+def sort_key(value: Any, depth: int = 8) -> tuple[str, Any]:
+    """Return a sort key for any value that does not depend on addresses or on the hash seed."""
+    kind = type(value)
+    if kind is int or kind is str:
+        return kind.__name__, value
+    if isinstance(value, type | FunctionType):
+        return "name", value.__qualname__
+    if is_process(value):
+        return "process", getattr(value, "name_", "")
+    if isinstance(value, frozenset | set):
+        return "set", tuple(sorted([sort_key(item, depth - 1) for item in frozenset(value)]))
+    parts = None if isinstance(value, Enum) else _parts(value)
+    if parts is None:
+        return "text", repr(value) if kind is not object else ""
+    return f"<{kind.__qualname__}", tuple([sort_key(part, depth - 1) for part in parts if depth > 0])
+
+
+def _parts(value: Any) -> Iterable[Any] | None:
+    if isinstance(value, tuple | list):
+        return value
+    names = getattr(value, "__match_args__", None) or sorted(getattr(value, "__dict__", ()))
+    return [getattr(value, name, None) for name in names] or None
+
+
+def in_order(values: Iterable[Any]) -> list[Any]:
+    """Sort values of any types."""
+    items = list(values)
+    if len(items) > 1:
+        items.sort(key=None if {*map(type, items)} in _SORTABLE else sort_key)
+    return items

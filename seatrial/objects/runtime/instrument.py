@@ -1,0 +1,295 @@
+"""Rewrite a model's bytecode to intercept its sets, its C functions and the exceptions it catches.
+
+After each instruction that loads or computes a value, the new code does the equivalent of::
+
+    if type(value) in _ADAPTERS:
+        value = _ADAPTERS[type(value)](value)
+
+Line numbers are kept, and no source is needed. The original code is restored when the check ends.
+"""
+
+import builtins
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from functools import partial
+from types import BuiltinFunctionType, CodeType, FunctionType
+from typing import Any
+from weakref import WeakSet
+
+from bytecode import Bytecode, Instr, Label
+
+from seatrial.core.errors import ModelError
+from seatrial.objects.runtime.assembly import assemble
+from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.inspection.origin import ORIGINALS, original_code
+from seatrial.objects.runtime.purity import guard_impure
+from seatrial.objects.runtime.sets import ITEM_MUTATORS, MUTATORS, SetMirror, StandIn, StateSet, mirror, original
+from seatrial.objects.runtime.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
+from seatrial.objects.runtime.watchdog import Interrupted
+from seatrial.support.cleanup import on_finish
+
+MAX_SWALLOWED = 100
+"""After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""
+
+_PRODUCERS = {
+    *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
+    *("CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET"),
+}
+_UNAFFECTED_CONSUMERS = (
+    "POP_",
+    "STORE_FAST",
+    "STORE_ATTR",
+    "CONTAINS_OP",
+    "BINARY_SUBSCR",
+    "STORE_SUBSCR",
+    "TO_BOOL",
+    "UNARY_NOT",
+)
+"""Prefixes of the instructions whose operand needs no adapter."""
+_ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD"}
+_CLOSURE_SETUP = ("LOAD_CLOSURE", "LOAD_FAST", "BUILD_TUPLE", "POP_TOP", "NOT_TAKEN")
+_FUSED = {
+    "LOAD_FAST_LOAD_FAST": ("LOAD_FAST", "LOAD_FAST"),
+    "LOAD_FAST_BORROW_LOAD_FAST_BORROW": ("LOAD_FAST", "LOAD_FAST"),
+    "STORE_FAST_LOAD_FAST": ("STORE_FAST", "LOAD_FAST"),
+}
+_SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
+_PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
+_LOOKAHEAD = 15
+"""How many of the following instructions `_translate` may inspect."""
+_IS_311 = sys.version_info < (3, 12)
+_NULL_IS_ON_TOP = sys.version_info >= (3, 13)
+
+_rewritten: dict[int, CodeType] = {}
+"""The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
+
+_functions: WeakSet[FunctionType] = WeakSet()
+_added_methods: list[tuple[type, str]] = []
+
+
+def instrument(function: FunctionType) -> None:
+    """Replace the code of a function, unless it is instrumented already."""
+    function.__code__ = instrument_code(function.__code__, function.__globals__)
+    _functions.add(function)
+
+
+def instrument_class(cls: type) -> None:
+    """Make the iteration order of a subclass of set or frozenset a choice point."""
+    if issubclass(cls, set | frozenset):
+        for name in ("__iter__", "pop"):
+            if getattr(getattr(cls, name, None), "__objclass__", None) in {set, frozenset}:
+                setattr(cls, name, getattr(StateSet, name))
+                _added_methods.append((cls, name))
+
+
+def _restore() -> None:
+    for function in _functions:
+        function.__code__ = original_code(function.__code__)
+    _functions.clear()
+    while _added_methods:
+        delattr(*_added_methods.pop())
+
+
+on_finish(_restore)
+
+
+def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
+    if attempt := running_attempt():
+        if attempt.reducing:  # a lookup may insert a key
+            attempt.abandon_shortcuts()
+        if (factory := guard_impure(value.default_factory)) is not value.default_factory:
+            factory()
+    return value
+
+
+_ADAPTERS: dict[type, Callable[[Any], Any]] = {
+    set: mirror,
+    frozenset: mirror,
+    SetMirror: mirror,
+    StandIn: StandIn.builtin,
+    BuiltinFunctionType: guard_impure,
+    partial: guard_impure,
+    defaultdict: _adapt_defaultdict,
+}
+_ADAPTED_TYPES = frozenset(_ADAPTERS)
+_WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, refresh=False))
+"""Comparing a mirror with its source before each ``add`` would make filling a set quadratic."""
+
+
+def _adapt(value: Any) -> Any:
+    return _ADAPTERS[type(value)](value) if type(value) in _ADAPTERS else value
+
+
+def _call_adapted(function: Callable[..., Any], *args: Any) -> Any:
+    return _adapt(function(*map(_adapt, args)))
+
+
+def _map(function: Any, /, *iterables: Any, **options: Any) -> Any:
+    """Replace `map`, which passes values to a built-in without any instruction that loads them."""
+    if (
+        function in (type, list, tuple, iter, enumerate, str, repr)
+        or getattr(function, "__name__", "") == "join"
+    ):
+        function = partial(_call_adapted, function)
+    return map(function, *iterables, **options)
+
+
+def _builtin_class(value: Any) -> Any:
+    return value.builtin() if type(value) is StandIn else value
+
+
+def _is_same(left: object, right: object) -> bool:
+    if left is right:
+        return True
+    if right is None:
+        return False
+    attempt, left, right = running_attempt(), original(left), original(right)
+    return attempt.is_same(left, right) if attempt and not attempt.is_setup else left is right
+
+
+def _note_exception(error: BaseException) -> BaseException:
+    if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
+        if isinstance(error, ModelError):
+            attempt.model_error = attempt.model_error or error
+        attempt.caught_errors += 1
+        if attempt.caught_errors > MAX_SWALLOWED:
+            raise error
+    return error
+
+
+def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
+    """Return the instrumented version of code that runs with the given globals."""
+    if id(code) in ORIGINALS:
+        return code
+    if id(code) not in _rewritten:
+        # The library confuses a free variable with a comprehension's variable of the same name.
+        local = {*code.co_varnames, *code.co_cellvars}
+        free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
+        program = Bytecode.from_code(code.replace(co_freevars=free))
+        items = [part for item in program for part in _split(item)]
+        program.clear()
+        for index, item in enumerate(items):
+            if not isinstance(item, Instr):
+                program.append(item)
+                continue
+            replacement = _translate(item, items[index + 1 : index + 1 + _LOOKAHEAD], namespace)
+            if len(replacement) == 1 and _may_yield_class(item, code):
+                replacement += _apply(_builtin_class)
+            for new in replacement:
+                if isinstance(new, Instr):
+                    new.location = item.location
+                program.append(new)
+        result = assemble(program).replace(co_freevars=code.co_freevars)
+        _rewritten[id(code)], ORIGINALS[id(result)] = result, code
+    return _rewritten[id(code)]
+
+
+def _may_yield_class(item: Any, code: CodeType) -> bool:
+    """Return whether an instruction may be ``type(value)`` or ``value.__class__``."""
+    if item.name == "CALL":
+        return item.arg == 1 and "type" in code.co_names
+    return item.name == "LOAD_ATTR" and item.arg in ("__class__", (False, "__class__"))
+
+
+def _split(item: Any) -> list[Any]:
+    """Split an instruction that pushes two values, so that each can be inspected."""
+    name = _opname(item)
+    if name in _FUSED:
+        return [Instr(*part, location=item.location) for part in zip(_FUSED[name], item.arg, strict=True)]
+    return [item]
+
+
+def _opname(item: Any) -> str:
+    return item.name if isinstance(item, Instr) else ""
+
+
+def _operand(item: Any) -> Any:
+    return item.arg[1] if isinstance(item.arg, tuple) else item.arg
+
+
+def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:
+    """Return the instructions that replace one instruction."""
+    if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
+        return [_constant(instrument_code(item.arg, namespace))]
+    if item.name == "PUSH_EXC_INFO":
+        return [item, *_apply(_note_exception)]
+    if item.name == "IS_OP":
+        return [
+            _constant(_is_same),
+            Instr("SWAP", 3),
+            Instr("SWAP", 2),
+            *_call(1),
+            _constant(value=True),
+            item,
+        ]
+    if item.name in {"SET_ADD", "SET_UPDATE"}:  # these would fill a mirror, but not its source
+        fill = _constant(SetMirror.add if item.name == "SET_ADD" else SetMirror.update)
+        return [
+            fill,
+            Instr("SWAP", 2),
+            Instr("COPY", item.arg + 2),
+            Instr("SWAP", 2),
+            *_call(1),
+            Instr("POP_TOP"),
+        ]
+    if item.name == "LOAD_GLOBAL":
+        load = _load_global(item.arg[1], following, namespace, is_called=item.arg[0])
+        null = [Instr("PUSH_NULL")] if item.arg[0] else []
+        return [*load, *null] if _NULL_IS_ON_TOP else [*null, *load]
+    is_method = item.name == "LOAD_ATTR" and isinstance(item.arg, tuple) and item.arg[0]
+    is_set = item.name == "LOAD_CONST" and type(item.arg) is frozenset
+    return [item, *_adapt_top(following)] if is_set or (item.name in _PRODUCERS and not is_method) else [item]
+
+
+def _load_global(
+    name: str, following: list[Any], namespace: Mapping[str, Any], *, is_called: bool
+) -> list[Any]:
+    load = Instr("LOAD_GLOBAL", (False, name))
+    if is_called and type(namespace.get(name)) is FunctionType:
+        return [load]
+    if name in namespace or name not in _PURE_BUILTINS:
+        return [load, *_adapt_top(following)]
+    if _opname(following[0]) in _ATTRIBUTE_LOADS:
+        return [
+            _constant(SetMirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load
+        ]
+    if name == "map" and is_called:
+        return [_constant(_map)]
+    # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.
+    is_inlined = [_opname(item) for item in following[:2]] == ["COPY", "LOAD_COMMON_CONSTANT"]
+    if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
+        return [load]
+    rest = following[5:] if is_inlined else following  # skip that test
+    first = next((item for item in rest if not _opname(item).startswith(_CLOSURE_SETUP)), None)
+    wrap = for_generators if is_simple_generator(getattr(first, "arg", None)) else for_sets
+    return [_constant(wrap(REDUCERS[name]))]
+
+
+def _adapt_top(following: list[Any]) -> list[Any]:
+    """Return instructions that adapt the top of the stack, if the next instruction needs that."""
+    consumer = _opname(following[0])
+    if consumer.startswith(_UNAFFECTED_CONSUMERS):
+        return []
+    if consumer in _ATTRIBUTE_LOADS and _operand(following[0]) not in _SET_ATTRIBUTES:
+        return []
+    is_write = consumer in _ATTRIBUTE_LOADS and _operand(following[0]) in ITEM_MUTATORS
+    adapters, done = _WRITE_ADAPTERS if is_write else _ADAPTERS, Label()
+    test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
+    skip = Instr("POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE", done)
+    adapt = [Instr("COPY", 1), *_apply(type), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
+    return [*test, skip, *adapt, done]
+
+
+def _constant(value: Any) -> Instr:
+    return Instr("LOAD_CONST", value)
+
+
+def _apply(function: Callable[[Any], Any]) -> list[Instr]:
+    """Return instructions that pass the top of the stack through a function."""
+    return [_constant(function), Instr("SWAP", 2), *_call(0)]
+
+
+def _call(count: int) -> list[Instr]:
+    """Return a method call with `count` arguments after self: its stack layout fits all versions."""
+    return [Instr("PRECALL", count), Instr("CALL", count)] if _IS_311 else [Instr("CALL", count)]

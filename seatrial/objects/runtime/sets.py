@@ -1,0 +1,338 @@
+"""Stand-ins for sets, and for dicts filled from them, whose iteration order is a choice point."""
+
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable, ItemsView, Iterable, Iterator, KeysView, ValuesView
+from dataclasses import fields, is_dataclass
+from numbers import Number
+from types import FrameType
+from typing import Any, Self
+
+from seatrial.objects.runtime.attempt import current, in_order, running_attempt, sort_key
+from seatrial.objects.inspection.instructions import is_starting_loop
+from seatrial.objects.inspection.origin import is_process
+
+_INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
+"""Modules that iterate during a call without showing the order to the model."""
+
+_OPERATORS = ("and", "or", "sub", "xor")
+_COMBINERS = (
+    *("copy", "union", "intersection", "difference", "symmetric_difference"),
+    *(f"__{side}{name}__" for name in _OPERATORS for side in ("", "r")),
+)
+ITEM_MUTATORS = ("add", "discard", "remove")
+MUTATORS = (
+    *(*ITEM_MUTATORS, "clear", "update"),
+    *("difference_update", "intersection_update", "symmetric_difference_update"),
+    *(f"__i{name}__" for name in _OPERATORS),
+)
+
+
+class StandIn(type):
+    """The metaclass of stand-ins. Instrumented code sees the built-in class in place of such a class."""
+
+    def builtin(cls) -> type:
+        return next(base for base in cls.__mro__ if not isinstance(base, StandIn))
+
+
+def has_stable_hash(value: Any) -> bool:
+    """Return whether a value has the same hash in every run of Python."""
+    if type(value) is int:
+        return True
+    if isinstance(value, tuple | frozenset):
+        return all(map(has_stable_hash, value if isinstance(value, tuple) else frozenset(value)))
+    if is_dataclass(value) and not is_process(value) and type(value).__hash__ is not object.__hash__:
+        return all(has_stable_hash(getattr(value, field.name)) for field in fields(value) if field.compare)
+    return isinstance(value, Number) and hash(value) == hash(value + 0)  # type: ignore[operator]
+
+
+def _base(container: Any) -> Any:
+    return set if isinstance(container, set) else frozenset if isinstance(container, frozenset) else dict
+
+
+def members(container: Any) -> list[Any]:
+    """Return the members of a stand-in in sorted order, without a choice point."""
+    return in_order(_base(container).__iter__(container))
+
+
+class SetIterator:
+    """An iterator that chooses its order on first use, when its consumer is known."""
+
+    def __init__(self, container: Any, size: int, remaining: list[Any] | None = None) -> None:
+        self._container, self._size, self._remaining = container, size, remaining
+        self.feeds_loop = False
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> Any:
+        if self._container is not None and len(self._container) != self._size:
+            kind = "dictionary" if isinstance(self._container, dict) else "Set"
+            raise RuntimeError(f"{kind} changed size during iteration")
+        if self._remaining is None:
+            items = members(self._container)
+            if self._size > 1 and (attempt := running_attempt()):
+                if self.feeds_loop and attempt.reducing is sys._getframe(1):
+                    attempt.skipped_choices += 1
+                else:
+                    items = attempt.arrange(items)
+            self._remaining = items[::-1]
+        if not self._remaining:
+            self._container = None
+            raise StopIteration
+        return self._remaining.pop()
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return SetIterator, (self._container, self._size, self._remaining)
+
+
+def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
+    callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
+    if not running_attempt() or _INSPECTORS.intersection(callers):
+        return iter(members(container))
+    iterator = SetIterator(container, len(container))
+    iterator.feeds_loop = is_starting_loop(caller)
+    return iterator
+
+
+def _choose_member(container: Any) -> Any:
+    attempt = running_attempt()
+    return members(container)[attempt.choose(len(container)) if attempt and len(container) > 1 else 0]
+
+
+class StateSet(set[Any], metaclass=StandIn):
+    """A set in the state. A snapshot does not record its order, so any order is possible."""
+
+    __slots__ = ()  # like a set, it has no __dict__
+    __class__ = property(lambda _: set)  # as libraries see it
+
+    def __iter__(self) -> Iterator[Any]:
+        if _has_native_order(self):
+            return iter(original(self))
+        return _iterate(self, sys._getframe(1))
+
+    def __repr__(self) -> str:
+        return f"{{{', '.join(map(repr, self))}}}" if self else "set()"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        if isinstance(self, SetMirror | FrozenSetMirror):
+            return self.source_.__reduce__()  # type: ignore[no-any-return]
+        return type(self), (members(self),)
+
+    def pop(self) -> Any:
+        item = set.pop(original(self)) if not self or _has_native_order(self) else _choose_member(self)
+        SetMirror.discard(self, item)
+        return item
+
+
+class FrozenStateSet(frozenset[Any], metaclass=StandIn):
+    """A frozenset in the state."""
+
+    __slots__ = ()
+    __class__ = property(lambda _: frozenset)
+    __iter__ = StateSet.__iter__
+    __reduce__ = StateSet.__reduce__
+
+    def __repr__(self) -> str:
+        return f"frozenset({{{', '.join(map(repr, self))}}})" if self else "frozenset()"
+
+
+class SetMirror(StateSet):
+    """Stands in for a built-in set that the model created or found. Changes are written to both."""
+
+    __slots__ = ("is_from_state_", "source_")
+    source_: Any
+    is_from_state_: bool
+
+
+class FrozenSetMirror(FrozenStateSet):
+    """Stands in for a built-in frozenset."""
+
+    __slots__ = ("is_from_state_", "source_")
+    source_: Any
+    is_from_state_: bool
+
+
+def original(value: Any) -> Any:
+    """Return the source of a mirror, and any other value unchanged."""
+    return value.source_ if type(value) is SetMirror or type(value) is FrozenSetMirror else value
+
+
+def _has_native_order(value: Any) -> bool:
+    """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
+    if type(value) is not SetMirror and type(value) is not FrozenSetMirror:
+        return False
+    return cannot_collide(value.source_) if value.is_from_state_ else all(map(has_stable_hash, value.source_))
+
+
+def cannot_collide(items: Iterable[Any]) -> bool:
+    """Return whether a set of these items has the same order however it is filled."""
+    return all(item in range(8) for item in items)  # CPython's smallest hash table has eight slots
+
+
+def is_from_state(value: Any) -> bool:
+    """Return whether a value is a set in the state, or was filled from one and has its unknown order."""
+    return value.is_from_state_ if type(value) is SetMirror else type(value) in _STATE_SETS
+
+
+def mirror(value: Any, *, refresh: bool = True) -> Any:
+    """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
+    source, attempt = value.source_ if type(value) is SetMirror else value, current.attempt
+    if attempt is None or not attempt.is_running:
+        return source
+    if known := attempt.substitutes.get(id(source)):
+        _, result = known
+        if refresh and result != source:  # library code has changed the source
+            set.__init__(result, source)
+        return result
+    result = SetMirror(source) if type(source) is set else FrozenSetMirror(source)
+    result.source_, result.is_from_state_ = source, False
+    attempt.substitutes[id(source)] = source, result
+    return result
+
+
+def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
+    method = getattr(base, name)
+
+    def combine(*operands: Any) -> Any:
+        if _STATE_SETS.issuperset(map(type, operands)):
+            return stand_in(method(*operands))
+        result = method(*map(original, operands))
+        if result is NotImplemented:
+            return result
+        return stand_in(result) if any(map(is_from_state, operands)) else mirror(result)
+
+    return combine
+
+
+def _mutator(name: str) -> Callable[..., Any]:
+    method = getattr(set, name)
+
+    def mutate(self: Any, *args: Any) -> Any:
+        if type(self) is not SetMirror:  # called as set.add(other, item)
+            return method(self, *args)
+        if name in ITEM_MUTATORS:
+            method(self.source_, *args)
+            return (set.add if name == "add" else set.discard)(self, *args)
+        self.is_from_state_ |= any(map(is_from_state, args))
+        try:
+            result = method(self.source_, *args)
+        finally:
+            set.__init__(self, self.source_)
+        return self if result is self.source_ else result
+
+    return mutate
+
+
+_STATE_SETS = frozenset({StateSet, FrozenStateSet})
+
+for _name in _COMBINERS:
+    setattr(StateSet, _name, _combiner(set, StateSet, _name))
+    setattr(FrozenStateSet, _name, _combiner(frozenset, FrozenStateSet, _name))
+for _name in MUTATORS:
+    setattr(SetMirror, _name, _mutator(_name))
+
+
+class _View:
+    _mapping: Any
+
+    def _select(self, key: Any) -> Any:
+        return key
+
+    def __iter__(self) -> Iterator[Any]:
+        keys = _iterate(self._mapping, sys._getframe(1))
+        return map(self._select, keys)
+
+    def __reversed__(self) -> Iterator[Any]:
+        return iter([*self][::-1])
+
+
+class _Keys(_View, KeysView[Any]):
+    pass
+
+
+class _Values(_View, ValuesView[Any]):
+    def _select(self, key: Any) -> Any:
+        return self._mapping[key]
+
+
+class _Items(_View, ItemsView[Any, Any]):
+    def _select(self, key: Any) -> Any:
+        return key, self._mapping[key]
+
+
+class UnorderedDict(dict[Any, Any], metaclass=StandIn):
+    """A dict without an order: one that was filled from a set, or was created as unordered."""
+
+    __slots__ = ("__weakref__",)  # like a dict, it has no __dict__
+
+    def __iter__(self) -> Iterator[Any]:
+        return _iterate(self, sys._getframe(1))
+
+    def __reversed__(self) -> Iterator[Any]:
+        return iter([*self][::-1])
+
+    def __repr__(self) -> str:
+        return repr(dict(self.items()))
+
+    def keys(self) -> Any:
+        return _Keys(self)
+
+    def values(self) -> Any:
+        return _Values(self)
+
+    def items(self) -> Any:
+        return _Items(self)
+
+    def copy(self) -> Any:
+        return UnorderedDict(dict.items(self)) if type(self) is UnorderedDict else super().copy()
+
+    def __or__(self, other: Any) -> Any:
+        if type(self) is not UnorderedDict or not isinstance(other, dict):
+            return super().__or__(other)
+        return UnorderedDict([*dict.items(self), *dict.items(other)])
+
+    def popitem(self) -> tuple[Any, Any]:
+        if not self:
+            return super().popitem()
+        key = _choose_member(self)
+        return key, self.pop(key)
+
+
+class UnorderedDefaultDict(UnorderedDict, defaultdict[Any, Any]):
+    """A defaultdict that was filled in the iteration order of a set."""
+
+    __slots__ = ()
+
+
+class UnorderedCounter(UnorderedDict, Counter[Any]):
+    """A Counter that was filled in the iteration order of a set."""
+
+
+_UNORDERED: dict[type, type] = {
+    dict: UnorderedDict,
+    defaultdict: UnorderedDefaultDict,
+    Counter: UnorderedCounter,
+}
+
+
+def canonical(value: Any, field: str = "") -> Any:
+    """Return the object to snapshot in place of a set or a dict that is found in a field."""
+    kind, attempt = type(value), current.attempt
+    if kind is SetMirror:
+        return value.source_
+    if kind is UnorderedDefaultDict or kind is UnorderedCounter:
+        for key in members(value):  # a snapshot reads subclasses in storage order
+            value[key] = value.pop(key)
+    if attempt is None or not attempt.choices or kind not in _UNORDERED:
+        return value
+    keys = (field, *map(sort_key, value))
+    if frozenset(keys) not in attempt.unordered:
+        attempt.dict_orders += (keys,)
+        return value
+    _, substitute = attempt.substitutes.setdefault(id(value), (value, _UNORDERED[kind]()))
+    substitute.clear()
+    dict.update(substitute, {key: value[key] for key in in_order(value)})
+    if kind is defaultdict:
+        substitute.default_factory = value.default_factory
+    return substitute

@@ -1,0 +1,85 @@
+"""Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from operator import lt
+from types import CodeType, GeneratorType
+from typing import Any
+
+from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.runtime.sets import FrozenStateSet, StateSet, cannot_collide, is_from_state, members, original
+
+REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
+
+_SETS = StateSet, FrozenStateSet
+_PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "isinstance", "len", "range", "type"}
+
+
+def is_simple_generator(code: object) -> bool:
+    """Return whether code is a generator expression that assigns nothing and calls only pure built-ins."""
+    if not isinstance(code, CodeType) or code.co_name != "<genexpr>":
+        return False
+    unknown_calls = 0
+    for op in instructions_of(code):
+        if op.kind is Op.STORE_GLOBAL or (op.kind is Op.STORE_CELL and op.value in code.co_freevars):
+            return False
+        unknown_calls += op.kind is Op.CALL
+        unknown_calls -= op.kind is Op.GLOBAL and op.value in _PURE_FUNCTIONS and op.is_called
+        unknown_calls -= is_simple_generator(op.value)
+    return unknown_calls == 0
+
+
+def _ignores_order(function: Any, items: list[Any]) -> bool:
+    kinds = set(map(type, items))
+    if function is sum:
+        return kinds <= {int, bool}
+    if function in (all, any) or kinds in ({int}, {str}):
+        return True
+    if function in (set, frozenset):
+        return False
+    with suppress(TypeError):
+        ordered = sorted(items)
+        return all(map(lt, ordered, ordered[1:]))
+    return False
+
+
+def for_sets(function: Any) -> Callable[..., Any]:
+    """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
+
+    def reduce(*args: Any, **kwargs: Any) -> Any:
+        if len(args) == 1 and isinstance(args[0], _SETS) and "key" not in kwargs:
+            items = members(args[0])
+            if function not in (set, frozenset):
+                return function(items if _ignores_order(function, items) else args[0], **kwargs)
+            # A copy of a set in the state inherits its unknown order, unless no two members can collide.
+            if is_from_state(args[0]) and not cannot_collide(items):
+                return StateSet(items) if function is set else FrozenStateSet(items)
+            return function(original(args[0]), **kwargs)
+        return function(*args, **kwargs)
+
+    return reduce
+
+
+def for_generators(function: Any) -> Callable[..., Any]:
+    """Wrap one of `REDUCERS` likewise for a generator expression that passes `is_simple_generator`."""
+
+    def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
+        attempt = running_attempt()
+        is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
+        if not (attempt and attempt.use_shortcuts and is_plain):
+            return function(generator, *args, **kwargs)
+        outer, skipped = attempt.reducing, attempt.skipped_choices
+        attempt.reducing, is_safe = generator.gi_frame, False
+        try:
+            items = generator if function in (all, any) else list(generator)
+            result = function(items, **kwargs)
+            # Exhaust the generator: in another order, the remaining items come first and might raise.
+            is_safe = attempt.skipped_choices == skipped or _ignores_order(function, list(items))
+            return result
+        finally:
+            if not is_safe and attempt.skipped_choices != skipped:
+                attempt.abandon_shortcuts()
+            attempt.reducing, attempt.skipped_choices = outer, skipped
+
+    return reduce

@@ -1,0 +1,50 @@
+"""Per-model registries and caches, isolated from other models and from earlier checks."""
+
+from collections.abc import Callable
+from contextvars import ContextVar
+from functools import lru_cache
+from typing import Any, TypeVar, cast
+
+from attrs import Factory, define
+
+from seatrial.objects.state.values import Constant
+
+F = TypeVar("F", bound=Callable[..., Any])
+
+
+@define(eq=False)
+class Scope:
+    """The results of scanning a model's code and objects."""
+
+    constants: dict[int, Constant] = Factory(dict)
+    """The objects that keep their identity, by id."""
+    external_objects: dict[int, object] = Factory(dict)
+    """The other objects outside the state that the model mentions, by id. Snapshots hold copies of them."""
+    names: dict[tuple[str, str], object] = Factory(dict)
+    """The owner of each constant's module and name."""
+    ambiguous_enums: set[type] = Factory(set)
+    """Enums that share their ``__name__`` with another."""
+    reassigned: dict[type, set[str]] = Factory(dict)
+    """For each shared class, the fields that the model may reassign."""
+
+    def derive(self) -> "Scope":
+        """Return a scope for another build of the same model, in which constants remain constants."""
+        return Scope(dict(self.constants), dict(self.external_objects))
+
+
+SCOPE = ContextVar("scope", default=Scope())  # noqa: B039  # for processes created outside a scenario
+"""The scope of the system that was last built, or whose state was last loaded."""
+
+_caches: list[Any] = []
+
+
+def per_check(function: F) -> F:
+    """Memoize a function until the next check, before which classes may be patched."""
+    _caches.append(lru_cache(10_000)(function))
+    return cast("F", _caches[-1])
+
+
+def clear_caches() -> None:
+    """Forget the results of all `per_check` functions."""
+    for cached in _caches:
+        cached.cache_clear()

@@ -1,0 +1,213 @@
+"""Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
+
+from collections import deque
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from enum import Enum, IntEnum
+from functools import cached_property, partial, partialmethod
+from inspect import isroutine
+from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
+from typing import Any
+
+from seatrial.objects.state import constants
+from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
+from seatrial.objects.state.layout import is_library, layout_of
+from seatrial.objects.inspection.origin import original_code
+from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.runtime.sets import original
+from seatrial.objects.state.values import Named
+
+_ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
+_WRAPPERS = (staticmethod, classmethod, property, cached_property, partial, partialmethod, MethodType)
+_TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "IPython", "ipykernel"})
+
+
+class Reach(IntEnum):
+    """How an object is reached, which decides whether it is state or a constant."""
+
+    FIELD = 0
+    """Only through the initial state."""
+    DECLARED = 1
+    """Through a variable that no step or property mentions."""
+    MENTIONED = 2
+    """Through a variable that a step or property mentions."""
+
+
+def _is_foreign(module: object) -> bool:
+    name = str(module)
+    return is_library(name) or (name.partition(".")[0] in _TOOLS and not name.startswith("seatrial.examples"))
+
+
+def _is_foreign_class(cls: type) -> bool:
+    is_generated = is_library(cls.__module__) and not layout_of(cls).is_library  # as by make_dataclass
+    return _is_foreign(cls.__module__) and not is_generated
+
+
+class ModelSurvey:
+    """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
+
+    def __init__(self, roots: Iterable[object], reach: Reach = Reach.FIELD) -> None:
+        self.generators: list[tuple[CodeType, dict[str, Any]]] = []
+        """The code of each generator function, with its globals."""
+        self._stored: set[str] = set()
+        self._compared: set[str] = set()
+        self._qualified_reads: set[str] = set()
+        self._namespaces: dict[int, dict[str, Any]] = {}
+        self._found: dict[int, tuple[Any, Reach, str]] = {}  # by id: the object, its reach and its name
+        self._variables: dict[int, list[str]] = {}
+        self._defaults: list[tuple[type, str, Any]] = []
+        self._process_bases: set[type] = set()
+        self._queue: deque[tuple[Any, Reach, str]] = deque((root, reach, "object") for root in roots)
+        self._walk()
+        for cls, name, value in self._defaults:
+            if f"{cls.__name__}.{name}" in self._qualified_reads:
+                self._add_variable(value, Reach.MENTIONED, name)
+            elif name.isupper():
+                self._add_variable(value, Reach.DECLARED, name)
+        for namespace in self._namespaces.values():
+            for name, value in namespace.items():
+                if name.strip("_0123456789") and self._is_in_model(value):  # not a notebook's history
+                    self._add_variable(value, Reach.DECLARED, name)
+        self._walk()
+
+    def may_assign(self, attribute: str) -> bool:
+        """Return whether any code but a constructor may assign an attribute of this name."""
+        return attribute in self._stored or "*" in self._stored
+
+    def functions(self) -> set[FunctionType]:
+        """Return the user's functions that were found."""
+        found = (value for value, _, _ in self._found.values() if isinstance(value, FunctionType))
+        return {function for function in found if not _is_foreign(function.__globals__.get("__name__"))}
+
+    def register(self, *, is_new_model: bool = False) -> None:
+        """Make constants of the objects whose identity matters."""
+        definitions, instances = [], []
+        for value, reach, name in self._found.values():
+            if isinstance(value, type) or (isinstance(value, FunctionType) and reach > Reach.FIELD):
+                definitions.append((value, *constants.name_of(value)))
+            elif self._is_sentinel(value, reach):
+                instances.append((value, "", self._variables.get(id(value), [name])[0]))
+            elif reach is Reach.MENTIONED:
+                SCOPE.get().external_objects[id(value)] = value
+        definitions.sort(key=lambda entry: not constants.is_importable(entry[0]))
+        constants.register([*definitions, *instances], is_new_model=is_new_model)
+
+    def _is_in_model(self, value: Any) -> bool:
+        members = value.values() if type(value) is dict else value if type(value) in {list, tuple} else ()
+        return id(value) in self._found or any(
+            id(member) in self._found and not callable(member) for member in members
+        )
+
+    def _is_sentinel(self, value: Any, reach: Reach) -> bool:
+        cls: Any = type(value)
+        if isinstance(value, (Named, Enum, ModuleType, *_WRAPPERS)) or isroutine(value):
+            return False
+        if cls is object or id(value) in SCOPE.get().constants:
+            return True
+        if cls.__eq__ is not object.__eq__:  # a copy would do, but for `is`
+            is_compared = not self._compared.isdisjoint(self._variables.get(id(value), ()))
+            return is_compared and reach is Reach.MENTIONED and (cls is not tuple or bool(value))
+        if reach is not Reach.DECLARED:
+            return reach is Reach.MENTIONED
+        layout = layout_of(cls)
+        return layout.native is object and all(
+            not self.may_assign(name) and (type(item) in _ATOMS or layout_of(type(item)).is_hashed_by_value)
+            for name, item in layout.attributes(value).items()
+        )
+
+    def _add_variable(self, value: object, reach: Reach, name: str) -> None:
+        self._variables.setdefault(id(original(value)), []).append(name)
+        self._queue.append((value, reach, name))
+
+    def _walk(self) -> None:
+        while self._queue:
+            value, reach, name = self._queue.popleft()
+            value = original(value)
+            known = self._found.get(id(value))
+            if type(value) in _ATOMS or (known and (known[1] >= reach or isinstance(value, type))):
+                continue
+            self._found[id(value)] = value, reach, name
+            if isinstance(value, type):
+                self._visit_class(value)
+            elif isinstance(value, FunctionType):
+                self._visit_function(value, reach)
+            elif not isinstance(value, ModuleType):
+                inner = Reach.FIELD if isinstance(value, Named) else reach
+                if not _is_foreign_class(type(value)):
+                    self._queue.append((type(value), reach, name))
+                self._queue.extend((part, inner, label) for label, part in _parts(value, name))
+
+    def _visit_class(self, cls: type) -> None:
+        if _is_foreign_class(cls):
+            return
+        if issubclass(cls, Named):
+            self._process_bases.update(cls.__mro__)
+        self._queue.extend((base, Reach.FIELD, "") for base in (*cls.__bases__, type(cls)))
+        for name, value in vars(cls).items():
+            is_method = hasattr(type(value), "__get__")
+            if name.startswith(("__", "_abc_")) and not is_method:
+                continue
+            if cls not in self._process_bases or (is_method and name not in CONSTRUCTORS):
+                self._add_variable(value, Reach.MENTIONED, name)
+            else:
+                self._queue.append((value, Reach.FIELD, name))
+                self._defaults.append((cls, name, value))
+
+    def _visit_function(self, function: FunctionType, reach: Reach) -> None:
+        code, namespace = original_code(function.__code__), function.__globals__
+        self._queue.append((vars(function).get("__wrapped__"), reach, ""))
+        if _is_foreign(namespace.get("__name__")):
+            return
+        facts = facts_of(code)
+        self._namespaces[id(namespace)] = namespace
+        self._stored |= facts.reassigned_attributes
+        if code.co_name not in CONSTRUCTORS and facts.names & {"setattr", "delattr", "vars", "__dict__"}:
+            self._stored.add("*")  # any attribute
+        self._compared |= facts.compared
+        self._qualified_reads |= facts.qualified_reads
+        self.generators.extend((generator, namespace) for generator in facts.generators)
+        is_setup = reach is Reach.FIELD and code.co_name in CONSTRUCTORS
+        global_reach = Reach.DECLARED if is_setup else Reach.MENTIONED
+        variables = [(name, namespace.get(name), global_reach) for name in sorted(facts.globals)]
+        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
+            with suppress(ValueError):  # an empty cell
+                variables.append((name, cell.cell_contents, reach))
+        modules = set()
+        for name, value, level in variables:  # grows by the attributes of modules
+            self._add_variable(value, level, name)
+            if isinstance(value, ModuleType) and value not in modules:
+                modules.add(value)
+                used = sorted(facts.names & vars(value).keys())
+                variables.extend((attribute, vars(value)[attribute], level) for attribute in used)
+        defaults = (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values())
+        self._queue.extend((value, reach, "default") for value in defaults)
+
+
+def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
+    """Yield the objects that a value holds, each with a name for readers."""
+    layout = layout_of(type(value))
+    if isinstance(value, dict):
+        for index, (key, item) in enumerate(dict.items(value)):
+            yield f"{name}.key{index}", key
+            yield f"{name}[{key if type(key) in _ATOMS else index}]", item
+    elif isinstance(value, list | tuple | deque | set | frozenset):
+        yield from ((f"{name}[{index}]", item) for index, item in enumerate(layout.native.__iter__(value)))
+    if isinstance(value, SimpleNamespace) or not _is_foreign_class(type(value)):
+        yield from (vars(value) if isinstance(value, Named) else layout.attributes(value)).items()
+    elif layout.is_library:
+        for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):
+            with suppress(AttributeError):  # bypass __getattr__, which may invent objects without end
+                yield name, object.__getattribute__(value, attribute)
+
+
+def register_model(processes: Iterable[object]) -> ModelSurvey:
+    """Register the constants of a system in a new scope. Call this before freezing its processes."""
+    SCOPE.set(SCOPE.get().derive())
+    survey = ModelSurvey(processes)
+    survey.register(is_new_model=True)
+    return survey
+
+
+def register_function(function: object) -> None:
+    """Register the constants that a property mentions."""
+    ModelSurvey([function], Reach.MENTIONED).register()

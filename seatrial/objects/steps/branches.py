@@ -1,0 +1,51 @@
+"""Derive the action for particular choices from the action whose step makes them."""
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from functools import cache, cached_property
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.core.encoding import format_value
+from seatrial.core.process import Event, ProcessId
+from seatrial.core.system import Action, ActionKind, Branch, Stutter
+from seatrial.objects.steps.events import Chosen, Drop, With
+
+
+class Branches:
+    """The branches of a system's actions. `branch_of` returns the same object for the same arguments."""
+
+    def __init__(self, kinds: Sequence[ActionKind], stutters: Mapping[Hashable, Stutter]) -> None:
+        self._kinds, self._stutters = kinds, stutters
+        self.branch_of = cache(self._make_branch)
+
+    @cached_property
+    def _static(self) -> dict[tuple[ProcessId, Event], Action]:
+        return {key: action for kind in self._kinds for action in kind.static for key in _events(action)}
+
+    def _base(self, process: ProcessId, event: Event) -> Action:
+        if not hasattr(event, "message"):
+            return self._static[process, event]
+        actions = (kind.for_message(event.message) for kind in self._kinds if kind.for_message)
+        return next(action for action in actions if action and (process, event) in _events(action))
+
+    def _make_branch(self, process: ProcessId, event: Event, choices: tuple[Any, ...]) -> Action:
+        base, chosen = self._base(process, event), Chosen(event, choices)
+        replacements = {event: chosen, With(event): With(chosen)}
+        label = ", then ".join(map(format_value, choices))
+        label = f"at position {label} of its link" if isinstance(event, Drop) else f"choosing {label}"
+        return evolve(
+            base,
+            parts=tuple((name, replacements.get(part, part)) for name, part in base.parts),
+            description=f"{base}, {label}",
+            unit=base.unit or base,
+            stutter=self._stutters.get(base.unit),  # another choice may have no effect
+            branch=Branch(base, choices, label),
+        )
+
+
+def _events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
+    """Pair each process of an action with each of its events: one may be passed on by shared objects."""
+    for process, _ in action.parts:
+        for _, event in action.parts:
+            yield process, event.event if isinstance(event, With) else event

@@ -1,0 +1,83 @@
+"""The links between processes. The engines' network is unordered, so local states keep the order in `links_`.
+
+If links are ordered, or a property reads the messages in flight, each sender records its own. That adds no
+states beyond the order itself.
+"""
+
+from collections import Counter
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Any
+
+from seatrial.core.network import Messages, order_of
+from seatrial.core.process import Message, ProcessId
+from seatrial.objects.steps.events import Dequeue
+
+Links = Any
+"""A frozenset of (destination, queue), or () if there is no message. On an ordered link, the queue is a tuple
+of payloads. Otherwise it is a frozenset of (payload, number of copies)."""
+
+_CACHE_SIZE = 1 << 14
+
+
+def _queues(links: Links) -> dict[ProcessId, list[Any]]:
+    return {
+        destination: [*queue] if type(queue) is tuple else [*Counter(dict(queue)).elements()]
+        for destination, queue in links
+    }
+
+
+def _links(queues: dict[ProcessId, list[Any]], *, ordered: bool) -> Links:
+    return (
+        frozenset(
+            (destination, tuple(queue) if ordered else frozenset(Counter(queue).items()))
+            for destination, queue in queues.items()
+            if queue
+        )
+        or ()
+    )
+
+
+@lru_cache(_CACHE_SIZE)
+def enqueue(links: Links, sends: Messages, *, ordered: bool, merges: bool) -> Links:
+    """Return a sender's links with new messages. With `merges`, those already in flight are skipped."""
+    queues = _queues(links)
+    for message in sends:
+        queue = queues.setdefault(message.destination, [])
+        if not merges or message.payload not in queue:
+            queue.append(message.payload)
+    return _links(queues, ordered=ordered)
+
+
+@lru_cache(_CACHE_SIZE)
+def dequeue(links: Links, event: Dequeue, *, ordered: bool) -> Links | None:
+    """Return a sender's links after a delivery, or None if the message is not the next on its link."""
+    queues = _queues(links)
+    queue, payload = queues.get(event.message.destination, []), event.message.payload
+    if payload not in (queue[:1] if ordered else queue):
+        return None
+    queue.remove(payload)
+    return links if event.stays else _links(queues, ordered=ordered)
+
+
+def drop(links: Links, message: Message, *, ordered: bool) -> dict[int, Links]:
+    """Return each distinct result of losing one copy of a message, by the copy's position on its link."""
+    queues, results = _queues(links), dict[Links, int]()
+    queue = queues.get(message.destination, [])
+    for index, payload in enumerate(queue):
+        if payload == message.payload:
+            rest = queues | {message.destination: queue[:index] + queue[index + 1 :]}
+            results.setdefault(_links(rest, ordered=ordered), index + 1)
+    return {position: result for result, position in results.items()}
+
+
+def longest_queue(links: Links) -> int:
+    """Return the most messages that a sender has on one ordered link."""
+    return max([len(queue) for _, queue in links], default=0)
+
+
+def in_flight(source: ProcessId, links: Links) -> Iterator[Message]:
+    """Yield the messages of a sender by destination, and on an ordered link the oldest first."""
+    for destination, queue in sorted(links, key=lambda link: link[0]):
+        calls = queue if type(queue) is tuple else sorted(Counter(dict(queue)).elements(), key=order_of)
+        yield from (Message(source, destination, call) for call in calls)

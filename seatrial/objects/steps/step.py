@@ -1,0 +1,288 @@
+"""Run one step: load the states into the processes, call a method, and find the states that it leaves.
+
+A step that calls `choose` runs once for each sequence of choices. A run takes the first option of every choice
+that it was not given, and records the others for later runs.
+"""
+
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator
+from contextlib import suppress
+from functools import partial
+from types import FunctionType
+from typing import Any, TypeVar
+
+from attrs import define
+
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.guard import Failure, Refusal, describe_exception
+from seatrial.core.process import Event, Message, ProcessId, Receive
+from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
+from seatrial.objects.guard.determinism import OrderError, evaluate
+from seatrial.objects.steps.events import Crash, Do, Stop, call_of
+from seatrial.objects.declarations.fields import class_attribute
+from seatrial.objects.declarations.marks import call_action, parameters_of
+from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
+from seatrial.objects.inspection.origin import is_internal
+from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
+from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.system import State, System
+from seatrial.objects.declarations.usage import location_of
+from seatrial.objects.runtime.watchdog import CallTimeoutError
+
+NOT_PLAIN = (
+    "async methods and handlers with yield are not supported; use a plain def, or an action with yield"
+)
+
+StepStates = tuple[State, ...]
+"""The state of the acting process, then those of its shared objects."""
+
+Choices = tuple[Any, ...]
+"""The snapshot of the result of each call of `choose`."""
+
+
+@define(eq=False)
+class StepEffect:
+    """The result of a step that ran to its end. `is_idle` means that it changed and sent nothing."""
+
+    states: StepStates
+    sends: tuple[Message, ...]
+    is_idle: bool
+
+
+Result = StepEffect | Failure
+
+T = TypeVar("T")
+
+_Run = tuple[T | None, list[Choices]]
+"""The result of one run, or None if it is disabled, and the options of the choices that it was not given."""
+
+_Call = Callable[..., Any]
+
+
+class Invocation:
+    """The call of a process's method for an event. `call` is None if each call needs its own arguments."""
+
+    __slots__ = ("_process", "_system", "call", "event")
+
+    def __init__(self, system: System, process: Participant, event: Event) -> None:
+        self._system, self._process, self.event = system, process, event
+        is_constant = all(type(value) in ATOMS for _, value in call_of(event).arguments)
+        self.call = self.bind() if is_constant else None
+
+    def bind(self) -> partial[Any]:
+        """Return the method with new copies of its arguments."""
+        process, payload, is_message = self._process, call_of(self.event), isinstance(self.event, Receive)
+        cls, name = type(process), payload.method
+        thawer = Thawer(self._system.participants.__getitem__, message=is_message)
+        arguments = {key: thawer.thaw(value) for key, value in payload.arguments}
+        if is_message:
+            args, kwargs = handler_of(cls, name).unbind(arguments)
+            return partial(_function(cls, name), process, *args, **kwargs)
+        if tuple(arguments) == _positional_parameters(cls, name):
+            return partial(_function(cls, name), process, *arguments.values())
+        return partial(call_action, process, name, arguments)
+
+
+class Stepper:
+    """Runs any step of one process, under the full guard unless its code has a `Proof`."""
+
+    def __init__(self, system: System, name: str) -> None:
+        self._system, self._name = system, ProcessId(name)
+        self.names = (name, *system.shared_objects[name])
+        """The processes that take part in its steps."""
+        self._processes = [system.participants[other] for other in self.names]
+        self._activations, self._deactivations = zip(*map(system.switches, self.names), strict=True)
+        self.invocation = partial(Invocation, system, self._processes[0])
+
+    def activate(self) -> None:
+        """Let the process and its shared objects access their fields."""
+        for activate in self._activations:
+            activate()
+
+    def deactivate(self) -> None:
+        """Turn them back into references."""
+        for deactivate in self._deactivations:
+            deactivate()
+
+    def messages(self, outbox: Iterable[tuple[str, Call]]) -> tuple[Message, ...]:
+        """Return the messages that a run has sent."""
+        return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
+
+    def results(
+        self, states: StepStates, event: Event, shortcut: Callable[[Choices], Any] | None = None
+    ) -> Iterator[tuple[Choices, Result]]:
+        """Yield each sequence of choices with which a step is enabled, in order, and its result.
+
+        `shortcut` is tried first for each run. Raises WrongUsage if there are too many.
+        """
+
+        def run(choices: Choices) -> _Run[Result]:
+            if shortcut is not None:
+                with suppress(DetourError):
+                    return shortcut(choices)
+            attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
+            try:
+                return evaluate(attempt, key, cache_key=(event, states, choices))
+            except OrderError:
+                raise
+            except (ModelError, WrongUsage) as error:
+                return self._refusal(event, error), STEP.options
+
+        done = 0
+        try:
+            for result in self.explore(run, event):
+                yield result
+                done += 1
+        except OrderError:
+            try:
+                yield from self._results_in_any_order(states, event)[done:]
+            except (ModelError, WrongUsage) as error:
+                yield (), self._refusal(event, error)
+
+    def explore(
+        self, run: Callable[[Choices], _Run[T]], event: Event, first: _Run[T] | None = None
+    ) -> Iterator[tuple[Choices, T]]:
+        """Traverse the tree of choices, depth first. `first` is the result of ``run(())``, if known."""
+        pending, runs = list[Choices]([()]), 0
+        while pending:
+            choices, runs = pending.pop(), runs + 1
+            result, further = run(choices) if choices or first is None else first
+            for options in further:
+                pending += [(*choices, option) for option in options[:0:-1]]
+                choices += options[:1]
+            if len(choices) > MAX_CHOICES or runs + len(pending) > MAX_OUTCOMES:
+                method = call_of(event).method
+                raise WrongUsage(
+                    f"{self._name} in {method}: one step calls choose() more than {MAX_CHOICES} times, or has "
+                    f"more than {MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several "
+                    f"steps{location_of(getattr(type(self._processes[0]), method))}"
+                )
+            if result is not None:
+                yield choices, result
+
+    def _results_in_any_order(self, states: StepStates, event: Event) -> list[tuple[Choices, Result]]:
+        """Allow the order of a set to decide which choices lead to which result, but not the results."""
+
+        def attempt(call: _Call) -> list[tuple[Choices, Result]]:
+            return [*self.explore(lambda choices: self._attempt(states, event, choices, call), event)]
+
+        def outcomes(results: list[tuple[Choices, Result]]) -> object:
+            return {self._outcome(event, result) for _, result in results} - {None}
+
+        return evaluate(attempt, outcomes)
+
+    def _refusal(self, event: Event, error: BaseException) -> Refusal:
+        method = call_of(event).method
+        reason = f"{self._name} in {method}: {error}"
+        if ", line " not in reason:
+            reason += location_of(class_attribute(type(self._processes[0]), method))
+        return Refusal(reason)
+
+    def _comparable(self, event: Event, run: _Run[Result]) -> object:
+        return self._outcome(event, run[0]), run[1]
+
+    def _outcome(self, event: Event, result: Result | None) -> object:
+        """Return what must not depend on the order of a set. It excludes the text of an error."""
+        if not isinstance(result, StepEffect):
+            return result and Failure
+        if isinstance(event, Do) and result.is_idle:
+            return None  # the same as being disabled
+        return result.states, self._system.sends_key(result.sends)
+
+    def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run[Result]:
+        system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
+        step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
+        step["choices"], step["options"] = choices, []
+        try:
+            self._load(states)
+            try:
+                self._call(event, call)
+            except StepDisabled:
+                step["is_disabled"] = True
+            after = None if step["is_disabled"] or step["choices"] else self._store(states)
+            system.borrowed.check_unchanged()  # even a condition may have read the original
+        except (ModelError, WrongUsage):
+            raise
+        except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
+            reason, after = _describe(error), None
+            system.borrowed.check_unchanged()
+            if isinstance(error, CallTimeoutError) or not (step["is_disabled"] or step["choices"]):
+                return Failure(f"{self._name} fails in {call_of(event).method}: {reason}"), step["options"]
+        finally:
+            step["outbox"] = None
+            self.deactivate()
+        if after is None:
+            return None, step["options"]
+        is_idle = not outbox
+        for old, new in zip(states, after, strict=True):
+            if old is not new:
+                system.check_private(old, new)
+                is_idle = False
+        return StepEffect(after, self.messages(outbox), is_idle), step["options"]
+
+    def _load(self, states: StepStates) -> None:
+        self._system.borrowed.clear()
+        self.activate()
+        for process, state in zip(self._processes, states, strict=True):
+            self._system.load(process, state, self._system.participants)
+
+    def _store(self, states: StepStates) -> StepStates:
+        """Return the states of the processes. One that has not changed is the same object as before."""
+        freezers = dict[str, Freezer]()
+        frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
+        return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])
+
+    def _call(self, event: Event, call: _Call) -> None:
+        """Call the method for an event through the monitor's `call`."""
+        process = self._processes[0]
+        if isinstance(event, Stop):
+            object.__setattr__(process, "is_stopped", True)
+            return
+        if isinstance(event, Crash):
+            self._system.resets[self._name].apply(process, Thawer(self._system.participants.__getitem__))
+            if not is_method(class_attribute(type(process), "restart")):
+                return
+            method = partial(_function(type(process), "restart"), process)
+        else:
+            method = (invocation := self.invocation(event)).call or invocation.bind()
+        result = call(method.func, *method.args, **method.keywords)
+        if result is not None and type(result) is not Sent and not STEP.is_disabled:
+            _check_result(result, event)
+
+
+@per_check
+def _function(cls: Any, name: str) -> Callable[..., Any]:
+    """Return a method as a function that takes the process first."""
+    method = class_attribute(cls, name)
+    if isinstance(method, FunctionType):
+        return method
+    return lambda process, /, *args, **kwargs: method.__get__(process, cls)(*args, **kwargs)
+
+
+@per_check
+def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
+    return tuple(key for key, parameter in parameters_of(cls, name).items() if parameter.kind in POSITIONAL)
+
+
+def _check_result(result: object, event: Event) -> None:
+    """Raise ModelError if the body of a method has not run, or if a sender may be relying on its result."""
+    if isinstance(result, Coroutine | Generator):
+        result.close()
+    if isinstance(result, Coroutine | Generator | AsyncGenerator):
+        raise ModelError(NOT_PLAIN)
+    if isinstance(event, Receive):
+        raise ModelError(f"it returns {result!r}, which the sender never gets; send the reply as a message")
+
+
+def _describe(error: BaseException) -> str:
+    """Describe an exception by the last line outside seatrial that it passed."""
+    entry, last = error.__traceback__, None
+    while entry is not None:
+        if not is_internal(entry.tb_frame.f_globals.get("__name__")):
+            last = entry
+        entry = entry.tb_next
+    if last is not None:
+        last.tb_next = None
+    text, hint = describe_exception(error), missing_attribute(error)
+    return text if hint is None else text.replace(str(error), hint)
