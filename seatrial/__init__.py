@@ -67,13 +67,13 @@ if TYPE_CHECKING:
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.choose import choose
-    from seatrial.objects.history import History, linearizable
     from seatrial.objects.declarations.marks import initially, may, timeout, will
+    from seatrial.objects.history import History, linearizable
     from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, remote, require
+    from seatrial.objects.runtime.unordered import UnorderedDict
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
-    from seatrial.objects.runtime.unordered import UnorderedDict
     from seatrial.testing.assertion import check
     from seatrial.testing.fuzz import Fuzz
 else:

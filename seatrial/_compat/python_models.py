@@ -15,10 +15,10 @@ from seatrial.core.encoding import Json
 from seatrial.core.network import Messages
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind, Branching, System
-from seatrial.objects.steps.actions import compile_system
-from seatrial.objects.steps.events import ReceiveOnce, With, without_choices
 from seatrial.objects.message import Call
 from seatrial.objects.state.snapshot import Thawer
+from seatrial.objects.steps.actions import compile_system
+from seatrial.objects.steps.events import ReceiveOnce, With, without_choices
 from seatrial.objects.system import State, with_links
 
 

@@ -9,9 +9,9 @@ from typing import Any
 from seatrial._compat.stored_names import stored_module
 from seatrial.core.encoding import format_value
 from seatrial.core.process import ProcessId
+from seatrial.objects.runtime.sets import StandIn
 from seatrial.objects.state import values
 from seatrial.objects.state.layout import unpack_recipe
-from seatrial.objects.runtime.sets import StandIn
 
 UNSUPPORTED = (TypeError, AttributeError, PicklingError, RuntimeError)
 """What freezing raises for a value that had no snapshot."""

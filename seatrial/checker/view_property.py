@@ -19,13 +19,13 @@ from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.core.view import ClusterView
-from seatrial.objects.inspection.bytecode import Body, layers, reachable
 from seatrial.objects.guard.external import ExternalState
+from seatrial.objects.inspection.bytecode import Body, layers, reachable
 from seatrial.objects.inspection.origin import is_user_module
 from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
-from seatrial.objects.reason import under_both_readings
 from seatrial.objects.predicates.results import Interpreter
+from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
 from seatrial.support.annotations import signature
 from seatrial.support.text import Identifier

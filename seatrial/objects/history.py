@@ -9,12 +9,12 @@ from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.linearizability import Operation, OperationId, explain_nonlinearizable
-from seatrial.objects.runtime.attempt import current
 from seatrial.objects.declarations.fields import class_attribute, user_bases
 from seatrial.objects.process import Shared, StepDisabled
 from seatrial.objects.reason import Reason
-from seatrial.objects.state.scope import per_check
+from seatrial.objects.runtime.attempt import current
 from seatrial.objects.runtime.sets import UnorderedDict, members
+from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
 from seatrial.support.annotations import signature
 

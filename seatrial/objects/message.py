@@ -15,8 +15,9 @@ from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError
 from seatrial.objects.declarations.field_types import has_qualifier
 from seatrial.objects.declarations.fields import class_attribute, fields_of, scope_of
-from seatrial.objects.inspection.instructions import results_of
 from seatrial.objects.declarations.marks import action_methods
+from seatrial.objects.declarations.usage import usage_of
+from seatrial.objects.inspection.instructions import results_of
 from seatrial.objects.process import (
     REFERENCE,
     STEP,
@@ -30,7 +31,6 @@ from seatrial.objects.process import (
 )
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer
-from seatrial.objects.declarations.usage import usage_of
 from seatrial.support.annotations import signature
 
 

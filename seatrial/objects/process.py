@@ -26,11 +26,11 @@ from seatrial.objects.declarations.fields import (
     user_bases,
 )
 from seatrial.objects.declarations.marks import action_methods
+from seatrial.objects.declarations.usage import is_passing_self
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import PLAIN, copy_default
-from seatrial.objects.threads.thread import make_thread
-from seatrial.objects.declarations.usage import is_passing_self
 from seatrial.objects.state.values import Named
+from seatrial.objects.threads.thread import make_thread
 from seatrial.support.annotations import class_annotations
 
 T = TypeVar("T")

@@ -19,21 +19,21 @@ from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
-from seatrial.objects.steps.actions import compile_system
-from seatrial.objects.steps.anonymous import Mailbox
 from seatrial.objects.construction.budgets import Surroundings
-from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.guard.determinism import evaluate
-from seatrial.objects.steps.events import Dequeue, Do, With, call_of
 from seatrial.objects.history import linearizable
-from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
+from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
-from seatrial.objects.process import MUTANT, Process, handler_names
+from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
+from seatrial.objects.process import MUTANT, Process, handler_names
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
-from seatrial.objects.steps.start import Unstarted
 from seatrial.objects.state.survey import register_function
+from seatrial.objects.steps.actions import compile_system
+from seatrial.objects.steps.anonymous import Mailbox
+from seatrial.objects.steps.events import Dequeue, Do, With, call_of
+from seatrial.objects.steps.start import Unstarted
 from seatrial.objects.system import MAILBOX, State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers

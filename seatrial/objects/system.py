@@ -16,9 +16,9 @@ from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import check_process_count
-from seatrial.objects.state.borrowed import Borrowed
 from seatrial.objects.construction.budgets import Budgets, check_budget
 from seatrial.objects.construction.crash import Reset, check_can_crash, check_durable_syntax
+from seatrial.objects.construction.wiring import wire
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
     class_attribute,
@@ -27,6 +27,7 @@ from seatrial.objects.declarations.fields import (
     optional_fields,
     user_bases,
 )
+from seatrial.objects.declarations.usage import usage_of
 from seatrial.objects.message import Reference
 from seatrial.objects.process import (
     ACTING,
@@ -42,13 +43,12 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
+from seatrial.objects.state.borrowed import Borrowed
 from seatrial.objects.state.scope import SCOPE, per_check
 from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.survey import register_model
-from seatrial.objects.threads.thread import DONE, link_threads
-from seatrial.objects.declarations.usage import usage_of
 from seatrial.objects.state.values import At, Named, Unset
-from seatrial.objects.construction.wiring import wire
+from seatrial.objects.threads.thread import DONE, link_threads
 
 Read = tuple[Any, Any]
 """The key of a local state, such as the name of its process, and an attribute."""

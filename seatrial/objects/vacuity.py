@@ -9,17 +9,17 @@ from collections.abc import Callable, Collection, Iterable
 from inspect import unwrap
 from types import FunctionType
 
-from seatrial.objects.steps.actions import kind_names
-from seatrial.objects.steps.choices import choices_of
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.inspection.instructions import Op, results_of
 from seatrial.objects.declarations.marks import step_methods
+from seatrial.objects.declarations.usage import attributes_read, functions_of
+from seatrial.objects.inspection.instructions import Op, results_of
 from seatrial.objects.process import Process
 from seatrial.objects.state.snapshot import Freezer
 from seatrial.objects.state.survey import ModelSurvey
-from seatrial.objects.system import System
-from seatrial.objects.declarations.usage import attributes_read, functions_of
 from seatrial.objects.state.values import Who
+from seatrial.objects.steps.actions import kind_names
+from seatrial.objects.steps.choices import choices_of
+from seatrial.objects.system import System
 
 _CONTAINER_METHODS = {name for cls in (list, dict, set, deque) for name in dir(cls)}
 

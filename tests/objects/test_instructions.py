@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 import seatrial
+from seatrial.objects.guard.proof import Proof
 from seatrial.objects.inspection import instructions
 from seatrial.objects.inspection.instructions import Op, facts_of, results_of
-from seatrial.objects.guard.proof import Proof
 
 LIMIT = 3
 

@@ -14,9 +14,9 @@ from seatrial import Process, System, check, may, scenario, will
 from seatrial.checker.check import check as search
 from seatrial.core.errors import WrongUsage
 from seatrial.examples import peterson, ticket_lock
-from seatrial.objects.steps.actions import compile_system
 from seatrial.objects.scenario import Scenario
 from seatrial.objects.state.values import Unset
+from seatrial.objects.steps.actions import compile_system
 
 
 @pytest.mark.slow_except("threaded0-explicit0")

@@ -22,8 +22,8 @@ from seatrial.examples import peterson
 from seatrial.examples.lease_lock import Client, Trusting, lease_lock
 from seatrial.examples.two_phase_commit import Forgetful, all_or_nobody, two_phase_commit
 from seatrial.examples.work_queue import work_queue
-from seatrial.objects.runtime import watchdog
 from seatrial.objects.message import remote_only_handlers
+from seatrial.objects.runtime import watchdog
 
 LOCK = "seatrial.examples.lease_lock:lease_lock"
 

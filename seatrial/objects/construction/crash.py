@@ -11,12 +11,12 @@ from typing import Any
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.declarations.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.declarations.fields import class_attribute, class_location, scope_of, user_bases
-from seatrial.objects.state.layout import layout_of
+from seatrial.objects.declarations.usage import functions_of, location_of
 from seatrial.objects.inspection.origin import is_generated
 from seatrial.objects.process import Participant
+from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
-from seatrial.objects.declarations.usage import functions_of, location_of
 from seatrial.support.annotations import class_annotations, signature
 
 

@@ -17,13 +17,13 @@ from itertools import chain
 from types import FunctionType
 from typing import Any
 
-from seatrial.objects.runtime.attempt import sort_key
-from seatrial.objects.state.layout import Layout, layout_of
 from seatrial.objects.inspection.origin import is_internal
 from seatrial.objects.process import Participant, name_of
+from seatrial.objects.runtime.attempt import sort_key
+from seatrial.objects.runtime.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
+from seatrial.objects.state.layout import Layout, layout_of
 from seatrial.objects.state.reducers import REDUCERS
 from seatrial.objects.state.scope import Scope
-from seatrial.objects.runtime.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
 from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.values import Dict, Tuple, Unordered
 

@@ -4,8 +4,8 @@ from typing import Any, NamedTuple
 
 from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
 from seatrial.objects.state.snapshot import PLAIN
-from seatrial.objects.system import State, System, get_fields, is_stopped
 from seatrial.objects.state.values import Unset
+from seatrial.objects.system import State, System, get_fields, is_stopped
 
 MAX_IMAGES = 1 << 16
 """How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""

@@ -13,9 +13,9 @@ from weakref import WeakKeyDictionary
 import attrs
 
 from seatrial.objects.declarations.field_types import Scope, Undefined, alternatives, has_qualifier, resolve
+from seatrial.objects.declarations.usage import usage_of
 from seatrial.objects.inspection.origin import is_internal, location
 from seatrial.objects.state.scope import per_check
-from seatrial.objects.declarations.usage import usage_of
 from seatrial.objects.state.values import Named
 from seatrial.support.annotations import class_annotations
 

@@ -9,8 +9,8 @@ from itertools import pairwise
 from types import FrameType, FunctionType
 from typing import NamedTuple
 
-from seatrial.objects.inspection.instructions import Instruction, Op, all_instructions, instructions_of
 from seatrial.objects.declarations.marks import definitions_of
+from seatrial.objects.inspection.instructions import Instruction, Op, all_instructions, instructions_of
 from seatrial.objects.inspection.origin import is_internal, location
 from seatrial.objects.state.scope import per_check
 

@@ -7,10 +7,10 @@ from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.runtime.attempt import Attempt, Plan, current, other_plans
-from seatrial.objects.state.identity import is_same
 from seatrial.objects.inspection.origin import user_location
+from seatrial.objects.runtime.attempt import Attempt, Plan, current, other_plans
 from seatrial.objects.runtime.watchdog import call_with_timeout
+from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
 
 if TYPE_CHECKING:

@@ -32,8 +32,6 @@ from types import (
 )
 from typing import Any
 
-from seatrial.objects.runtime.instrument import instrument, instrument_class
-from seatrial.objects.state.layout import layout_of
 from seatrial.objects.guard.memo_dicts import are_memo_entries, is_memo_of, may_rebind
 from seatrial.objects.inspection.origin import (
     is_internal,
@@ -43,8 +41,10 @@ from seatrial.objects.inspection.origin import (
     is_user_module,
     original_code,
 )
+from seatrial.objects.runtime.instrument import instrument, instrument_class
 from seatrial.objects.runtime.purity import GLOBAL_RANDOM, OUTPUT_PACKAGES
 from seatrial.objects.runtime.sets import original
+from seatrial.objects.state.layout import layout_of
 
 _MISSING = object()
 _ATOMS = frozenset({int, str, float, bool, bytes, type(None), range, object, CodeType})

@@ -11,10 +11,7 @@ from types import CodeType, FrameType, FunctionType
 from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.runtime.attempt import Attempt, sort_key
 from seatrial.objects.guard.external import ExternalState
-from seatrial.objects.state.identity import is_same
-from seatrial.objects.state.layout import layout_of
 from seatrial.objects.inspection.origin import (
     add_model_package,
     is_generated,
@@ -26,6 +23,7 @@ from seatrial.objects.inspection.origin import (
     location,
     original_code,
 )
+from seatrial.objects.runtime.attempt import Attempt, sort_key
 from seatrial.objects.runtime.purity import (
     CHOICE_REMEDY,
     GLOBAL_RANDOM,
@@ -34,6 +32,8 @@ from seatrial.objects.runtime.purity import (
     is_exempt,
     refuse_call,
 )
+from seatrial.objects.state.identity import is_same
+from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.reducers import REBUILT
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.survey import ModelSurvey

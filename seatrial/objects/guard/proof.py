@@ -28,9 +28,9 @@ from types import (
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Op, facts_of
-from seatrial.objects.state.layout import is_library
 from seatrial.objects.inspection.origin import is_generated, is_process, is_user_module, original_code
 from seatrial.objects.runtime.sets import UnorderedDict
+from seatrial.objects.state.layout import is_library
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
 

@@ -11,11 +11,11 @@ from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.guard import Interruption
-from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current
 from seatrial.objects.guard.determinism import monitor_of
-from seatrial.objects.state.identity import is_same
 from seatrial.objects.guard.proof import Proof
+from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current
 from seatrial.objects.runtime.watchdog import Interrupted
+from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
 from seatrial.support.platform import call_with_watchdog
 

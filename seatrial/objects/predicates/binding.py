@@ -12,8 +12,8 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from attrs import frozen
 
 from seatrial.core.errors import ModelError, suggest_name
-from seatrial.objects.inspection.bytecode import layers
 from seatrial.objects.declarations.fields import classes_by_name
+from seatrial.objects.inspection.bytecode import layers
 from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
 from seatrial.objects.system import System

@@ -7,13 +7,13 @@ from operator import attrgetter
 from typing import Any
 
 from seatrial.core.property import PropertyResult
-from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
+from seatrial.objects.predicates.footprint import UNSEEN, describe_state, describe_step, fields_read
 from seatrial.objects.predicates.inflight import messages_of
 from seatrial.objects.predicates.predicate import NETWORKS, Predicate, Result, States
-from seatrial.objects.predicates.footprint import UNSEEN, describe_state, describe_step, fields_read
-from seatrial.objects.system import Read, State, System
 from seatrial.objects.predicates.views import CachedViews, NeedsAllFields, Side, Views
+from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.system import Read, State, System
 
 _Describe = Callable[[States, Result, Sequence[Read]], PropertyResult]
 

@@ -8,10 +8,10 @@ from attrs import frozen
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.process import ANONYMOUS, Message, ProcessId
-from seatrial.objects.steps.links import Links, in_flight
 from seatrial.objects.message import InFlight
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.steps.links import Links, in_flight
 from seatrial.objects.system import State, System
 
 

@@ -10,20 +10,20 @@ from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
-from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
-from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
-from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.guard.determinism import evaluate
-from seatrial.objects.predicates.inflight import are_intact, view_of
-from seatrial.objects.message import InFlight
-from seatrial.objects.predicates.preflight import Preflight
-from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
-from seatrial.objects.predicates.footprint import FieldFootprint
-from seatrial.objects.reason import under_both_readings, was_tested
-from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.guard.runner import Roots, Runner, runner_for
-from seatrial.objects.system import Read, System
+from seatrial.objects.inspection.bytecode import defined_at
+from seatrial.objects.message import InFlight
+from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
+from seatrial.objects.predicates.footprint import FieldFootprint
+from seatrial.objects.predicates.inflight import are_intact, view_of
+from seatrial.objects.predicates.preflight import Preflight
+from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
+from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
+from seatrial.objects.reason import under_both_readings, was_tested
+from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
+from seatrial.objects.system import Read, System
 
 States = Mapping[Any, Any]
 """The local states that a check needs, by process name or another key."""

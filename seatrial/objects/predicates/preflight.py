@@ -17,10 +17,10 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.errors import ModelError, suggest_name
-from seatrial.objects.predicates.binding import IN_FLIGHT
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.inspection.instructions import ATTRIBUTE_LOADS, Op
 from seatrial.objects.inspection.origin import is_process, is_user_class, is_user_module
+from seatrial.objects.predicates.binding import IN_FLIGHT
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
 

@@ -12,14 +12,14 @@ from seatrial.core.errors import ModelError, ModelWarning, WrongUsage
 from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator, with_shortcut
 from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
-from seatrial.objects.steps.actions import fairness_of
-from seatrial.objects.steps.anonymous import StateOrMailbox, reading_mailbox
-from seatrial.objects.predicates.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.inspection.bytecode import layers
+from seatrial.objects.message import Call
+from seatrial.objects.predicates.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.predicates.checks import only_links_differ, state_check, step_check, transition_check
 from seatrial.objects.predicates.inflight import MessageList, messages_of
-from seatrial.objects.message import Call
 from seatrial.objects.predicates.predicate import Predicate, States, located
+from seatrial.objects.steps.actions import fairness_of
+from seatrial.objects.steps.anonymous import StateOrMailbox, reading_mailbox
 from seatrial.objects.system import State, System, with_links
 
 PropertyFunction = Callable[..., Any]

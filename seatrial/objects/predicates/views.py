@@ -8,18 +8,18 @@ from types import FunctionType
 from typing import Any, Never
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.runtime.attempt import Attempt, current
 from seatrial.objects.copying.cells import Cell, NoCellError
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.state.identity import is_same
-from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader, set_role
 from seatrial.objects.predicates.footprint import UNSEEN
+from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader, set_role
+from seatrial.objects.runtime.attempt import Attempt, current
+from seatrial.objects.state.identity import is_same
 from seatrial.objects.state.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import PLAIN
-from seatrial.objects.system import Read, State, System, as_position, set_fields
 from seatrial.objects.state.values import Unset
+from seatrial.objects.system import Read, State, System, as_position, set_fields
 
 MAX_VIEWS = 1 << 12
 """How many states of one process keep their copies, for each property."""

@@ -20,11 +20,19 @@ from weakref import WeakSet
 from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt
-from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.purity import guard_impure
-from seatrial.objects.runtime.sets import ITEM_MUTATORS, MUTATORS, SetMirror, StandIn, StateSet, mirror, original
+from seatrial.objects.runtime.sets import (
+    ITEM_MUTATORS,
+    MUTATORS,
+    SetMirror,
+    StandIn,
+    StateSet,
+    mirror,
+    original,
+)
 from seatrial.objects.runtime.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish

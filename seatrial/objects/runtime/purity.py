@@ -11,8 +11,8 @@ from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.inspection.origin import is_internal, is_user_code, user_location
+from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.runtime.sets import FrozenStateSet, SetMirror, StateSet, has_stable_hash
 from seatrial.support.platform import is_idle_poller
 

@@ -8,9 +8,9 @@ from numbers import Number
 from types import FrameType
 from typing import Any, Self
 
-from seatrial.objects.runtime.attempt import current, in_order, running_attempt, sort_key
 from seatrial.objects.inspection.instructions import is_starting_loop
 from seatrial.objects.inspection.origin import is_process
+from seatrial.objects.runtime.attempt import current, in_order, running_attempt, sort_key
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
 """Modules that iterate during a call without showing the order to the model."""

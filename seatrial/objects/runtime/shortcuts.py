@@ -6,9 +6,16 @@ from operator import lt
 from types import CodeType, GeneratorType
 from typing import Any
 
-from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.inspection.instructions import Op, instructions_of
-from seatrial.objects.runtime.sets import FrozenStateSet, StateSet, cannot_collide, is_from_state, members, original
+from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.runtime.sets import (
+    FrozenStateSet,
+    StateSet,
+    cannot_collide,
+    is_from_state,
+    members,
+    original,
+)
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 

@@ -8,9 +8,9 @@ from types import FunctionType, MethodType
 from typing import Any
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import is_process
 from seatrial.objects.state.constants import CopiedToken
 from seatrial.objects.state.layout import layout_of
-from seatrial.objects.inspection.origin import is_process
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import Freezer
 

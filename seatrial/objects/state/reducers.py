@@ -10,10 +10,10 @@ from types import CodeType, FunctionType, MappingProxyType, MethodType
 from typing import Any
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import is_user_code, original_code
 from seatrial.objects.state.constants import globals_of, register_code
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.locks import LOCK_REDUCERS
-from seatrial.objects.inspection.origin import is_user_code, original_code
 from seatrial.objects.state.values import Named
 
 Recipe = tuple[Any, ...]

@@ -23,11 +23,7 @@ from seatrial.core.encoding import encode
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
-from seatrial.objects.state.constants import CopiedToken, code_constant, constant_of, is_importable
 from seatrial.objects.inspection.instructions import Op, instructions_of
-from seatrial.objects.state.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of, unpack_recipe
-from seatrial.objects.state.reducers import REDUCERS
-from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.runtime.sets import (
     FrozenSetMirror,
     FrozenStateSet,
@@ -36,6 +32,10 @@ from seatrial.objects.runtime.sets import (
     UnorderedDict,
     canonical,
 )
+from seatrial.objects.state.constants import CopiedToken, code_constant, constant_of, is_importable
+from seatrial.objects.state.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of, unpack_recipe
+from seatrial.objects.state.reducers import REDUCERS
+from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import (
     Again,

@@ -9,12 +9,12 @@ from inspect import isroutine
 from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
-from seatrial.objects.state import constants
 from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
-from seatrial.objects.state.layout import is_library, layout_of
 from seatrial.objects.inspection.origin import original_code
-from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.runtime.sets import original
+from seatrial.objects.state import constants
+from seatrial.objects.state.layout import is_library, layout_of
+from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import Named
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})

@@ -10,17 +10,25 @@ from seatrial.core.encoding import encode, format_value
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId, with_batches
 from seatrial.core.system import Action, ActionKind, Stutter
+from seatrial.objects.declarations.marks import (
+    MAY,
+    TIMEOUT,
+    action_methods,
+    is_strong,
+    marks_of,
+    mode_of,
+    step_methods,
+)
+from seatrial.objects.state.values import Who
 from seatrial.objects.steps.anonymous import Mailbox, with_mailbox
 from seatrial.objects.steps.branches import Branches
 from seatrial.objects.steps.choices import choices_of
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.faults import delivery_action, faults_of, parts_of
 from seatrial.objects.steps.limits import field_bounds, network_of
-from seatrial.objects.declarations.marks import MAY, TIMEOUT, action_methods, is_strong, marks_of, mode_of, step_methods
 from seatrial.objects.steps.reaction import Reactions
 from seatrial.objects.steps.start import with_initial_states
 from seatrial.objects.system import State, System
-from seatrial.objects.state.values import Who
 
 RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
 

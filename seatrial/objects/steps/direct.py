@@ -15,14 +15,14 @@ from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
-from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.copying.cells import Part
 from seatrial.objects.copying.copier import Changes, Copier, Image, Selection, copiers_of
-from seatrial.objects.steps.events import Crash, Stop, call_of
+from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, WHOLE_OBJECT, StepDisabled, set_reader
-from seatrial.objects.guard.runner import Runner
+from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.steps.events import Crash, Stop, call_of
 from seatrial.objects.steps.step import Choices, Invocation, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import System, set_fields
 

@@ -9,8 +9,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import ANONYMOUS, Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
-from seatrial.objects.steps.events import Crash, Dequeue, Drop, ReceiveOnce, Stop, With
 from seatrial.objects.process import Process
+from seatrial.objects.steps.events import Crash, Dequeue, Drop, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
 
 Parts = tuple[tuple[ProcessId, Event], ...]

@@ -10,9 +10,9 @@ from typing import Any
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.network import Network
 from seatrial.core.process import Bound
+from seatrial.objects.state.values import Dict, Unset
 from seatrial.objects.steps.links import longest_queue
 from seatrial.objects.system import State, System
-from seatrial.objects.state.values import Dict, Unset
 
 NETWORK_MINIMUMS = {"messages": 0, "in-flight": 0, "link": 0, "copies": 1}
 

@@ -20,6 +20,10 @@ from seatrial.core.process import (
     Receive,
 )
 from seatrial.core.system import Action, Branching
+from seatrial.objects.declarations.marks import action_methods
+from seatrial.objects.declarations.usage import location_of
+from seatrial.objects.guard.runner import runner_for
+from seatrial.objects.process import Shared
 from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.steps.direct import DirectPath
 from seatrial.objects.steps.events import (
@@ -33,12 +37,8 @@ from seatrial.objects.steps.events import (
     without_choices,
 )
 from seatrial.objects.steps.links import dequeue, drop, enqueue
-from seatrial.objects.declarations.marks import action_methods
-from seatrial.objects.process import Shared
-from seatrial.objects.guard.runner import runner_for
 from seatrial.objects.steps.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import State, System, with_links
-from seatrial.objects.declarations.usage import location_of
 
 MAX_KEPT = 1 << 16
 """How many results of steps with choices are kept, at least. An engine soon asks for each of them."""

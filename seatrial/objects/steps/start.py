@@ -28,12 +28,12 @@ from seatrial.core.process import (
     with_batches,
 )
 from seatrial.core.system import Action, ActionKind, Branch, Branching
+from seatrial.objects.choose import MAX_OUTCOMES
+from seatrial.objects.declarations.marks import initial_methods
 from seatrial.objects.steps.anonymous import Mailbox
 from seatrial.objects.steps.choices import choices_of
-from seatrial.objects.choose import MAX_OUTCOMES
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.links import enqueue
-from seatrial.objects.declarations.marks import initial_methods
 from seatrial.objects.steps.reaction import Reactions
 from seatrial.objects.steps.step import StepStates
 from seatrial.objects.system import System

@@ -15,20 +15,20 @@ from attrs import define
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
-from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
-from seatrial.objects.guard.determinism import OrderError, evaluate
-from seatrial.objects.steps.events import Crash, Do, Stop, call_of
 from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.declarations.marks import call_action, parameters_of
-from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
+from seatrial.objects.declarations.usage import location_of
+from seatrial.objects.guard.determinism import OrderError, evaluate
 from seatrial.objects.inspection.origin import is_internal
+from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
+from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.runtime.watchdog import CallTimeoutError
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
+from seatrial.objects.steps.events import Crash, Do, Stop, call_of
 from seatrial.objects.system import State, System
-from seatrial.objects.declarations.usage import location_of
-from seatrial.objects.runtime.watchdog import CallTimeoutError
 
 NOT_PLAIN = (
     "async methods and handlers with yield are not supported; use a plain def, or an action with yield"

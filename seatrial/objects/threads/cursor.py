@@ -4,8 +4,8 @@ from collections import OrderedDict, deque
 from typing import Any, Self
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.state.reducers import VIEWS, dict_behind
 from seatrial.objects.runtime.sets import canonical
+from seatrial.objects.state.reducers import VIEWS, dict_behind
 
 
 class Cursor:

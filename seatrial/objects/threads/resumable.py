@@ -11,8 +11,8 @@ from types import CellType, CodeType, FunctionType, GeneratorType, SimpleNamespa
 from typing import Any, NamedTuple
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.objects.state.constants import register_code
 from seatrial.objects.inspection.origin import add_model_package, original_code
+from seatrial.objects.state.constants import register_code
 from seatrial.objects.state.reducers import runnable
 from seatrial.objects.threads.cursor import cursor
 from seatrial.objects.threads.lowering import Lowering

@@ -14,14 +14,14 @@ from types import FunctionType
 from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.inspection.instructions import Op, instructions_of, results_of
 from seatrial.objects.declarations.marks import definitions_of, mode_of
+from seatrial.objects.inspection.instructions import Op, instructions_of, results_of
 from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.state.survey import ModelSurvey
+from seatrial.objects.state.values import Unset
 from seatrial.objects.threads.loans import SharedReferenceEncoder, SharedReferenceResolver, register_shared
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
 from seatrial.objects.threads.syntax import generated_name, thread_error
-from seatrial.objects.state.values import Unset
 from seatrial.support.annotations import class_annotations
 
 DONE = "done"
