@@ -176,7 +176,7 @@ def _decorator(
 
 
 def with_shortcut(goal: Goal, shortcut: Goal) -> Goal:
-    """Attach a `shortcut` to a goal: a quicker function that returns None in the same states, but no message."""
+    """Give a goal a quicker `shortcut`, which returns None in the same states, but builds no message."""
     vars(goal)["shortcut"] = shortcut
     return goal
 

@@ -133,7 +133,7 @@ UNDECIDED: Any = object()
 
 
 def with_batches(react: React, react_all: ReactAll | None) -> React:
-    """Return `react` with a quicker way to answer many queries. A wrapper of the result does not inherit it."""
+    """Return `react` with a quicker way to answer many queries. A wrapper does not inherit it."""
     if react_all is not None:
         react = partial(react)
         vars(react)["react_all"] = react_all

@@ -79,10 +79,10 @@ def choose(options: Iterable[T]) -> T:
     if choices := step["choices"]:
         if (index := indexes.get(choices[0])) is not None:
             step["choices"] = choices[1:]
-            return items[index]  # type: ignore[no-any-return]
+            return items[index]
     elif ordered and len(step["options"]) <= MAX_CHOICES:
         step["options"].append(ordered)
-        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
+        return items[indexes[ordered[0]]]
     step["is_disabled"] = True
     raise StepDisabled
 

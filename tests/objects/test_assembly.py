@@ -74,7 +74,10 @@ def test_invalid_code_is_detected():
 
 @pytest.mark.slow
 def test_code_without_columns():
-    script = "import contextlib, seatrial.objects.runtime.instrument as i; i.instrument(contextlib.ExitStack.__exit__)"
+    script = (
+        "import contextlib, seatrial.objects.runtime.instrument as i\n"
+        "i.instrument(contextlib.ExitStack.__exit__)"
+    )
     subprocess.run(
         [sys.executable, "-B", "-c", script], env=os.environ | {"PYTHONNODEBUGRANGES": "1"}, check=True
     )

@@ -1,4 +1,4 @@
-"""The vocabulary of `seatrial.objects.inspection.instructions`, which must be the same in every Python version."""
+"""The vocabulary of the bytecode reader, which must be the same in every Python version."""
 
 import dis
 import re

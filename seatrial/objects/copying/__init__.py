@@ -1,5 +1,5 @@
 """Copy and recognize states without thawing and freezing them.
 
-`cells` gives each distinct value one object, which can build a copy. `copier` keeps a state as a list of cells,
-one for each field, and turns changed cells back into a state. A state with aliases has no cells.
+`cells` gives each distinct value one object, which can build a copy. `copier` keeps a state as a list of
+cells, one for each field, and turns changed cells back into a state. A state with aliases has no cells.
 """

@@ -5,12 +5,13 @@ instances, and a step leaves most of their parts as they were. So each distinct 
 `Cell`, which is found by the cells of its parts, and which has a function that builds a copy. Values with the
 same cell have the same snapshot, so that is taken only once.
 
-Any other object gets a cell by its snapshot, and is thawed for each copy. Cells do not record aliases, so a state
-that has any raises `NoCellError`, and the caller uses a `Freezer` for all of it.
+Any other object gets a cell by its snapshot, and is thawed for each copy. Cells do not record aliases, so a
+state that has any raises `NoCellError`, and the caller uses a `Freezer` for all of it.
 """
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Mapping, Sequence, Set
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cached_property, partial
 from itertools import chain
@@ -103,7 +104,7 @@ class Cells:
         self._mutable_ids.clear()
         self._freezer = None
 
-    def end(self, external_ids: Set[int]) -> None:
+    def end(self, external_ids: AbstractSet[int]) -> None:
         """Raise NoCellError if an object recognized since `begin` has an alias, or also exists outside."""
         ids = self._mutable_ids
         if self._freezer is not None:
@@ -125,7 +126,7 @@ class Cells:
         return self._by_snapshot[id(snapshot)][0]
 
     def snapshot_of(self, part: Part) -> Any:
-        """Return the snapshot of a part. Those of lists, tuples and dicts share the snapshots of their items."""
+        """Return the snapshot of a part. Lists, tuples and dicts reuse those of their items."""
         if type(part) is not Cell:
             return part
         if part.snapshot is None:
@@ -172,12 +173,13 @@ class Cells:
         if cls is FrozenStateSet:
             return self.recognize[frozenset]  # type: ignore[no-any-return]
         if cls is frozenset:
-            make = self._frozenset
             return self._if_not_shared(
-                lambda value: cells[make, frozenset(self._immutable_parts(frozenset.__iter__(value)))]
+                lambda value: cells[
+                    self._frozenset, frozenset(self._immutable_parts(frozenset.__iter__(value)))
+                ]
             )
         if cls is FrozenSetMirror:
-            return lambda value: self.recognize[frozenset](value.source_)  # type: ignore[no-any-return]
+            return lambda value: self.recognize[frozenset](value.source_)
         if cls in _SCALARS:
             make, arguments = partial(self._immutable, partial(_scalar, cls)), _SCALARS[cls]
             return self._if_not_shared(lambda value: cells[make, *arguments(value)])
@@ -287,11 +289,13 @@ class Cells:
 
     def _immutable_parts(self, values: Iterable[Any]) -> list[Part]:
         """Return the parts of keys or members, which must be distinct and have no identity of their own."""
-        count, freezer, self._freezer = len(self._mutable_ids), self._freezer, None
-        parts, used, self._freezer = self.parts(values), self._freezer, freezer
-        if len(self._mutable_ids) > count or (used and used.identities()) or len({*parts}) < len(parts):
+        count, parts = self._count_objects(), self.parts(values)
+        if self._count_objects() > count or len({*parts}) < len(parts):
             raise NoCellError
         return parts
+
+    def _count_objects(self) -> int:
+        return len(self._mutable_ids) + (len(self._freezer.identities()) if self._freezer else 0)
 
     def _process(self, process: Participant) -> Cell:
         try:

@@ -74,7 +74,7 @@ class Copier:
                 del values[name]
 
     def changes(self, parts: list[Part], selection: Selection) -> Changes:
-        """Compare the process, which has only some fields, with their parts. Raises NoCellError or KeyError."""
+        """Compare the selected fields of the process with their parts. Raises NoCellError or KeyError."""
         values, recognize, changes = get_fields(self.process), self._cells.recognize, []
         if self._optional:
             values = dict.fromkeys(selection.keys() & self._optional, Unset.UNSET) | values

@@ -271,10 +271,7 @@ class ExternalState:
             self._visit_function(value)
         elif issubclass(kind, type):
             if is_user_class(value):
-                if self._instruments:
-                    instrument_class(value)
-                self.add_namespace(value, f"{value.__name__}.")
-                self._follow([*value.__bases__, kind], label)
+                self._visit_class(value, label)
         elif issubclass(kind, ModuleType):
             if is_user_module(vars(value)):
                 self.add_namespace(vars(value), f"{value.__name__}.")
@@ -291,6 +288,12 @@ class ExternalState:
             self._follow(gc.get_referents(value), label)
         else:
             self._visit_instance(original(value), label)
+
+    def _visit_class(self, cls: type, label: str) -> None:
+        if self._instruments:
+            instrument_class(cls)
+        self.add_namespace(cls, f"{cls.__name__}.")
+        self._follow([*cls.__bases__, type(cls)], label)
 
     def _visit_function(self, function: FunctionType) -> None:
         name = function.__name__

@@ -95,7 +95,7 @@ class Monitor:
             self._finish(attempt)
 
     def insist_on(self, error: ModelError) -> None:
-        """Raise an error from `call` once more, if repeating that call might not: its change cannot be undone."""
+        """Make the next call raise an error again, if the change that caused it cannot be undone."""
         if not self._external.is_restorable:
             self._pending_error = error
 

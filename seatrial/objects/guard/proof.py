@@ -35,8 +35,9 @@ from seatrial.objects.state.layout import is_library
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
 
 _PURE_MODULES = frozenset({
-    "_bisect", "_collections", "_functools", "_heapq", "_operator", "abc", "bisect", "builtins", "collections",
-    "copy", "dataclasses", "enum", "functools", "heapq", "itertools", "math", "operator", "reprlib", "typing",
+    "_bisect", "_collections", "_functools", "_heapq", "_operator", "abc", "bisect", "builtins",
+    "collections", "copy", "dataclasses", "enum", "functools", "heapq", "itertools", "math", "operator",
+    "reprlib", "typing",
 })  # fmt: skip
 """Modules whose functions and classes only compute with their arguments, except for `_UNPROVABLE`."""
 
@@ -45,8 +46,8 @@ _UNPROVABLE = frozenset({
     "breakpoint", "input", "open",
     # These find objects by a name that is computed, or run code that is.
     "__import__", "attrgetter", "compile", "dataclass", "delattr", "eval", "exec", "fields", "get_type_hints",
-    "getattr", "globals", "locals", "make_dataclass", "methodcaller", "namedtuple", "setattr", "update_wrapper",
-    "vars", "wraps",
+    "getattr", "globals", "locals", "make_dataclass", "methodcaller", "namedtuple", "setattr",
+    "update_wrapper", "vars", "wraps",
     # These keep results between calls.
     "_lru_cache_wrapper", "cache", "lru_cache", "singledispatch", "singledispatchmethod",
 })  # fmt: skip
@@ -58,8 +59,10 @@ _HARMLESS_SPECIAL_NAMES = frozenset(
     for name in ("class", "contains", "eq", "getitem", "hash", "init", "len", "lt", "name", "post_init")
 )
 _REFLECTIVE_NAMES = frozenset({
-    "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame", "defaults_", "reader_", "source_", "writer_",
+    "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame",
+    "defaults_", "reader_", "source_", "writer_",
 })  # fmt: skip
+_HEAP_TYPE = 1 << 9
 _SETS = (set, frozenset, UnorderedDict)
 _DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, WrapperDescriptorType)
 
@@ -91,7 +94,7 @@ class Proof:
             self.holds = False
 
     def needs_instrumentation(self, function: FunctionType) -> bool:
-        """Return whether a function of the model may do anything that `seatrial.objects.runtime.instrument` observes."""
+        """Return whether a function of the model may do anything that rewriting its code would observe."""
         facts = facts_of(original_code(function.__code__))
         return self._is_observed or facts.compares_identity or Op.CATCH in facts.kinds
 
@@ -107,7 +110,7 @@ class Proof:
                 value for value in members if type(value) not in _ATOMS and id(value) not in self._seen
             ]
 
-    def _reachable_from(self, value: Any) -> Iterable[Any]:
+    def _reachable_from(self, value: Any) -> Iterable[Any]:  # noqa: PLR0911  # one case per kind
         kind = type(value)
         cls = value if issubclass(kind, type) else kind
         self._is_observed |= issubclass(cls, _SETS) or value is hash or value is id or "dict_" in cls.__name__
@@ -172,11 +175,9 @@ class Proof:
         is_reinitialized = "__init__" in facts.attributes and "super" not in facts.globals
         self.notices_sharing |= (facts.compares_identity or is_reinitialized) and not is_generated(code)
         self._namespaces.append(function)
-        variables = [namespace.get(name, function.__builtins__.get(name)) for name in facts.globals]  # type: ignore[attr-defined]
+        built_in = function.__builtins__  # type: ignore[attr-defined]
+        variables = [namespace.get(name, built_in.get(name)) for name in facts.globals]
         return [*held, *variables]
-
-
-_HEAP_TYPE = 1 << 9
 
 
 def _require(condition: object) -> None:
@@ -213,15 +214,7 @@ def _is_ordinary(attribute: str) -> bool:
 
 def _is_method(name: str) -> bool:
     """Return whether a method of a built-in class is safe. The class itself is checked too."""
-    return _is_ordinary(name) or name in {
-        "__new__",
-        "__str__",
-        "__repr__",
-        "__format__",
-        "__gt__",
-        "__le__",
-        "__ge__",
-    }
+    return _is_ordinary(name) or name.strip("_") in {"new", "str", "repr", "format", "gt", "le", "ge"}
 
 
 def _members(owner: Any, names: set[str]) -> list[Any]:

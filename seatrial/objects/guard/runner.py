@@ -1,11 +1,12 @@
 """Guard the calls of the direct path: many in a row, with the watchdog armed once.
 
-Code that has a `Proof` runs without the profile hook, and is only watched for changes outside the state. Other
-code runs under its `Monitor`. Either way, the runner explains nothing: it raises `DetourError`, and the caller
-repeats the call with `evaluate`.
+Code that has a `Proof` runs without the profile hook, and is only watched for changes outside the state.
+Other code runs under its `Monitor`. Either way, the runner explains nothing: it raises `DetourError`, and the
+caller repeats the call with `evaluate`.
 """
 
-from collections.abc import Callable, Iterable, Set
+from collections.abc import Callable, Iterable
+from collections.abc import Set as AbstractSet
 from functools import lru_cache, partial
 from typing import Any, TypeVar
 
@@ -25,7 +26,7 @@ MAX_POLLS = 20
 """After the watchdog has seen one call so many times, which takes a second, the runner closes."""
 
 STRICT_INTERVAL = 64
-"""Every proven call is checked for changes outside the state, and one in so many for equal replacements too."""
+"""Every proven call is checked for changes outside the state; one in so many also for equal replacements."""
 
 Roots = Callable[[], Iterable[object]]
 """Returns the processes, functions and arguments from which a `Proof` starts."""
@@ -41,7 +42,7 @@ class Runner:
     """
 
     shares_values = False
-    _external_ids: Set[int] = frozenset()
+    _external_ids: AbstractSet[int] = frozenset()
 
     def __init__(self) -> None:
         self.attempt = self._idle = self._new_attempt(())

@@ -113,7 +113,7 @@ class Predicate:
         self, binding: Binding, states: States, views: Views, runner: Runner, plan: Plan = ()
     ) -> Result:
         """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise."""
-        objects, messages = views.open(states), {}
+        objects, messages = views.open(states), dict[Hashable, list[InFlight]]()
         if binding.has_messages:
             messages = {key: self._views_of(states[key].messages) for key in NETWORKS if key in states}
             objects = {**objects, **messages}

@@ -2,7 +2,8 @@
 
 import threading
 from collections import deque
-from collections.abc import Callable, Hashable, Iterable, Iterator, Set
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Set as AbstractSet
 from enum import Enum
 from itertools import islice, permutations
 from math import factorial
@@ -39,7 +40,7 @@ class Attempt:
     """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
     """The field and keys of each dict that was frozen after a choice point."""
-    external_ids: Set[int] = frozenset()
+    external_ids: AbstractSet[int] = frozenset()
     """The ids of the objects outside the state that the code can reach."""
     use_shortcuts = True
     reducing: FrameType | None = None
@@ -93,7 +94,7 @@ class Attempt:
 
 
 def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
-    """Yield the plans to compare a run with. `latest` returns that run, and later the one for the last plan."""
+    """Yield the plans to compare a run with. `latest` returns that run, then the one for each plan."""
     plans, budget = deque(latest().alternatives()), MAX_COMBINATIONS
     while plans:
         yield plans.popleft()

@@ -61,7 +61,8 @@ def with_mailbox(react: React, *, merges: bool) -> React:
         if type(event) is Post:
             event, sends = event.event, event.sends
         if type(local) is not Mailbox:
-            return _posting(react(process, local, event), sends)
+            outcome: Outcome | None = _posting(react(process, local, event), sends)
+            return outcome
         if isinstance(event, Dequeue | Drop):
             removal = event if isinstance(event, Dequeue) else Dequeue(event.message)
             links = dequeue(local.links_, removal, ordered=False)

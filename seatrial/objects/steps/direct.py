@@ -1,7 +1,8 @@
 """The direct path: run steps on states that consist of cells, and memoize them by the fields that they use.
 
-It knows only how steps usually end: disabled, or with a successor that is the same in every order of their sets.
-Anything else raises `DetourError`, and `seatrial.objects.steps.step` runs the step again to find out what happened.
+It knows only how steps usually end: disabled, or with a successor that is the same in every order of their
+sets. Anything else raises `DetourError`, and `seatrial.objects.steps.step` runs the step again to find out
+what happened.
 
 A method gets only the fields in its *footprint*: those that it has used in any state so far. Its changes are
 memoized by their values. Using another field loads it, extends the footprint and empties the memo.
@@ -24,7 +25,7 @@ from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.steps.events import Crash, Stop, call_of
 from seatrial.objects.steps.step import Choices, Invocation, Result, StepEffect, Stepper, StepStates
-from seatrial.objects.system import System, set_fields
+from seatrial.objects.system import System, get_fields, set_fields
 
 T = TypeVar("T")
 
@@ -62,7 +63,7 @@ class _Fields(dict[str, Any]):
         return self.read_all(name)
 
     def select(self, *names: str) -> bool:
-        """Add fields to the footprint, and load those that the step has not assigned. Return if any is new."""
+        """Add fields to the footprint, and load those not yet assigned. Return whether any is new."""
         added = {name: self.copier.everything[name] for name in names if name not in self.selection}
         if added:
             self.selection |= added
@@ -145,8 +146,6 @@ class DirectPath:
         self._active = actor
         if actor is not None:
             actor.stepper.activate()
-            for fields in actor.fields:
-                set_fields(fields.copier.process, fields)
 
     def results(self, states: StepStates, event: Event) -> StepEffect | dict[Choices, Result] | None:
         """Return the effect of a step, or those of its choices if it makes any, or None if it is disabled."""
@@ -224,28 +223,19 @@ class DirectPath:
             fields.clear()
             fields.footprint, fields.selection, fields.parts = footprint, selection, image[1]
             fields.copier.fill(fields, image[1], selection)
+            set_fields(fields.copier.process, fields)
             set_reader(fields.copier.process, reader)
         step["is_disabled"], step["choices"], step["options"] = False, choices, []
         outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
-        if type(result) is CoroutineType:
-            result.close()  # or Python would warn that it was never awaited
-        if runner.attempt.may_bypass_attributes and any(
-            [fields.select(*fields.copier.everything) for fields in actor.fields]
-        ):  # noqa: C419  # for all
-            raise DetourError
-        delta = None
-        if not (step["is_disabled"] or step["choices"]):
-            if result is not None and type(result) is not Sent:
+        for fields in actor.fields:
+            if get_fields(fields.copier.process) is not fields:  # the step has assigned ``__dict__``
                 raise DetourError
-            self._copiers.cells.begin()
-            changes = []
-            for fields in actor.fields:
-                if not fields.keys() <= fields.selection.keys():
-                    fields.select(*fields)
-                changes.append(fields.copier.changes(fields.parts, fields.selection))
-            self._copiers.cells.end(runner.attempt.external_ids)
-            delta = changes, actor.stepper.messages(outbox) if outbox else ()
+        if runner.attempt.may_bypass_attributes:  # it may have missed a field that was not loaded
+            were_partial = [fields.select(*fields.copier.everything) for fields in actor.fields]
+            if any(were_partial):
+                raise DetourError
+        delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
         run = delta, step["options"]
         if runner.attempt.choices and not plan:
             for other in other_plans(lambda: runner.attempt):
@@ -253,6 +243,21 @@ class DirectPath:
                 if again != run and (again[1] != run[1] or not self._are_alike(delta, again[0])):
                     raise DetourError
         return run
+
+    def _delta(self, actor: _Actor, result: object) -> _Delta:
+        """Return what the run that has just returned `result` has done."""
+        if result is not None and type(result) is not Sent:
+            if type(result) is CoroutineType:
+                result.close()  # or Python would warn that it was never awaited
+            raise DetourError
+        self._copiers.cells.begin()
+        changes = []
+        for fields in actor.fields:
+            if not fields.keys() <= fields.selection.keys():
+                fields.select(*fields)
+            changes.append(fields.copier.changes(fields.parts, fields.selection))
+        self._copiers.cells.end(self.runner.attempt.external_ids)
+        return changes, actor.stepper.messages(self._outbox) if self._outbox else ()
 
     def _are_alike(self, first: _Delta | None, second: _Delta | None) -> bool:
         """Return whether two runs differ only in the order of messages that may arrive in any order."""
@@ -266,7 +271,6 @@ def _effect(actor: _Actor, states: StepStates, images: list[Image], delta: _Delt
     if len(states) == 1:
         state = actor.copiers[0].successor(images[0], changes[0]) if changes[0] else states[0]
         return StepEffect((state,), sends, state is states[0] and not sends)
-    after = tuple([
-        copier.successor(image, own) if own else image[0] for copier, image, own in zip(actor.copiers, images, changes)  # noqa: B905  # a keyword is slow
-    ])  # fmt: skip
+    parts = zip(actor.copiers, images, changes)  # noqa: B905  # a keyword is slow
+    after = tuple([copier.successor(image, own) if own else image[0] for copier, image, own in parts])
     return StepEffect(after, sends, not sends and all(map(is_, after, states)))

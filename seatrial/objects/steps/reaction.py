@@ -77,7 +77,7 @@ class Reactions:
         return self._react(process, local, event, self._results)
 
     def react_all(self, queries: Sequence[Query]) -> list[Any]:
-        """Return what `react` would for each query that the direct path can answer, and UNDECIDED for others."""
+        """Return what `react` would for the queries that the direct path answers, and else UNDECIDED."""
         outcomes: list[Any] = []
 
         def run(results: _Results) -> None:
@@ -144,7 +144,8 @@ class Reactions:
 
     def _step(self, states: StepStates, event: Event, results: _Results) -> Outcome | None:
         """Run an event for the first of `states`. The others are its shared objects."""
-        system, local, choices = self._system, states[0], ()
+        system, local = self._system, states[0]
+        choices: Choices = ()
         if type(event) is Chosen:
             event, choices = event.event, event.choices
         is_action, links = type(event) is Do, local.links_
@@ -213,7 +214,7 @@ def _write_back(states: StepStates) -> Become:
     return Become(states[1:]) if len(states) > 1 else _DONE
 
 
-def _is_idle(result: Result) -> bool:
+def _is_idle(result: object) -> bool:
     return isinstance(result, StepEffect) and result.is_idle
 
 

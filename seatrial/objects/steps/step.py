@@ -1,14 +1,14 @@
 """Run one step: load the states into the processes, call a method, and find the states that it leaves.
 
-A step that calls `choose` runs once for each sequence of choices. A run takes the first option of every choice
-that it was not given, and records the others for later runs.
+A step that calls `choose` runs once for each sequence of choices. A run takes the first option of every
+choice that it was not given, and records the others for later runs.
 """
 
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 from types import FunctionType
-from typing import Any, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 from attrs import define
 
@@ -54,7 +54,7 @@ Result = StepEffect | Failure
 
 T = TypeVar("T")
 
-_Run = tuple[T | None, list[Choices]]
+_Run: TypeAlias = tuple[T | None, list[Choices]]
 """The result of one run, or None if it is disabled, and the options of the choices that it was not given."""
 
 _Call = Callable[..., Any]
@@ -110,7 +110,7 @@ class Stepper:
         return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
     def results(
-        self, states: StepStates, event: Event, shortcut: Callable[[Choices], Any] | None = None
+        self, states: StepStates, event: Event, shortcut: Callable[[Choices], _Run[Result]] | None = None
     ) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, in order, and its result.
 
@@ -123,11 +123,12 @@ class Stepper:
                     return shortcut(choices)
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                return evaluate(attempt, key, cache_key=(event, states, choices))
+                found: _Run[Result] = evaluate(attempt, key, cache_key=(event, states, choices))
             except OrderError:
                 raise
             except (ModelError, WrongUsage) as error:
-                return self._refusal(event, error), STEP.options
+                found = self._refusal(event, error), STEP.options
+            return found
 
         done = 0
         try:
@@ -141,8 +142,8 @@ class Stepper:
                 yield (), self._refusal(event, error)
 
     def explore(
-        self, run: Callable[[Choices], _Run[T]], event: Event, first: _Run[T] | None = None
-    ) -> Iterator[tuple[Choices, T]]:
+        self, run: Callable[[Choices], _Run[Any]], event: Event, first: _Run[Any] | None = None
+    ) -> Iterator[tuple[Choices, Any]]:
         """Traverse the tree of choices, depth first. `first` is the result of ``run(())``, if known."""
         pending, runs = list[Choices]([()]), 0
         while pending:
@@ -154,9 +155,9 @@ class Stepper:
             if len(choices) > MAX_CHOICES or runs + len(pending) > MAX_OUTCOMES:
                 method = call_of(event).method
                 raise WrongUsage(
-                    f"{self._name} in {method}: one step calls choose() more than {MAX_CHOICES} times, or has "
-                    f"more than {MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several "
-                    f"steps{location_of(getattr(type(self._processes[0]), method))}"
+                    f"{self._name} in {method}: one step calls choose() more than {MAX_CHOICES} times, or "
+                    f"has more than {MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over "
+                    f"several steps{location_of(getattr(type(self._processes[0]), method))}"
                 )
             if result is not None:
                 yield choices, result

@@ -109,7 +109,6 @@ class Tables:
         self.events: list[tuple[ProcessId, Event]] = []
         self._event_ids: dict[tuple[ProcessId, Event], int] = {}
         self._passed_ids: dict[Event, int] = {}
-        self._no_slots = [-1] * len(system.processes)
         self._columns = [0] * len(system.processes)  # how many columns of `dense` are in use
         self._outcome_before: list[int] = []
         self._exceeded: list[int | None] = []  # mask of exceeded bounds per local state, computed lazily
@@ -281,7 +280,7 @@ class Tables:
 
     def fill(self, missing: Array) -> Array:
         """Evaluate and memoize (local state, event) pairs. Return their sorted keys, local << 32 | event."""
-        keys = np.sort(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
+        keys: Array = np.sort(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
         keys = keys[np.diff(keys, prepend=-1) != 0]  # `np.unique` would import `numpy.ma`, which is slow
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._evaluate(local_states.tolist(), events.tolist()), np.int32)
@@ -523,7 +522,7 @@ class Tables:
         first = self._passed_ids.setdefault(event, len(self.events))
         if first == len(self.events):
             self.events += zip(self.system.processes, repeat(event))
-            self._arrays["slots"].append_all(self._no_slots)
+            self._arrays["slots"].append_all([-1] * len(self.system.processes))
         return first
 
     def _compile_kinds(self) -> Array:
