@@ -13,6 +13,7 @@ from typing import Any, TypeAlias, TypeVar
 from attrs import frozen
 
 from seatrial.core.encoding import arguments_of
+from seatrial.core.parallel import RunJob
 from seatrial.support.text import say
 
 # Any immutable, hashable value. Typed as Any because each model has its own classes.
@@ -126,8 +127,11 @@ React: TypeAlias = Callable[[ProcessId, Local, Event], Outcome | None]
 Query: TypeAlias = tuple[ProcessId, Local, Event]
 """The arguments of ``react``."""
 
-ReactAll: TypeAlias = Callable[[Sequence[Query]], list[Any]]
-"""Returns for each query what ``react`` would, or `UNDECIDED`. It never returns an invalid outcome."""
+ReactAll: TypeAlias = Callable[[Sequence[Query], RunJob | None], list[Any]]
+"""Returns for each query what ``react`` would, or `UNDECIDED`. It never returns an invalid outcome.
+
+If it is given a `RunJob`, it may use that for the expensive part.
+"""
 
 UNDECIDED: Any = object()
 

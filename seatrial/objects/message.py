@@ -178,7 +178,7 @@ class Reference:
             for name, field in fields_of(cls).items()
             if has_qualifier(field.hint, scope_of(field.owner), Final)
         }
-        self._read, self._changed = set[str](), set[str]()
+        self.read, self._changed = set[str](), set[str]()
         self.detached: Participant = object.__new__(cls)
         """An instance that remains a reference even during the process's own step."""
         object.__setattr__(self.detached, "name_", self._name)
@@ -213,7 +213,7 @@ class Reference:
 
     def _get_field(self, name: str) -> Any:
         if name in self.constants and (name in self._public or _is_comparing()):
-            self._read.add(name)
+            self.read.add(name)
             self._check_constant(name)
             return self.constants[name]
         if STEP.is_formatting:
@@ -235,7 +235,7 @@ class Reference:
         self._check_constant(name)
 
     def _check_constant(self, name: str) -> None:
-        if name in self._read and name in self._changed:
+        if name in self.read and name in self._changed:
             raise ModelError(
                 f"{self._name}.{name} changes and is read by another process; send it in a message"
             )

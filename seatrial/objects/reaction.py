@@ -8,6 +8,7 @@ from typing import Any
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Refusal
+from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     ANONYMOUS,
     UNDECIDED,
@@ -35,6 +36,7 @@ from seatrial.objects.events import (
 )
 from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
 from seatrial.objects.marks import action_methods
+from seatrial.objects.prefetch import prefetch
 from seatrial.objects.process import Shared
 from seatrial.objects.runner import runner_for
 from seatrial.objects.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
@@ -77,7 +79,7 @@ class Reactions:
         """Return the outcome of an event, or None if it is disabled or is an action without effect."""
         return self._react(process, local, event, self._results)
 
-    def react_all(self, queries: Sequence[Query]) -> list[Any]:
+    def react_all(self, queries: Sequence[Query], run_job: RunJob | None = None) -> list[Any]:
         """Return what `react` would for each query that the direct path can answer, and UNDECIDED for others."""
         outcomes: list[Any] = []
 
@@ -90,8 +92,10 @@ class Reactions:
                     outcomes.append(UNDECIDED)
 
         if path := self._direct_path():
+            results = prefetch(self._system, path, run, run_job) if run_job else path.results
+            outcomes.clear()
             with suppress(DetourError):
-                path.batch(partial(run, path.results))
+                path.batch(partial(run, results))
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
     def _direct_path(self) -> DirectPath | None:

@@ -1,4 +1,4 @@
-"""Everything that differs between operating systems: memory, processors, directories and interruption.
+"""Everything that differs between operating systems: memory, processors, directories, interruption and forks.
 
 No function here fails because a platform lacks a facility; each documents its fallback.
 """
@@ -8,10 +8,12 @@ import select
 import signal
 import sys
 import threading
+import warnings
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
+from itertools import starmap
 from math import ceil
 from pathlib import Path, PurePosixPath
 from time import sleep
@@ -251,3 +253,83 @@ def call_with_watchdog(
         return function()
     finally:
         guards.pop(key, None)
+
+
+def affordable_forks() -> int:
+    """Return how many `ForkedChild` objects fit in memory even if each copies all pages; 0 except on Linux.
+
+    Windows has no fork, and the system libraries of macOS do not survive one. An application that handles
+    SIGCHLD might reap a child, whose id could then be reused before `ForkedChild.close` kills it.
+    """
+    if sys.platform != "linux" or not (hasattr(os, "fork") and hasattr(os, "memfd_create")):
+        return 0
+    if signal.getsignal(signal.SIGCHLD) is not signal.SIG_DFL:
+        return 0
+    resident = max(1, resident_bytes())
+    return max(0, min(available_memory(), usable_memory() - resident) // resident)
+
+
+class ForkedChild:
+    """A copy of this process that sends messages to it. Neither side ever waits for the other.
+
+    The child is silent, runs no exit handlers and ignores Ctrl-C. It is killed by `close`, or when the thread
+    that started it ends. If it cannot be started, or fails, it just sends nothing more.
+    """
+
+    _HEADER = 8
+    _PR_SET_PDEATHSIG = 1
+
+    def __init__(self) -> None:
+        self._parent, self._offset = os.getpid(), 0
+        self._pids: list[int] = []
+        self._files: list[int] = []
+
+    def start(self, function: Callable[[Callable[[bytes], None]], object]) -> None:
+        """Call `function` in the child, with a function that sends a message."""
+        ctypes = _optional("ctypes")
+        try:
+            # Python 3.12 warns that a child may inherit a held lock. Nobody waits for this one.
+            with suppress(OSError, RuntimeError), warnings.catch_warnings():
+                warnings.filterwarnings("ignore", ".*multi-threaded", DeprecationWarning)
+                prctl = ctypes and ctypes.CDLL(None).prctl
+                self._files.append(os.memfd_create("seatrial"))
+                self._pids.extend(starmap(os.fork, [()]))  # in C, so that no interruption can lose the id
+            if self._pids == [0]:
+                signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+                if prctl:
+                    prctl(self._PR_SET_PDEATHSIG, ctypes.c_ulong(signal.SIGKILL))
+                for descriptor in {1, 2} - {*self._files}:
+                    os.dup2(os.open(os.devnull, os.O_WRONLY), descriptor)
+                if os.getppid() == self._parent:
+                    function(self._send)
+        finally:
+            if self._pids == [0]:
+                os._exit(0)
+
+    def _send(self, message: bytes) -> None:
+        with open(self._files[0], "wb", closefd=False) as file:
+            file.write(len(message).to_bytes(self._HEADER) + message)
+
+    def receive(self) -> Iterator[bytes]:
+        """Yield the new messages that have arrived completely."""
+        for file in self._files:
+            while len(header := os.pread(file, self._HEADER, self._offset)) == self._HEADER:
+                message = os.pread(file, size := int.from_bytes(header), self._offset + self._HEADER)
+                if len(message) < size:
+                    return
+                self._offset += self._HEADER + size
+                yield message
+
+    def close(self) -> None:
+        """Kill the child, and release its resources."""
+        if os.getpid() != self._parent:
+            return
+        while self._pids:
+            with suppress(ProcessLookupError, ChildProcessError):
+                os.kill(self._pids[0], signal.SIGKILL)
+                os.waitpid(self._pids.pop(), 0)
+            self._pids.clear()
+        while self._files:
+            os.close(self._files.pop())
+
+    __del__ = close  # the watchdog may interrupt a ``finally`` block

@@ -46,7 +46,7 @@ class Expansion:
         *,
         symmetric: bool,
     ) -> None:
-        self.system, self.store = system, store
+        self.system, self.store, self._workers = system, store, workers
         self._properties, self._renamings = properties, renamings(system, symmetric=symmetric)
         self.reset()
         self.pool = WorkerPool(workers, len(system.processes), len(self.tables.views))
@@ -64,7 +64,7 @@ class Expansion:
         """Start with empty tables, before any row is expanded."""
         self.predecessors = self.store.predecessors
         self.inspector = Inspector(self._properties, raise_model_errors=True)
-        self.tables = Tables(self.system, self._properties, self._renamings)
+        self.tables = Tables(self.system, self._properties, self._renamings, self._workers)
         self.monitor = PropertyMonitor(self.tables, self.inspector)
         self.store.attach(self.tables, self.monitor)
 

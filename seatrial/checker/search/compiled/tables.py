@@ -14,6 +14,7 @@ import numpy as np
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, GrowableArray, KeyMap
 from seatrial.checker.search.compiled.fingerprints import ValueHasher
+from seatrial.checker.search.compiled.forking import ForkingEvaluator
 from seatrial.checker.search.compiled.kernels.program import (
     BLOOM_BITS,
     BUCKET_SHIFT,
@@ -82,8 +83,13 @@ class Tables:
     """
 
     def __init__(
-        self, system: System, properties: Iterable[Property], renamings: tuple[Renaming, ...]
+        self,
+        system: System,
+        properties: Iterable[Property],
+        renamings: tuple[Renaming, ...],
+        workers: int = 1,
     ) -> None:
+        self._evaluator = ForkingEvaluator(workers)
         self.system = system
         self.renamings = renamings
         self.locals: list[Local] = []
@@ -305,7 +311,7 @@ class Tables:
         )
         queries = [(process, before, payload) for before, (process, payload) in pairs]
         react_all = batches_of(react)
-        answers = react_all(queries) if react_all else [UNDECIDED] * len(queries)
+        answers = self._evaluator.answer(react_all, queries) if react_all else [UNDECIDED] * len(queries)
         for local, (process, before, payload), answer in zip(local_states, queries, answers, strict=True):
             outcome = react(process, before, payload) if answer is UNDECIDED else answer
             if outcome is None:
