@@ -60,7 +60,7 @@ def built_in_jobs(space: Space, jar: Path | None, *, has_stateright: bool) -> It
 
 def model_jobs(model: Model, jar: Path | None) -> Iterator[Job]:
     """Yield the measurements of a Python model: the comparison with TLC, then two workers and scaling."""
-    if jar:
+    if jar and model.space.module:
         yield model.space, "TLC", tools.tlc(model.space, jar)
     yield model.space, "seatrial", tools.seatrial(model.space)
     if model.has_two_workers:

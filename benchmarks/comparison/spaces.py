@@ -40,7 +40,7 @@ class Space:
 
 @frozen
 class Model:
-    """A Python model. TLC and seatrial search `space`; it has no Rust model."""
+    """A Python model. seatrial searches `space`, and so does TLC if that has a module."""
 
     kind: Literal["port", "classic", "shape"]
     space: Space
@@ -171,5 +171,12 @@ PYTHON_MODELS = (
         Space("benchmarks/shapes/fifo_mutex.py", {"nodes": 3, "max-clock": 6}, *FIFO_MUTEX),
         {"max-clock": 4},
         scales=True,
+    ),
+    Model(
+        "shape",
+        Space("benchmarks/shapes/checksummed_log.py", {"pages": 7}),
+        {"pages": 3},
+        has_two_workers=True,
+        own_code_dominates=True,
     ),
 )

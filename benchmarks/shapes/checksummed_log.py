@@ -49,7 +49,7 @@ class Log(Process):
 
 
 @scenario
-def checksummed_log(pages: int = 8) -> System:
+def checksummed_log(pages: int = 7) -> System:
     """The log starts empty."""
     return System(log=Log(capacity=pages))
 

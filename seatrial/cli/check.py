@@ -71,7 +71,7 @@ if TYPE_CHECKING:
     "On by default for your own mutant if you set no parameters.",
 )
 @click.option(
-    "--workers", type=WORKERS, default="1", help="Use N threads, or one per CPU with auto. [default: 1]"
+    "--workers", type=WORKERS, default="1", help="Use N CPUs, or all of them with auto. [default: 1]"
 )
 @click.option(
     "--cluster",

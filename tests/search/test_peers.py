@@ -30,7 +30,9 @@ def assert_same_counts(space: Space, command: list[str]) -> None:
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("space", [*SMALL, *(model.small for model in PYTHON_MODELS)], ids=str)
+@pytest.mark.parametrize(
+    "space", [*SMALL, *(model.small for model in PYTHON_MODELS if model.space.module)], ids=str
+)
 def test_tlc_counts_match(space: Space, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     jar = tools.find_tlc()
     if jar is None:

@@ -26,7 +26,7 @@ class Engine:
 
     Attributes:
         name: One of `NAMES`. A system with a quotient always uses the reference engine.
-        workers: The number of threads.
+        workers: The number of threads, and of processes that evaluate expensive steps.
         symmetric: Whether to apply symmetry reduction.
         checkpoint: The directory in which to save progress and spill states.
         cluster: The address of a Ray cluster, for a distributed search.

@@ -62,21 +62,21 @@ class ForkingEvaluator:
 
     def _run(self, cost: float, job: Job) -> list[Any]:
         """Run a job whose items take about `cost` seconds each."""
-        size = ceil(CHUNK_SECONDS / max(cost, 1e-6))
+        size = ceil(CHUNK_SECONDS / cost)
         chunks = [job.items[start : start + size] for start in range(0, len(job.items), size)]
-        count = min(self._children, len(chunks) - 1, platform.affordable_forks())
-        if MIN_BATCH_SECONDS:
-            count = min(count, ceil(cost * len(job.items) / MIN_BATCH_SECONDS))
+        worthwhile = ceil(cost * len(job.items) / MIN_BATCH_SECONDS)
+        count = min(self._children, len(chunks) - 1, worthwhile, platform.affordable_forks())
         if count <= 0:
             return job.function(job.items)
         started, run = thread_time(), _Run(job, chunks)
         results = run.finish(count)
         saved = run.own_seconds * (len(results) - run.own_items) / max(1, run.own_items)
-        if saved > thread_time() - started - run.own_seconds:
-            self._next_pause = 0
-        else:
-            self._pause, self._next_pause = self._next_pause, 2 * self._next_pause + 1
+        self._adapt(has_paid=saved > thread_time() - started - run.own_seconds)
         return results
+
+    def _adapt(self, *, has_paid: bool) -> None:
+        """Back off exponentially while forking costs the parent more CPU time than it saves."""
+        self._pause, self._next_pause = (0, 0) if has_paid else (self._next_pause, 2 * self._next_pause + 1)
 
 
 class _Run:
@@ -100,10 +100,12 @@ class _Run:
             for index, chunk in enumerate(self._chunks):
                 for child, indexes in zip(children, arrivals, strict=True):
                     received.update((next(indexes), data) for data in child.receive())
+                if count and index in received and received.keys() >= {*range(index, last + 1)}:
+                    count = 0  # all the rest has arrived
+                    _close(children)
                 results += self._results(chunk, received.pop(index, None))
         finally:
-            for child in children:
-                child.close()
+            _close(children)
         return results
 
     def _results(self, chunk: Sequence[Any], data: bytes | None) -> list[Any]:
@@ -117,7 +119,7 @@ class _Run:
         return results
 
     def _help(self, indexes: Iterable[int], send: Callable[[bytes], None]) -> None:
-        """In a child, send the results of some chunks, up to the first that the parent must see for itself."""
+        """In a child, send the results of some chunks, up to the first that the parent must evaluate."""
         gc.freeze()  # a collection would copy every page, and run the parent's finalizers a second time
         sys.stdout = sys.stderr = output = _NoOutput()
         for index in indexes:
@@ -126,6 +128,11 @@ class _Run:
             if not is_decided or output.was_used or self._job.version() != self._version:
                 return
             send(self._transfer.dumps(results))
+
+
+def _close(children: Iterable[platform.ForkedChild]) -> None:
+    for child in children:
+        child.close()
 
 
 class _NoOutput(TextIOBase):

@@ -89,8 +89,7 @@ class Tables:
         renamings: tuple[Renaming, ...],
         workers: int = 1,
     ) -> None:
-        self._evaluator = ForkingEvaluator(workers)
-        self.system = system
+        self.system, self._evaluator = system, ForkingEvaluator(workers)
         self.renamings = renamings
         self.locals: list[Local] = []
         self.messages: list[Message] = []

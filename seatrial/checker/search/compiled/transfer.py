@@ -12,7 +12,7 @@ from seatrial.core.process import ProcessId
 
 
 class Transfer:
-    """Serializes plain values, attrs records, and references to `shared` objects. Create it before forking."""
+    """Serializes plain values, attrs records and references to `shared` objects from before the fork."""
 
     def __init__(self, shared: Iterable[object]) -> None:
         self._shared = {id(value): value for value in shared}
