@@ -16,12 +16,14 @@ class Job:
         items: The items, in the order in which one process would evaluate them.
         shared: The existing objects that must keep their identity if a result refers to them.
         version: Returns a value that changes whenever `function` has a side effect that must not be lost.
+        copied: Other classes whose instances a result may contain. A copy must be as good as the original.
     """
 
     function: Callable[[Sequence[Any]], list[Any]]
     items: Sequence[Any]
     shared: Iterable[object]
     version: Callable[[], object]
+    copied: tuple[type, ...] = ()
 
 
 RunJob: TypeAlias = Callable[[Job], list[Any]]

@@ -13,6 +13,7 @@ from seatrial.objects.direct import DirectPath
 from seatrial.objects.events import Do
 from seatrial.objects.step import StepStates
 from seatrial.objects.system import System
+from seatrial.objects.values import Reference
 
 _Step = tuple[StepStates, Event]
 _Results = Callable[[StepStates, Event], Any]
@@ -36,7 +37,9 @@ def prefetch(
 
     ask(note)
     steps = [*found]
-    job = Job(partial(_run_steps, path), steps, _shared(system, steps), partial(_version, system))
+    job = Job(
+        partial(_run_steps, path), steps, _shared(system, steps), partial(_version, system), (Reference,)
+    )
     found.update(zip(steps, run_job(job), strict=True))
     return results
 
@@ -67,4 +70,6 @@ def _version(system: System) -> object:
     """Count the records that the guard compares with later calls. They only grow during a search."""
     monitor = sys.modules.get("seatrial.objects.monitor")  # slow to import, and unused by proven code
     cached = len(monitor._cached_results) if monitor else 0  # noqa: SLF001  # only counted
-    return cached, len(system.scope.constants), system.count_constants_read(), len(sys.modules)
+    constants = system.scope.constants.values()
+    sentinels = sum(constant.reference.contents is not None for constant in constants)
+    return cached, len(constants), sentinels, system.count_constants_read(), len(sys.modules)

@@ -94,7 +94,7 @@ def test_children_return_results_in_order(received):
         object,
         lambda: os.kill(os.getpid(), signal.SIGKILL),
         lambda: sys.exit(1),
-        lambda: print("text"),
+        lambda: sys.stdout.write("text"),
     ],
     ids=["undecided", "error", "unsendable", "killed", "exit", "print"],
 )
@@ -172,7 +172,7 @@ os.kill(os.getpid(), signal.SIGKILL)
     read, keep = os.pipe()
     run = subprocess.run([sys.executable, "-c", script], capture_output=True, pass_fds=[keep], check=False)
     os.close(keep)
-    with open(read, "rb") as pipe:
+    with os.fdopen(read, "rb") as pipe:
         assert (pipe.read(), run.stdout, run.stderr) == (b"", b"buffered\n", b"")
 
 
@@ -198,7 +198,7 @@ class Tally(Shared):
 
 class Box(Process):
     last = EMPTY
-    seen = {}
+    seen = {}  # noqa: RUF012  # each process gets a copy
 
     def put(self, parcel):
         self.last = choose([parcel, EMPTY])
@@ -264,6 +264,31 @@ class Dial(Process):
         self.position = to
 
 
+class Source(Process):
+    SPEED: int = 1
+    is_ready = False
+
+    @may
+    def prepare(self):
+        self.is_ready = True
+
+    @may
+    def change(self):
+        require(self.is_ready)
+        setattr(self, "speed".upper(), 2)
+
+
+class Reading(Dial):
+    """Only the last call of the first batch reads the field that a later step changes."""
+
+    source: Source
+
+    @may
+    def turn(self, to: Literal[1, 2, 3, 4, 5, 6, 7, 8, 9]):
+        require(self.position == 0)
+        self.position = self.source.SPEED if to == 9 else to
+
+
 class Failing(Dial):
     @may
     def turn(self, to: Literal[1, 2, 3, 4, 5, 6, 7, 8, 9]):
@@ -280,7 +305,7 @@ class Caching(Dial):
         if to > 7:
             self._double()
 
-    @cache
+    @cache  # noqa: B019  # the mistake under test
     def _double(self):
         return 2 * self.position
 
@@ -311,3 +336,15 @@ def test_failure_has_the_same_trace(received):
 def test_guard_compares_calls_across_processes(received, workers):
     with pytest.raises(WrongUsage, match="its result varies"):
         summary(dial(Caching), workers)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("workers", [1, 3])
+def test_reading_a_constant_is_remembered(received, workers):
+    @scenario
+    def model():
+        return System(source=Source(), dial=Reading())
+
+    model.always(in_range)
+    with pytest.raises(WrongUsage, match="changes and is read by another process"):
+        summary(model, workers)

@@ -84,7 +84,7 @@ class _Run:
 
     def __init__(self, job: Job, chunks: Sequence[Sequence[Any]]) -> None:
         self._job, self._chunks = job, chunks
-        self._transfer, self._version = Transfer(job.shared), job.version()
+        self._transfer, self._version = Transfer(job.shared, job.copied), job.version()
         self.own_items, self.own_seconds = 0, 0.0
 
     def finish(self, count: int) -> list[Any]:

@@ -12,15 +12,16 @@ from seatrial.core.process import ProcessId
 
 
 class Transfer:
-    """Serializes plain values, attrs records and references to `shared` objects from before the fork."""
+    """Serializes plain values, attrs records, `copied` classes and references to `shared` objects."""
 
-    def __init__(self, shared: Iterable[object]) -> None:
+    def __init__(self, shared: Iterable[object], copied: tuple[type, ...]) -> None:
+        self._copied = copied
         self._shared = {id(value): value for value in shared}
 
     def dumps(self, value: object) -> bytes:
         """Serialize a value. Raises PicklingError if a copy of it might behave differently."""
         stream = BytesIO()
-        _Pickler(stream, self._shared).dump(value)
+        _Pickler(stream, self._shared, self._copied).dump(value)
         return stream.getvalue()
 
     def loads(self, data: bytes) -> Any:
@@ -29,9 +30,9 @@ class Transfer:
 
 
 class _Pickler(pickle.Pickler):
-    def __init__(self, stream: BytesIO, shared: dict[int, object]) -> None:
+    def __init__(self, stream: BytesIO, shared: dict[int, object], copied: tuple[type, ...]) -> None:
         super().__init__(stream, pickle.HIGHEST_PROTOCOL)
-        self._shared = shared
+        self._shared, self._copied = shared, copied
 
     def persistent_id(self, obj: Any) -> int | None:
         return id(obj) if id(obj) in self._shared else None
@@ -42,7 +43,7 @@ class _Pickler(pickle.Pickler):
             return getattr, (cls, obj.name)
         if cls is ProcessId:
             return cls, (str(obj),)
-        if attrs.has(cls) or isinstance(obj, type) or obj is getattr:
+        if attrs.has(cls) or cls in self._copied or isinstance(obj, type) or obj is getattr:
             return NotImplemented
         raise pickle.PicklingError(f"cannot send an instance of {cls.__name__}")
 
