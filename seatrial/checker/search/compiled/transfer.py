@@ -4,6 +4,7 @@ import pickle
 from collections.abc import Iterable
 from enum import Enum
 from io import BytesIO
+from operator import getitem
 from typing import Any
 
 import attrs
@@ -39,11 +40,11 @@ class _Pickler(pickle.Pickler):
 
     def reducer_override(self, obj: Any) -> Any:
         cls = type(obj)
-        if isinstance(obj, Enum) and getattr(cls, str(obj.name), None) is obj:
-            return getattr, (cls, obj.name)
+        if isinstance(obj, Enum) and type(obj).__members__.get(obj.name) is obj:
+            return getitem, (cls, obj.name)
         if cls is ProcessId:
             return cls, (str(obj),)
-        if attrs.has(cls) or cls in self._copied or isinstance(obj, type) or obj is getattr:
+        if attrs.has(cls) or cls in self._copied or isinstance(obj, type) or obj is getitem:
             return NotImplemented
         raise pickle.PicklingError(f"cannot send an instance of {cls.__name__}")
 
