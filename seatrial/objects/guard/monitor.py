@@ -40,7 +40,7 @@ from seatrial.objects.state.survey import ModelSurvey
 
 _SEED = Random.seed.__code__
 
-_cached_results: dict[Any, Any] = {}
+CACHED_RESULTS: dict[Any, Any] = {}
 """The results of cached methods since a system was last built."""
 
 
@@ -77,7 +77,7 @@ class Monitor:
         if self._external.caches:
             self._external.refresh_caches()
         if attempt.is_setup:
-            _cached_results.clear()
+            CACHED_RESULTS.clear()
         self._attempt, attempt.external_ids = attempt, self._external.objects.keys()
         profiler, was_gc_enabled, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
         try:
@@ -256,7 +256,7 @@ class Monitor:
     def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
         """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
         value = sort_key(result)
-        if _cached_results.setdefault((code, self._cache_key(arguments)), value) != value:
+        if CACHED_RESULTS.setdefault((code, self._cache_key(arguments)), value) != value:
             self._attempt.model_error = ModelError(
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"

@@ -15,6 +15,7 @@ from seatrial.core import system as core
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
+from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     UNDECIDED,
     Event,
@@ -212,7 +213,7 @@ class _Starts:
             yield
         self._by_event, self._branches = by_event, tuple(branches)
 
-    def react_all(self, queries: Sequence[Query]) -> list[Any]:
+    def react_all(self, queries: Sequence[Query], run_job: RunJob | None = None) -> list[Any]:
         react_all = batches_of(self._compiled.react)
         assert react_all is not None
         return [
@@ -222,7 +223,7 @@ class _Starts:
             and type(query[1]) is Unstarted
             and self._branches
             else outcome
-            for query, outcome in zip(queries, react_all(queries), strict=True)
+            for query, outcome in zip(queries, react_all(queries, run_job), strict=True)
         ]
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
