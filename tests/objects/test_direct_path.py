@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict, deque
 from dataclasses import dataclass
 from enum import Enum, IntEnum
+from functools import partial
 from itertools import product
 from typing import NamedTuple
 
@@ -125,6 +126,7 @@ def test_pure_code_is_proved(definitions, statement):
         ("from functools import partial\nREAD = partial(open, 'f')", "return READ()"),
         ("from functools import cache\n@cache\ndef f(): return []", "return f()"),
         ("import operator", "return operator.attrgetter(x)(x)"),
+        ("from operator import is_", "return is_(*x)"),
         ("", "import os"),
         ("", "global y; y = 1"),
         ("", "return getattr(x, 'a')"),
@@ -249,3 +251,72 @@ def test_choose_in_a_loop_over_a_set(record):
 def test_choose_in_a_loop_over_a_set_is_refused_if_the_order_shows():
     with pytest.raises(WrongUsage, match="depends on the iteration order of a set"):
         search(voters(list))
+
+
+class Tagged(Entry):
+    """It may assign attributes that are not fields."""
+
+
+@dataclass(frozen=True, eq=False)
+class Token:
+    def __hash__(self):
+        return 0
+
+
+@pytest.mark.parametrize("cls", [Tagged, Token])
+def test_instances_that_can_differ_are_not_shared(cls):
+    cells = Cells(Scope(), shares=True)
+    [cell] = cells.parts([[cls(0) if cls is Tagged else cls()]])
+    assert cell.build()[0] is not cell.build()[0]
+
+
+class Toggle(Process):
+    is_on = False
+
+    @may
+    def flip(self):
+        self.is_on = not self.is_on
+
+
+def test_a_set_of_processes_as_a_parameter_has_no_order():
+    def starts_with_the_first(toggles: set[Toggle]):
+        return str(next(iter(toggles))) == "node1"
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order of a set"):
+        search(lambda: System(nodes=[Toggle(), Toggle()]), always=starts_with_the_first, engines=[COMPILED])
+
+
+def was_off(seen, node):
+    seen.append(node.is_on)
+    return not seen[0]
+
+
+class Watcher:
+    def __init__(self):
+        self.seen = []
+
+    def __call__(self, node):
+        return was_off(self.seen, node)
+
+
+@pytest.mark.parametrize("make", [Watcher, lambda: Watcher().__call__, lambda: partial(was_off, [])])
+def test_a_property_keeps_nothing_from_one_state_to_the_next(make):
+    with pytest.raises(WrongUsage, match="it changes the object that it is bound to"):
+        search(lambda: System(node=Toggle()), always=make(), engines=[COMPILED])
+
+
+def test_a_disabled_step_does_not_stop_its_process():
+    class Node(Process):
+        count = 0
+
+        @may
+        def first(self):
+            self.is_stopped = True
+            require(self.count > 5)
+
+        @may
+        def second(self):
+            require(not self.is_stopped)
+            self.count = 1
+
+    assert counts(search(lambda: System(node=Node()), engines=[COMPILED])) == (2, 1)

@@ -342,16 +342,28 @@ class Cells:
         if not PLAIN.issuperset(map(type, names)):
             raise NoCellError
         build = _builder(finish, parts, names)
-        caches = any(
-            isinstance(value, cached_property) for base in cls.__mro__ for value in vars(base).values()
-        )
-        return self._share(build, parts) if layout.is_frozen and not caches else Cell(build)
+        return self._share(build, parts) if _can_be_shared(cls, layout) else Cell(build)
 
 
 def _create(key: tuple[Any, ...]) -> Cell:
     cell: Cell = key[0](*key[1:])
     cell.key = key
     return cell
+
+
+def _can_be_shared(cls: Any, layout: Layout) -> bool:
+    """Return whether proven code can neither change an instance nor tell it from an equal one.
+
+    A subclass of a frozen dataclass may assign other attributes, and a `cached_property` assigns its own.
+    """
+    is_generated = "__dataclass_params__" in vars(cls) or "__attrs_attrs__" in vars(cls)
+    members = [value for base in cls.__mro__ for value in vars(base).values()]
+    return (
+        layout.is_frozen
+        and is_generated
+        and cls.__eq__ is not object.__eq__
+        and not any(isinstance(value, cached_property) for value in members)
+    )
 
 
 def _has_magic(cls: type) -> bool:

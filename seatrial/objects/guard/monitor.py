@@ -63,7 +63,7 @@ class Monitor:
 
     def _reset(self) -> None:
         self._external = ExternalState()
-        self._external.add(self._function, "")
+        self._external.add(self._function, "object that it is bound to")
         self._classes.clear()
         self._discovered.clear()
         self._hook = self._make_hook()

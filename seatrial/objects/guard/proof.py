@@ -48,6 +48,8 @@ _UNPROVABLE = frozenset({
     "__import__", "attrgetter", "compile", "dataclass", "delattr", "eval", "exec", "fields", "get_type_hints",
     "getattr", "globals", "locals", "make_dataclass", "methodcaller", "namedtuple", "setattr",
     "update_wrapper", "vars", "wraps",
+    # These compare identities without the rewritten operator.
+    "is_", "is_not",
     # These keep results between calls.
     "_lru_cache_wrapper", "cache", "lru_cache", "singledispatch", "singledispatchmethod",
 })  # fmt: skip
@@ -55,8 +57,7 @@ _UNPROVABLE = frozenset({
 _UNPROVABLE_OPS = frozenset({Op.IMPORT, Op.DEFINE_CLASS, Op.STORE_GLOBAL, Op.DELETE_GLOBAL, Op.UNKNOWN})
 
 _HARMLESS_SPECIAL_NAMES = frozenset(
-    f"__{name}__"
-    for name in ("class", "contains", "eq", "getitem", "hash", "init", "len", "lt", "name", "post_init")
+    f"__{name}__" for name in ("class", "contains", "getitem", "init", "len", "lt", "name", "post_init")
 )
 _REFLECTIVE_NAMES = frozenset({
     "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame",
@@ -76,11 +77,13 @@ class Proof:
 
     Attributes:
         holds: Whether the proof succeeded. The other attributes are incomplete unless it did.
+        roots: The roots.
         definitions: The model's functions and classes.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
+        self.roots = tuple(roots)
         self.definitions: list[Any] = []
         self.notices_sharing = False
         self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
@@ -88,7 +91,7 @@ class Proof:
         self._namespaces: list[ModuleType | FunctionType] = []
         self._seen: dict[int, object] = {}
         try:
-            self._follow([*roots])
+            self._follow([*self.roots])
             self.holds = True
         except _UnprovableError:
             self.holds = False
@@ -214,7 +217,17 @@ def _is_ordinary(attribute: str) -> bool:
 
 def _is_method(name: str) -> bool:
     """Return whether a method of a built-in class is safe. The class itself is checked too."""
-    return _is_ordinary(name) or name.strip("_") in {"new", "str", "repr", "format", "gt", "le", "ge"}
+    return _is_ordinary(name) or name.strip("_") in {
+        "new",
+        "eq",
+        "hash",
+        "str",
+        "repr",
+        "format",
+        "gt",
+        "le",
+        "ge",
+    }
 
 
 def _members(owner: Any, names: set[str]) -> list[Any]:

@@ -5,9 +5,9 @@ Other code runs under its `Monitor`. Either way, the runner explains nothing: it
 caller repeats the call with `evaluate`.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from collections.abc import Set as AbstractSet
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
@@ -27,6 +27,9 @@ MAX_POLLS = 20
 
 STRICT_INTERVAL = 64
 """Every proven call is checked for changes outside the state; one in so many also for equal replacements."""
+
+Call = tuple[Callable[..., Any], Sequence[Any], dict[str, Any]]
+"""A function with its arguments. A `partial` would merge with a function that is one too."""
 
 Roots = Callable[[], Iterable[object]]
 """Returns the processes, functions and arguments from which a `Proof` starts."""
@@ -76,13 +79,13 @@ class Runner:
             self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
         return not self.is_open
 
-    def run(self, call: partial[Any], plan: Plan = (), allowed: Any = ()) -> Any:
+    def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
         """Return the result of a call, or None after an `allowed` exception. Raises DetourError otherwise."""
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan)
-        monitor, result, is_usual = monitor_of(call.func), None, True
+        monitor, result, is_usual = monitor_of(call[0]), None, True
         self._runs += 1
         try:
-            result = monitor.call(attempt, call.args, call.keywords)
+            result = monitor.call(attempt, call[1], call[2])
         except allowed:
             pass
         except (KeyboardInterrupt, MemoryError, Interruption):
@@ -106,7 +109,7 @@ class ProvenRunner(Runner):
 
         self.shares_values = not proof.notices_sharing
         self._external = ExternalState(instruments=proof.needs_instrumentation)
-        self._external.add(tuple(proof.definitions), "")
+        self._external.add((*proof.definitions, *proof.roots), "")
         self._external.undo_changes(restore=False)
         self._external_ids = self._external.objects.keys()
         self.is_watchable = self._external.is_restorable
@@ -123,17 +126,17 @@ class ProvenRunner(Runner):
                 return True
         except Exception:  # noqa: BLE001, S110  # comparing a new value may raise anything
             pass
-        is_current = not self._external.undo_changes(restore=False)
+        is_current = self._external.undo_changes(restore=False) is None
         self._take_sample()
         return is_current
 
-    def run(self, call: partial[Any], plan: Plan = (), allowed: Any = ()) -> Any:
+    def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
         result, is_usual = None, True
         self._runs += 1
         try:
             attempt.is_running = True
-            result = call()
+            result = call[0](*call[1], **call[2])
         except allowed:
             pass
         except (KeyboardInterrupt, MemoryError, Interruption):
@@ -150,7 +153,7 @@ class ProvenRunner(Runner):
         except Exception:  # noqa: BLE001  # as above
             is_same = False
         if not (is_same and (self._runs % STRICT_INTERVAL or self._external.is_unchanged())):
-            is_usual &= not self._external.undo_changes()
+            is_usual &= self._external.undo_changes() is None
             self._take_sample()
         if not (is_usual and self.is_open):
             raise DetourError

@@ -14,7 +14,7 @@ from seatrial.objects.guard.determinism import evaluate
 from seatrial.objects.guard.runner import Roots, Runner, runner_for
 from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.message import InFlight
-from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed
+from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed, Group
 from seatrial.objects.predicates.footprint import FieldFootprint
 from seatrial.objects.predicates.inflight import are_intact, view_of
 from seatrial.objects.predicates.preflight import Preflight
@@ -71,7 +71,9 @@ class Predicate:
 
     def bind(self, binding: Binding) -> None:
         """Note the arguments of a binding, which a proof must cover. Call this before any evaluation."""
-        self._arguments += [value.value for value in binding.arguments.values() if isinstance(value, Fixed)]
+        for argument in binding.arguments.values():
+            if isinstance(argument, Fixed | Group):
+                self._arguments.append(argument.value if isinstance(argument, Fixed) else argument.container)
 
     def title(self, subject: str) -> str:
         """Return how messages refer to the property: ``“is free” of lock``."""
@@ -119,7 +121,7 @@ class Predicate:
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run(partial(self._callable, *args, **kwargs), plan)
+            value = runner.run((self._callable, args, kwargs), plan)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:

@@ -25,7 +25,7 @@ from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.steps.events import Crash, Stop, call_of
 from seatrial.objects.steps.step import Choices, Invocation, Result, StepEffect, Stepper, StepStates
-from seatrial.objects.system import System, get_fields, set_fields
+from seatrial.objects.system import System, get_fields, set_fields, set_stopped
 
 T = TypeVar("T")
 
@@ -225,6 +225,7 @@ class DirectPath:
             fields.copier.fill(fields, image[1], selection)
             set_fields(fields.copier.process, fields)
             set_reader(fields.copier.process, reader)
+            set_stopped(fields.copier.process, False)  # noqa: FBT003  # a slot
         step["is_disabled"], step["choices"], step["options"] = False, choices, []
         outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)

@@ -70,7 +70,7 @@ class Invocation:
         is_constant = all(type(value) in ATOMS for _, value in call_of(event).arguments)
         self.call = self.bind() if is_constant else None
 
-    def bind(self) -> partial[Any]:
+    def bind(self) -> tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]:
         """Return the method with new copies of its arguments."""
         process, payload, is_message = self._process, call_of(self.event), isinstance(self.event, Receive)
         cls, name = type(process), payload.method
@@ -78,10 +78,10 @@ class Invocation:
         arguments = {key: thawer.thaw(value) for key, value in payload.arguments}
         if is_message:
             args, kwargs = handler_of(cls, name).unbind(arguments)
-            return partial(_function(cls, name), process, *args, **kwargs)
+            return _function(cls, name), (process, *args), {**kwargs}
         if tuple(arguments) == _positional_parameters(cls, name):
-            return partial(_function(cls, name), process, *arguments.values())
-        return partial(call_action, process, name, arguments)
+            return _function(cls, name), (process, *arguments.values()), {}
+        return call_action, (process, name, arguments), {}
 
 
 class Stepper:
@@ -244,10 +244,10 @@ class Stepper:
             self._system.resets[self._name].apply(process, Thawer(self._system.participants.__getitem__))
             if not is_method(class_attribute(type(process), "restart")):
                 return
-            method = partial(_function(type(process), "restart"), process)
+            result = call(_function(type(process), "restart"), process)
         else:
-            method = (invocation := self.invocation(event)).call or invocation.bind()
-        result = call(method.func, *method.args, **method.keywords)
+            function, args, kwargs = (invocation := self.invocation(event)).call or invocation.bind()
+            result = call(function, *args, **kwargs)
         if result is not None and type(result) is not Sent and not STEP.is_disabled:
             _check_result(result, event)
 
