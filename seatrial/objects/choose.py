@@ -1,8 +1,8 @@
 """Nondeterministic choice inside a step. The step is run once for each sequence of choices."""
 
+import marshal
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from itertools import islice
 from typing import Any, TypeVar
 
 from attrs import frozen
@@ -12,6 +12,8 @@ from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime.sets import UnorderedDict, members
+from seatrial.objects.runtime.shortcuts import options_in
+from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import PLAIN, Freezer
 
 T = TypeVar("T")
@@ -22,9 +24,8 @@ MAX_OUTCOMES = 1_000_000
 MAX_CHOICES = 500
 """The most calls of `choose` in one step. It turns a loop that may go on forever into an error."""
 
-_SIMPLE = frozenset({*PLAIN, bool})
-_MAX_CACHED = 256
-"""The most options whose order is cached. Their tuple is the key."""
+_MAX_CACHED = 4096
+"""The most options whose snapshots are cached. Every run of the step would take them again."""
 
 _UNORDERED = set, frozenset, UnorderedDict
 
@@ -71,11 +72,16 @@ def choose(options: Iterable[T]) -> T:
         )
     if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
-    items = members(options) if isinstance(options, _UNORDERED) else [*islice(options, MAX_OUTCOMES + 1)]
-    if len(items) <= _MAX_CACHED and _SIMPLE.issuperset(map(type, items)):
-        indexes, ordered = _simple_options(*items)
-    else:
-        indexes, ordered = _options(items)
+    items = members(options) if isinstance(options, _UNORDERED) else options_in(options, MAX_OUTCOMES + 1)
+    try:
+        known = (
+            _built_in_options(marshal.dumps(items, 2))
+            if len(items) <= _MAX_CACHED and SCOPE.get().constants.keys().isdisjoint(map(id, items))
+            else None
+        )
+    except ValueError:  # an option is not made of built-in types
+        known = None
+    indexes, ordered = known or _options(items)
     if choices := step["choices"]:
         if (index := indexes.get(choices[0])) is not None:
             step["choices"] = choices[1:]
@@ -96,9 +102,14 @@ def _options(items: Sequence[Any]) -> tuple[dict[Any, int], tuple[Any, ...]]:
     return indexes, tuple(sorted(indexes, key=order_of))
 
 
-@lru_cache(1 << 12, typed=True)
-def _simple_options(*items: Any) -> tuple[dict[Any, int], tuple[Any, ...]]:
-    return _options(items)
+@lru_cache(512)
+def _built_in_options(data: bytes) -> tuple[dict[Any, int], tuple[Any, ...]] | None:
+    """Cache `_options` for distinct, immutable values. Their serialization is a quick and exact key."""
+    items = marshal.loads(data)  # noqa: S302  # from `choose`
+    try:
+        return _options(items) if len({*items}) == len(items) else None
+    except TypeError:  # one is mutable
+        return None
 
 
 def _snapshots(items: Sequence[Any]) -> list[Any]:

@@ -320,3 +320,34 @@ def test_a_disabled_step_does_not_stop_its_process():
             self.count = 1
 
     assert counts(search(lambda: System(node=Node()), engines=[COMPILED])) == (2, 1)
+
+
+def test_choosing_from_a_generator_over_a_set_needs_no_other_orders(capsys):
+    class Picker(Process):
+        names = frozenset("abcd")
+        picked = None
+
+        @may
+        def pick(self):
+            require(self.picked is None)
+            print("run")  # noqa: T201  # counts the runs
+            self.picked = choose(name * 2 for name in self.names if name != "a")
+
+    assert counts(search(lambda: System(picker=Picker()), engines=[COMPILED])) == (4, 3)
+    assert capsys.readouterr().out.count("run") == 3
+
+
+def test_equal_options_of_different_types_stay_distinct():
+    class Picker(Process):
+        picked = None
+
+        @may
+        def pick(self):
+            require(self.picked is None)
+            self.picked = (
+                choose([(0, "a"), (1, "a")]),
+                choose([(False, "a"), (True, "a")]),
+                choose([1, True, 1.0]),
+            )
+
+    assert counts(search(lambda: System(picker=Picker()))) == (13, 12)

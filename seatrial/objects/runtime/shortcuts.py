@@ -1,12 +1,15 @@
 """Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
+from functools import lru_cache
+from itertools import islice
 from operator import lt
 from types import CodeType, GeneratorType
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
@@ -41,7 +44,7 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
     kinds = set(map(type, items))
     if function is sum:
         return kinds <= {int, bool}
-    if function in (all, any) or kinds in ({int}, {str}):
+    if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
     if function in (set, frozenset):
         return False
@@ -68,18 +71,18 @@ def for_sets(function: Any) -> Callable[..., Any]:
     return reduce
 
 
-def for_generators(function: Any) -> Callable[..., Any]:
+def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any]:
     """Wrap one of `REDUCERS` likewise for a generator expression that passes `is_simple_generator`."""
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
         is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
         if not (attempt and attempt.use_shortcuts and is_plain):
-            return function(generator, *args, **kwargs)
+            return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
         outer, skipped = attempt.reducing, attempt.skipped_choices
         attempt.reducing, is_safe = generator.gi_frame, False
         try:
-            items = generator if function in (all, any) else list(generator)
+            items = generator if function in (all, any) else [*islice(generator, limit)]
             result = function(items, **kwargs)
             # Exhaust the generator: in another order, the remaining items come first and might raise.
             is_safe = attempt.skipped_choices == skipped or _ignores_order(function, list(items))
@@ -90,3 +93,18 @@ def for_generators(function: Any) -> Callable[..., Any]:
             attempt.reducing, attempt.skipped_choices = outer, skipped
 
     return reduce
+
+
+def options_in(iterable: Iterable[Any], limit: int) -> list[Any]:
+    """List some options of `choose`. A simple generator over a set needs no other orders."""
+    if type(iterable) is GeneratorType and _is_simple(original_code(iterable.gi_code)):
+        options: list[Any] = for_generators(_as_options, limit)(iterable)
+        return options
+    return [*islice(iterable, limit)]
+
+
+def _as_options(items: list[Any]) -> list[Any]:
+    return items
+
+
+_is_simple = lru_cache(1024)(is_simple_generator)
