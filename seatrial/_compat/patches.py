@@ -64,6 +64,19 @@ def patch_python_system(module: ModuleType) -> None:
             raise module.WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
         self.sequence_modulus, self.records_messages = capacity + 1, False
 
+    def activate(self: Any, states: Any, lazy: Any) -> list[Any]:  # noqa: ARG001  # every field is loaded
+        self.borrowed.clear()
+        for state in states:
+            self.switches(state.place_)[0]()
+        for state in states:
+            self.load(self.participants[state.place_], state, self.participants)
+        return [self.participants[state.place_] for state in states]
+
+    def deactivate(self: Any, states: Any) -> None:
+        for state in states:
+            self.switches(state.place_)[1]()
+
+    module.System.activate, module.System.deactivate = activate, deactivate
     module.System.use_sequence_numbers, module.System.sequence_modulus = use_sequence_numbers, 0
 
 

@@ -87,7 +87,7 @@ class Reactions:
                 try:
                     is_known = isinstance(local, State) and type(event) in _EVENTS
                     outcomes.append(self._react(process, local, event, results) if is_known else UNDECIDED)
-                except DetourError:
+                except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
                     outcomes.append(UNDECIDED)
 
         if path := self._direct_path():

@@ -290,7 +290,6 @@ class Tables:
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._evaluate(local_states.tolist(), events.tolist()), np.int32)
         self._reactions_digest.update(keys.tobytes() + outcomes.tobytes())
-        check_bounds(len(self.bound_bits))
         check_sends(self._max_sends, self.max_parts)
         columns = self._arrays["slots"].array[events]
         has_column = columns >= 0
@@ -332,6 +331,7 @@ class Tables:
             rows += after, self._exceeded[after], first, last
             if type(outcome) is Branching:
                 branching[ids[-1]] = self._intern_branches(outcome.branches)
+        check_bounds(len(self.bound_bits))
         self._arrays["outcomes"].extend(rows)
         self._arrays["branching"].resize(len(self._outcome_before))
         self._arrays["branching"].array[[*branching]] = [*branching.values()]
