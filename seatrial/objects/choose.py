@@ -72,7 +72,9 @@ def choose(options: Iterable[T]) -> T:
         )
     if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
-    items = members(options) if isinstance(options, _UNORDERED) else options_in(options, MAX_OUTCOMES + 1)
+    items: list[T] = (
+        members(options) if isinstance(options, _UNORDERED) else options_in(options, MAX_OUTCOMES + 1)
+    )
     try:
         known = (
             _built_in_options(marshal.dumps(items, 2))

@@ -194,11 +194,8 @@ class Cells:
 
     def _instance_recognizer(self, cls: type, layout: Layout) -> Callable[[Any], Cell]:
         cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
-        make, is_mutable, is_simple = (
-            partial(self._instance, cls, layout),
-            not layout.is_frozen,
-            not layout.slots,
-        )
+        make = partial(self._instance, cls, layout)
+        is_mutable, is_simple = not layout.is_frozen, not layout.slots
         constants = self._constants
 
         def of_instance(value: Any) -> Cell:

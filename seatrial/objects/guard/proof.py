@@ -178,7 +178,7 @@ class Proof:
         is_reinitialized = "__init__" in facts.attributes and "super" not in facts.globals
         self.notices_sharing |= (facts.compares_identity or is_reinitialized) and not is_generated(code)
         self._namespaces.append(function)
-        built_in = function.__builtins__  # type: ignore[attr-defined]
+        built_in = object.__getattribute__(function, "__builtins__")
         variables = [namespace.get(name, built_in.get(name)) for name in facts.globals]
         return [*held, *variables]
 

@@ -5,7 +5,7 @@ Other code runs under its `Monitor`. Either way, the runner explains nothing: it
 caller repeats the call with `evaluate`.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
 from typing import Any, TypeVar
@@ -28,7 +28,7 @@ MAX_POLLS = 20
 STRICT_INTERVAL = 64
 """Every proven call is checked for changes outside the state; one in so many also for equal replacements."""
 
-Call = tuple[Callable[..., Any], Sequence[Any], dict[str, Any]]
+Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
 
 Roots = Callable[[], Iterable[object]]

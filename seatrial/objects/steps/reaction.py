@@ -6,7 +6,7 @@ from functools import partial
 from inspect import isasyncgenfunction, iscoroutinefunction
 from typing import Any
 
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Refusal
 from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
