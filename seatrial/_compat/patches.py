@@ -26,7 +26,10 @@ def patch_scenario(module: ModuleType) -> None:
 
 
 def _current_questions(scenario: Any) -> ByProperty:
-    known, questions = {prop.name for prop in scenario.properties}, scenario.independent_properties
+    known, questions = (
+        {getattr(prop, "name", None) for prop in scenario.properties},
+        scenario.independent_properties,
+    )
     return ByProperty({key if key in known else current_property(key): questions[key] for key in questions})
 
 

@@ -166,7 +166,7 @@ def stored_module(module: str) -> str:
 
     The modules of `seatrial.objects` have kept their last names, but were not in groups, except ``threads``.
     """
-    match module.split("."):
+    match str(module).split("."):  # a metaclass may have a descriptor in its place
         case ["seatrial", "objects", group, name] if group != "threads":
             return f"seatrial.objects.{name}"
     return module

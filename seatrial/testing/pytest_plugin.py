@@ -7,6 +7,7 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 
 from __future__ import annotations
 
+import json
 import sys
 from argparse import SUPPRESS, ArgumentTypeError
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -125,7 +126,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     if fuzz is None or call.when != "call" or not isinstance(item, pytest.Function):
         return
     if isinstance(item.instance, fuzz.Fuzz) and item.instance.fuzzed is not None:
-        item.user_properties.append((PROPERTY, item.instance.fuzzed))
+        # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
+        item.user_properties.append((PROPERTY, json.loads(json.dumps(item.instance.fuzzed))))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
