@@ -224,6 +224,10 @@ class Reference:
             remedy = "compare only fields that never change, or use @dataclass(eq=False)"
         raise ModelError(f"{self._name}.{name} is read by another process; {remedy}")
 
+    def is_watched(self, name: str) -> bool:
+        """Return whether `note_change` would record or refuse anything for a field."""
+        return name in self.constants and (name not in self._changed or name in self.read)
+
     def note_change(self, name: str) -> None:
         """Record that a supposed constant was changed, for example by `setattr`."""
         self._changed.add(name)

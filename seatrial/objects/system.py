@@ -474,9 +474,13 @@ class System:
             return tuple(sorted(sends, key=attrgetter("destination")))
         return frozenset(Counter(sends).items())
 
-    def visible_fields(self, name: str) -> set[str]:
-        """Return the fields of a process that `check_private` compares."""
-        return {*self._aliased_fields[name], *self._references[name].constants} & {*self.start[name].names_}
+    def is_watched(self, name: str, field: str) -> bool:
+        """Return whether a change to a field has to go through `freeze` and `check_private`."""
+        return (
+            field in self.wired[name]
+            or field in self._aliased_fields[name]
+            or self._references[name].is_watched(field)
+        )
 
     def count_constants_read(self) -> int:
         """Return how many fields have been read by another process, and must therefore never change."""

@@ -12,7 +12,7 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 from outcomes import counts, search, steps
 
-from seatrial import Process, System, UnorderedDict, WrongUsage, choose, may, require
+from seatrial import Process, Shared, System, UnorderedDict, WrongUsage, choose, may, require
 from seatrial.checker.search.engines import COMPILED
 from seatrial.objects.copying.cells import Cells, NoCellError
 from seatrial.objects.guard.proof import Proof
@@ -351,3 +351,20 @@ def test_equal_options_of_different_types_stay_distinct():
             )
 
     assert counts(search(lambda: System(picker=Picker()))) == (13, 12)
+
+
+def test_a_shared_field_that_only_other_classes_assign_stays_on_the_direct_path(capsys):
+    class Memory(Shared):
+        count = 0
+
+    class Writer(Process):
+        memory: Memory
+
+        @may
+        def add(self):
+            require(self.memory.count < 10)
+            print("run")  # noqa: T201  # counts the runs
+            self.memory.count += 1
+
+    assert counts(search(lambda: System(memory=Memory(), writer=Writer()), engines=[COMPILED])) == (11, 10)
+    assert capsys.readouterr().out.count("run") < 15  # a detour runs the step twice, which would give 20

@@ -37,7 +37,7 @@ class Copier:
             field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
         }
         self._optional = system.optional[name]
-        self._fixed = {*system.visible_fields(name), *system.wired[name]}
+        self._watched = {field for field in self.everything if system.is_watched(name, field)}
         self.images: dict[int, Image] = {}
         """By the id of the state."""
         self._successors: dict[tuple[Any, ...], State] = {}
@@ -84,7 +84,7 @@ class Copier:
             value = values[name]
             part = value if type(value) in PLAIN else recognize[type(value)](value)
             if part != parts[index]:
-                if name in self._fixed:
+                if name in self._watched and self._system.is_watched(self._name, name):
                     raise NoCellError
                 changes.append((index, part))
         return changes
