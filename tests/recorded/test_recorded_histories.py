@@ -214,8 +214,11 @@ def test_a_specification_that_raises_or_blocks_is_a_violation():
         def lock(self):
             require(self.values)
 
-    assert "it raises AttributeError" in report_of(recorded(*done("put", "x", "1")), Broken).message
-    assert "it cannot run" in report_of(recorded(*done("lock")), Broken).message
+    assert (
+        "the specification raises AttributeError"
+        in report_of(recorded(*done("put", "x", "1")), Broken).message
+    )
+    assert "the specification cannot run" in report_of(recorded(*done("lock")), Broken).message
     report = report_of(recorded(("call", "b", "put", "x", "1"), *done("get", "x", result="1")), Broken)
     assert "violated" == report.verdict
     assert "put('x', '1') (client 'b', event 1, pending) raises AttributeError" in report.message

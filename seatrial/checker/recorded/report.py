@@ -66,9 +66,10 @@ def explain(stuck: Record, mismatch: str, order: Sequence[Record], records: Sequ
     """Return the lines that say why an operation cannot follow the order that got furthest."""
     lines = [f"No order explains {describe(stuck)}."]
     if order:
-        lines += [*_section("The order that gets furthest ends with:", order), f"Then it {brief(mismatch)}."]
+        lines += _section("The order that gets furthest ends with:", order)
+        lines.append(f"After that, the specification {brief(mismatch)}.")
     else:
-        lines.append(f"In the initial state, it {brief(mismatch)}.")
+        lines.append(f"In the initial state, the specification {brief(mismatch)}.")
     placed = {record.start for record in (*order, stuck)}
     others = [record for record in records if record.start < stuck.end and record.start not in placed]
     return lines + (_section("Also in progress, or of unknown outcome:", others) if others else [])
