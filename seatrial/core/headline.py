@@ -1,4 +1,4 @@
-"""Headlines: the events of a step that a reader must see, from which a long run is told."""
+"""Headlines: the events of a step that a reader must see, used to summarize a long run."""
 
 from enum import IntEnum
 
