@@ -8,7 +8,7 @@ import sys
 
 def main() -> None:
     """Run the command line, exiting cleanly even if Ctrl-C arrives during the imports."""
-    gc.set_threshold(100_000)  # imports create many long-lived objects and little garbage
+    gc.set_threshold(100_000, 50)  # imports and searches create many long-lived objects and little garbage
     atexit.register(gc.freeze)  # skip the full collections at interpreter shutdown
     # OpenBLAS would start one thread per CPU, and seatrial multiplies no matrices.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

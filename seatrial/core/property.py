@@ -57,6 +57,8 @@ class Shape(Enum):
     TRANSITION = "transition"
     """A step that changes any process: ``check(before, after)``, each a tuple as for `ALL`."""
 
+    __hash__ = object.__hash__  # that of Enum is written in Python, and a search looks shapes up often
+
 
 class Footprint(Protocol):
     """The parts of local states that a property has read so far. `size` grows whenever they do.

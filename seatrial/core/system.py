@@ -16,6 +16,8 @@ from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
 from seatrial.support.text import say
 
+Parts: TypeAlias = tuple[tuple[ProcessId, Event], ...]
+
 
 @frozen(cache_hash=True)
 class GlobalState:
@@ -199,6 +201,8 @@ class System:
         trusts_symmetry: Verify `symmetries` with one permutation per call of `react`, instead of all.
         initial_messages: A tuple of the messages that are in flight at the start.
         may_branch: Whether `react` may return a `Branching`.
+        reorder: Maps the parts of an action to others with the same effect, which need fewer calls of
+            `react`. An engine may use it if no local state exceeds a bound.
 
     Raises:
         WrongUsage: If the processes, initial states or actions are malformed.
@@ -223,6 +227,7 @@ class System:
     trusts_symmetry: bool = False
     initial_messages: Messages = ()
     may_branch: bool = False
+    reorder: Callable[[Parts], Parts] | None = field(default=None, eq=False, repr=False)
 
     interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""

@@ -28,6 +28,10 @@ _MAX_CACHED = 4096
 """The most options whose snapshots are cached. Every run of the step would take them again."""
 
 _UNORDERED = set, frozenset, UnorderedDict
+_SCALARS = frozenset({*PLAIN, bool})
+
+_Options = tuple[dict[Any, int], tuple[Any, ...], bool]
+"""The index of each option by its snapshot; the snapshots in order; and whether no option can be a constant."""
 
 
 @frozen(cache_hash=True)
@@ -64,7 +68,7 @@ def choose(options: Iterable[T]) -> T:
         ...     def finish(self):
         ...         self.jobs.remove(choose(self.jobs))
     """
-    step = vars(STEP)
+    step = STEP.__dict__
     if step.get("outbox") is None:
         raise ModelError(
             "choose() works only in a step; to choose an initial value, call it in an @initially method, and "
@@ -72,40 +76,37 @@ def choose(options: Iterable[T]) -> T:
         )
     if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
-    items: list[T] = (
-        members(options) if isinstance(options, _UNORDERED) else options_in(options, MAX_OUTCOMES + 1)
-    )
+    items: Any = options
+    if type(items) is not list and type(items) is not tuple:
+        items = members(items) if isinstance(items, _UNORDERED) else options_in(items, MAX_OUTCOMES + 1)
     try:
-        known = (
-            _built_in_options(marshal.dumps(items, 2))
-            if len(items) <= _MAX_CACHED and SCOPE.get().constants.keys().isdisjoint(map(id, items))
-            else None
-        )
+        known = _built_in_options(marshal.dumps(items, 2)) if len(items) <= _MAX_CACHED else None
     except ValueError:  # an option is not made of built-in types
         known = None
-    indexes, ordered = known or _options(items)
+    if known is None or not (known[2] or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
+        known = _options(items)
+    indexes, ordered, _ = known
     if choices := step["choices"]:
-        if (index := indexes.get(choices[0])) is not None:
-            step["choices"] = choices[1:]
-            return items[index]
+        if (index := indexes.get(choices[-1])) is not None:
+            choices.pop()
+            return items[index]  # type: ignore[no-any-return]
     elif ordered and len(step["options"]) <= MAX_CHOICES:
         step["options"].append(ordered)
-        return items[indexes[ordered[0]]]
+        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
     step["is_disabled"] = True
     raise StepDisabled
 
 
-def _options(items: Sequence[Any]) -> tuple[dict[Any, int], tuple[Any, ...]]:
-    """Return the index of each option by its snapshot, and the snapshots in order."""
+def _options(items: Sequence[Any]) -> _Options:
     if len(items) > MAX_OUTCOMES:
         raise ModelError(f"choose() has more than {MAX_OUTCOMES:,} options; pass fewer")
     snapshots = items if PLAIN.issuperset(map(type, items)) else _snapshots(items)
     indexes = {snapshot: index for index, snapshot in reversed([*enumerate(snapshots)])}
-    return indexes, tuple(sorted(indexes, key=order_of))
+    return indexes, tuple(sorted(indexes, key=order_of)), _SCALARS.issuperset(map(type, items))
 
 
 @lru_cache(512)
-def _built_in_options(data: bytes) -> tuple[dict[Any, int], tuple[Any, ...]] | None:
+def _built_in_options(data: bytes) -> _Options | None:
     """Cache `_options` for distinct, immutable values. Their serialization is a quick and exact key."""
     items = marshal.loads(data)  # noqa: S302  # from `choose`
     try:

@@ -50,8 +50,8 @@ class _Step(threading.local):
     outbox: list[Any] | None = None
     references: Mapping[str, Any]
     is_disabled = False
-    choices: tuple[Any, ...] = ()
-    """The results of the remaining calls of `choose`."""
+    choices: list[Any]
+    """The results of the remaining calls of `choose`, last first."""
     options: list[tuple[Any, ...]]
     """The sorted options of each call of `choose` that came after those, and took its first option."""
     is_formatting = False

@@ -560,7 +560,7 @@ def _position(cls: type, at: str) -> str:
     if not thread_labels(cls):
         return at
     position = At(at)
-    position.labels_ = thread_labels(cls)
+    position.labels_, position.text_ = thread_labels(cls), at
     return position
 
 

@@ -10,7 +10,7 @@ state that has any raises `NoCellError`, and the caller uses a `Freezer` for all
 """
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cached_property, partial
@@ -44,13 +44,33 @@ class NoCellError(Exception):
 class Cell:
     """A distinct value. If `build` is None, the value is immutable and all copies are `value` itself."""
 
-    __slots__ = ("build", "key", "snapshot", "value")
+    __slots__ = ("build", "items", "key", "snapshot", "value")
 
     def __init__(self, build: Build | None, value: Any = None) -> None:
         self.build, self.value = build, value
         self.key: tuple[Any, ...] = (None,)
         """The function that created the cell, and its arguments."""
         self.snapshot: Any = None
+        self.items: tuple[Any, ...] = ()
+        """The result of `Cells.items_of`, once it was needed."""
+
+
+class Outline:
+    """The type and the keys of a list or dict.
+
+    Attributes:
+        prefix: The start of the `Cell.key` of such a container. Its items follow.
+        keys: A container of the same length that, for a dict, has the same keys.
+        positions: The position in `Cell.items` for each subscript.
+    """
+
+    __slots__ = ("is_dict", "keys", "positions", "prefix")
+
+    def __init__(self, prefix: tuple[Any, ...], size: int) -> None:
+        self.prefix, self.is_dict = prefix, prefix[0] is not _list
+        subscripts = map(copy_of, prefix[2:]) if self.is_dict else range(-size, size)
+        self.positions = {key: index % size + 1 for index, key in enumerate(subscripts)}
+        self.keys: Collection[Any] = self.positions if self.is_dict else range(size)
 
 
 class _Table(dict[Any, Any]):
@@ -84,13 +104,14 @@ class Cells:
         self._cells = _Table(_create)
         self._shared: dict[int, Cell] = {}  # by the id of the value
         self._by_snapshot: dict[int, tuple[Cell, Any]] = {}  # the snapshot keeps its id in use
+        self._outlines = _Table(lambda key: Outline(*key))
         self._tuple = partial(self._immutable, tuple)
         self._booleans = {False: Cell(None, value=False), True: Cell(None, value=True)}
 
     def trim(self) -> bool:
         """Forget all cells if there are too many. Return whether that happened."""
         is_full = len(self._cells) + len(self._by_snapshot) > MAX_CELLS
-        for table in (self._cells, self._shared, self._by_snapshot) if is_full else ():
+        for table in (self._cells, self._shared, self._by_snapshot, self._outlines) if is_full else ():
             table.clear()
         return is_full
 
@@ -139,9 +160,36 @@ class Cells:
                 frozen = tuple([(self.snapshot_of(key), self.snapshot_of(item)) for key, item in pairs])
                 part.snapshot = Dict(frozen) if make is _plain_dict else Unordered(frozen)
             else:
-                part.snapshot = Freezer().freeze(_copy_of(part))
+                part.snapshot = Freezer().freeze(copy_of(part))
             self._by_snapshot[id(part.snapshot)] = part, part.snapshot
         return part.snapshot
+
+    def items_of(self, cell: Cell) -> tuple[Any, ...]:
+        """Return the `Outline` of a list or dict and the parts of its items. Of any other cell, only itself."""
+        if not cell.items:
+            make, *parts = cell.key
+            if make is _list:
+                cell.items = self._outlines[(make,), len(parts)], *parts
+            elif make is _plain_dict or make is _unordered_dict:
+                pairs = [*(_pairs(parts[1:]) if make is _plain_dict else _sorted_pairs(parts[0]))]
+                keys = [key for key, _ in pairs]
+                if all(_is_shared(key) or key.key[0] is Cells._reference for key in keys):
+                    cell.items = self._outlines[(make, None, *keys), len(keys)], *[item for _, item in pairs]
+            cell.items = cell.items or (cell,)
+        return cell.items
+
+    def with_items(self, cell: Cell, changes: Iterable[tuple[int, Part]]) -> Cell:
+        """Return the cell of a container in which the items at some positions have other parts."""
+        items = [*(cell.items or self.items_of(cell))]
+        for position, part in changes:
+            items[position] = part
+        prefix = items[0].prefix
+        if prefix[0] is _unordered_dict:
+            changed: Cell = self._cells[_unordered_dict, frozenset(zip(prefix[2:], items[1:]))]  # noqa: B905  # a keyword is slow
+        else:
+            changed = self._cells[*prefix, *items[1:]]
+        changed.items = changed.items or tuple(items)
+        return changed
 
     def _thaw(self, snapshot: Any) -> Any:
         return Thawer(self.named.__getitem__).thaw(snapshot)
@@ -392,12 +440,13 @@ def _is_shared(part: Part) -> bool:
     return type(part) is not Cell or part.build is None
 
 
-def _copy_of(part: Part) -> Any:
+def copy_of(part: Part) -> Any:
+    """Return a value that a step may change."""
     return part if type(part) is not Cell else part.value if part.build is None else part.build()
 
 
 def _order(part: Part) -> Any:
-    return sort_key(_copy_of(part))
+    return sort_key(copy_of(part))
 
 
 def _container(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
@@ -438,10 +487,10 @@ def _set(members: frozenset[Part]) -> Cell:
 def _dict(cls: Any, factory: Part, *parts: Part) -> Cell:
     """Return the cell of a mapping. `parts` are its keys, and then its values."""
     size = len(parts) // 2
-    finish = (lambda items: defaultdict(_copy_of(factory), items)) if cls is defaultdict else cls
+    finish = (lambda items: defaultdict(copy_of(factory), items)) if cls is defaultdict else cls
     if not all(map(_is_shared, parts[:size])):
         return Cell(_builder(lambda items: finish(dict(zip(items[:size], items[size:], strict=True))), parts))
-    keys = [*map(_copy_of, parts[:size])]
+    keys = [*map(copy_of, parts[:size])]
     return Cell(_container(parts[size:], keys) if cls is dict else _builder(finish, parts[size:], keys))
 
 

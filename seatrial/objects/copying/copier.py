@@ -1,5 +1,6 @@
 """Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
@@ -13,15 +14,15 @@ MAX_IMAGES = 1 << 16
 Selection = dict[str, int]
 """The index of each of some fields, by name."""
 
-Changes = list[tuple[int, Part]]
-"""The index and the new part of each field that a step changed."""
+Changes = list[tuple[int, Any]]
+"""The index of each field that a step changed, with its new part or a tuple of `ItemChanges`."""
 
 
 class Image(NamedTuple):
     """A state with the part for each of its fields. `canonical` is one object for all equal states."""
 
     state: State
-    parts: list[Part]
+    parts: tuple[Part, ...]
     canonical: State
 
 
@@ -30,13 +31,13 @@ class Copier:
 
     def __init__(self, system: System, name: str, cells: Cells) -> None:
         self.process = system.participants[name]
-        self._system, self._name, self._cells = system, name, cells
+        self._system, self._name, self.cells = system, name, cells
         self._size = len(system.start[name].names_)
         self._wired = tuple(system.wired[name].values())
         self.everything = {
             field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
         }
-        self._optional = system.optional[name]
+        self.optional = system.optional[name]
         self._watched = {field for field in self.everything if system.is_watched(name, field)}
         self.images: dict[int, Image] = {}
         """By the id of the state."""
@@ -54,53 +55,60 @@ class Copier:
             return image
         if state.has_aliases_ or state.borrowed_ or state.is_stopped_:
             raise NoCellError
-        of_snapshot = self._cells.of_snapshot
-        parts = [
-            value if type(value) in PLAIN else of_snapshot(value)
-            for value in (*state.snapshots_of_(), *self._wired)
-        ]
+        of_snapshot = self.cells.of_snapshot
+        snapshots = (*state.snapshots_of_(), *self._wired)
+        parts = tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
+        return self._remember(Image(state, parts, self._states.setdefault(state, state)))
+
+    def _remember(self, image: Image) -> Image:
         if len(self.images) >= MAX_IMAGES:
             self.images.clear()
-        image = self.images[id(state)] = Image(state, parts, self._states.setdefault(state, state))
+        self.images[id(image[0])] = image
         return image
 
-    def fill(self, values: dict[str, Any], parts: list[Part], selection: Selection) -> None:
+    def is_watched(self, field: str) -> bool:
+        """Return whether a change to a field needs the general path."""
+        return field in self._watched and self._system.is_watched(self._name, field)
+
+    def fill(self, values: dict[str, Any], parts: Sequence[Part], selection: Selection) -> None:
         """Put copies of some fields into a dict."""
         for name, index in selection.items():
             part = parts[index]
             values[name] = part if type(part) is not Cell else part.build() if part.build else part.value
-        for name in self._optional:
+        for name in self.optional:
             if values.get(name) is Unset.UNSET:
                 del values[name]
 
-    def changes(self, parts: list[Part], selection: Selection) -> Changes:
+    def changes(self, parts: Sequence[Part], selection: Selection) -> Changes:
         """Compare the selected fields of the process with their parts. Raises NoCellError or KeyError."""
-        values, recognize, changes = get_fields(self.process), self._cells.recognize, []
-        if self._optional:
-            values = dict.fromkeys(selection.keys() & self._optional, Unset.UNSET) | values
+        values, recognize, changes = get_fields(self.process), self.cells.recognize, []
+        if self.optional:
+            values = dict.fromkeys(selection.keys() & self.optional, Unset.UNSET) | values
         if len(values) != len(selection) or is_stopped(self.process) is not False:
             raise NoCellError
         for name, index in selection.items():
             value = values[name]
             part = value if type(value) in PLAIN else recognize[type(value)](value)
             if part != parts[index]:
-                if name in self._watched and self._system.is_watched(self._name, name):
+                if name in self._watched and self.is_watched(name):
                     raise NoCellError
                 changes.append((index, part))
         return changes
 
     def successor(self, image: Image, changes: Changes) -> State:
         """Return a state with some changes: that of the image itself, if they are equal."""
-        before, parts, canonical = image
-        parts = parts.copy()
+        before, canonical = image[0], image[2]
+        parts = [*image[1], before.links_]
         for index, part in changes:
-            parts[index] = part
-        state = self._successors.get(key := (before.links_, *parts))
+            parts[index] = self.cells.with_items(parts[index], part) if type(part) is tuple else part
+        state = self._successors.get(key := tuple(parts))
         if state is None:
-            snapshots = map(self._cells.snapshot_of, parts[: self._size])
-            state = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
+            snapshots = map(self.cells.snapshot_of, parts[: self._size])
+            new = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
             # Instances have different cells if their attributes were created in a different order.
-            state = self._successors[key] = self._states.setdefault(state, state)
+            state = self._successors[key] = self._states.setdefault(new, new)
+            if state is new:
+                self._remember(Image(new, key[:-1], new))
         return before if state is canonical else state
 
 

@@ -117,6 +117,16 @@ class Instruction:
             self.loaded = name if isinstance(name, str) else ""
 
     @property
+    def opname(self) -> str:
+        """The name of its opcode, which depends on the Python version. Only this module may use it."""
+        return self._raw.opname
+
+    @property
+    def is_subscript(self) -> bool:
+        """Whether it reads an item."""
+        return self.opname == "BINARY_SUBSCR" or (self.kind is Op.OPERATOR and self.symbol == "[]")
+
+    @property
     def family(self) -> str:
         """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
         return self._raw.opname.partition("_")[0].lower()
@@ -178,13 +188,83 @@ def results_of(code: CodeType) -> list[Instruction]:
 
 def ends_with_or(ops: Sequence[Instruction]) -> bool:
     """Return whether what follows some instructions is the right side of ``or``."""
-    names = [op._raw.opname for op in ops[-2:]]  # noqa: SLF001
+    names = [op.opname for op in ops[-2:]]
     return names[-1:] == ["JUMP_IF_TRUE_OR_POP"] or names == ["POP_JUMP_IF_TRUE", "POP_TOP"]
 
 
 def is_starting_loop(frame: FrameType) -> bool:
     """Return whether a frame's current instruction gets the iterator of a loop."""
     return frame.f_code.co_code.startswith(_LOOP_STARTS, frame.f_lasti)
+
+
+SUBSCRIPT, CONTAINS = "[]", "in"
+
+_PUSHES = ("LOAD_CONST", "LOAD_DEREF", "LOAD_FAST", "LOAD_GLOBAL", "LOAD_SMALL_INT", "PUSH_NULL")
+_OPERATIONS = {
+    *("BINARY_OP", "BINARY_SUBSCR", "BUILD_TUPLE", "CALL", "LOAD_ATTR", "LOAD_METHOD", "PRECALL", "UNARY_NEGATIVE"),
+}
+"""Opcodes that replace their operands by one result or, in loading a method, one operand by two."""
+
+_uses: dict[tuple[int, int, str], tuple[str, CodeType]] = {}
+"""The results of `use_of_attribute`. Each keeps alive the code whose id is in its key."""
+
+
+def use_of_attribute(frame: FrameType, name: str) -> str:
+    """Return what will consume the attribute that a frame is loading, if nothing else can get hold of it.
+
+    That is `SUBSCRIPT`; `CONTAINS`, for the right side of ``in``; the name of a global function that gets it
+    as its only argument; or an empty string.
+    """
+    code = frame.f_code
+    if (key := (id(code), frame.f_lasti, name)) not in _uses:
+        if len(_uses) >= 1 << 14:
+            _uses.clear()
+        raw = next((raw for raw in dis.get_instructions(code) if raw.offset == frame.f_lasti), None)
+        # The code may be instrumented, so find the instruction in the original by its source.
+        span = raw.positions if raw and raw.opname == "LOAD_ATTR" and raw.argval == name else None
+        ops = instructions_of(code)
+        uses = {
+            _use_of(ops, index)
+            for index, op in enumerate(ops)
+            if op.kind is Op.ATTRIBUTE and op.value == name and op.span == span
+        }
+        _uses[key] = uses.pop() if len(uses) == 1 else "", code
+    return _uses[key][0]
+
+
+def _use_of(ops: Sequence[Instruction], load: int) -> str:
+    """Follow the straight-line code after a load, until an instruction takes its value from the stack."""
+    if ops[load].stack_effect:  # it loads a method
+        return ""
+    if ops[load + 1].kind is Op.CONTAINS:
+        return CONTAINS
+    if ops[load + 1].kind in {Op.PREPARE_CALL, Op.CALL}:
+        return _callee_of(ops, load) if ops[load + 1].value == 1 else ""
+    above = 0
+    for index, op in enumerate(ops[load + 1 :], load + 1):
+        if above == 1 and (op.kind is Op.CHANGE_ITEM or op.is_subscript or _is_augmented(ops[index : index + 3])):
+            return SUBSCRIPT
+        name, after = op.opname, above + op.stack_effect
+        if not (name.startswith(_PUSHES) or (name in _OPERATIONS and min(above, after) > 0)):
+            break
+        above = after
+    return ""
+
+
+def _is_augmented(ops: Sequence[Instruction]) -> bool:
+    """Return whether three instructions read the item in ``a[b] += c``. The copies go to its assignment."""
+    return all(op.kind is Op.COPY and op.value == 2 for op in ops[:2]) and ops[-1].is_subscript
+
+
+def _callee_of(ops: Sequence[Instruction], load: int) -> str:
+    """Return ``f`` if a load ends the argument of ``f(variable.a.b)``, and else an empty string."""
+    first = load
+    while ops[first].kind is Op.ATTRIBUTE and not ops[first].stack_effect:
+        first -= 1
+    is_variable = ops[first].opname.startswith(("LOAD_FAST", "LOAD_DEREF")) and ops[first].stack_effect == 1
+    function = ops[first - 1]
+    is_straight = not any(op.is_jump_target for op in ops[first : load + 2])
+    return function.value if is_variable and is_straight and function.kind is Op.GLOBAL and function.is_called else ""
 
 
 class Facts:
@@ -226,7 +306,7 @@ class Facts:
                 self.globals.add(op.value)
             elif op.kind in ATTRIBUTE_LOADS:
                 self.attributes.add(op.value)
-                if op._raw.opname == "LOAD_ATTR" and previous.kind in {Op.GLOBAL, Op.CELL}:  # noqa: SLF001
+                if op.opname == "LOAD_ATTR" and previous.kind in {Op.GLOBAL, Op.CELL}:
                     self.qualified_reads.add(f"{previous.value}.{op.value}")
             elif op.kind in {Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE}:
                 self.attributes.add(op.value)

@@ -5,7 +5,8 @@ import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, partial
 from inspect import Parameter
-from itertools import product
+from itertools import product, repeat
+from operator import call, itemgetter
 from types import SimpleNamespace, UnionType
 from typing import Any, Union, get_args, get_origin, get_type_hints
 
@@ -92,10 +93,16 @@ class Binding:
     def has_messages(self) -> bool:
         return self.names != self.processes
 
-    def fill(self, objects: Mapping[Any, Any]) -> tuple[list[Any], dict[str, Any]]:
+    @cached_property
+    def _getters(self) -> list[Callable[[Mapping[Any, Any]], Any]]:
+        return [*map(_getter, self.arguments.values())]
+
+    def fill(self, objects: Mapping[Any, Any]) -> tuple[tuple[Any, ...], dict[str, Any]]:
         """Return the positional and keyword arguments, given the live objects by name."""
-        values = [(name, _value(argument, objects)) for name, argument in self.arguments.items()]
-        return [value for _, value in values[: self.positional]], dict(values[self.positional :])
+        values, count = tuple(map(call, self._getters, repeat(objects))), self.positional
+        if count == len(values):
+            return values, {}
+        return values[:count], dict(zip([*self.arguments][count:], values[count:], strict=True))
 
 
 class _SystemView(SimpleNamespace):
@@ -112,22 +119,30 @@ class _SystemView(SimpleNamespace):
         raise ModelError(f"the System has no {name} ({suggest_name(name, [*vars(self), IN_FLIGHT])})")
 
 
-def _value(argument: Argument, objects: Mapping[Any, Any]) -> Any:
+def _getter(argument: Argument) -> Callable[[Mapping[Any, Any]], Any]:
+    """Return a function that builds an argument from the live objects."""
     if isinstance(argument, Group):
-        return argument.container([objects[name] for name in argument.names])
+        return _collector(argument.container, argument.names)
     if isinstance(argument, WholeSystem):
         side = argument.side
-        messages = {IN_FLIGHT: [*objects[side, MESSAGES]]} if argument.has_messages else {}
-        groups = {
-            group: objects[side, names] if isinstance(names, str) else [objects[side, name] for name in names]
-            for group, names in argument.groups.items()
-        }
-        return _SystemView(**messages, **groups)
+        getters = {IN_FLIGHT: lambda objects: [*objects[side, MESSAGES]]} if argument.has_messages else {}
+        for group, names in argument.groups.items():
+            is_single = isinstance(names, str)
+            getters[group] = itemgetter((side, names)) if is_single else _collector(list, product([side], names))
+        return lambda objects: _SystemView(**{name: get(objects) for name, get in getters.items()})
     if isinstance(argument, Fixed):
-        return argument.value
+        return lambda _: argument.value
     if argument == MESSAGES:
-        return [*objects[argument]]
-    return objects[argument][0] if argument == MESSAGE else objects[argument]
+        return lambda objects: [*objects[MESSAGES]]
+    return (lambda objects: objects[MESSAGE][0]) if argument == MESSAGE else itemgetter(argument)
+
+
+def _collector(container: type, keys: Iterable[Any]) -> Callable[[Mapping[Any, Any]], Any]:
+    keys = tuple(keys)
+    if len(keys) < 2:  # `itemgetter` would not return a tuple
+        return lambda objects: container([objects[key] for key in keys])
+    get = itemgetter(*keys)
+    return lambda objects: container([*get(objects)])
 
 
 class Binder:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Hashable, Sequence
 from functools import cache, partial
 from itertools import product
-from operator import attrgetter
+from operator import attrgetter, call
 from typing import Any
 
 from seatrial.core.property import PropertyResult
@@ -42,7 +42,7 @@ class Check:
         self._can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
         self._views: dict[tuple[System, bool], CachedViews] = {}
         self._footprint: dict[Any, list[str]] = {}
-        self._getters: list[tuple[Any, Callable[[Any], Hashable]]] = []
+        self._getters: list[Callable[[Any], Hashable]] = []
         self._memo: dict[Hashable, Result] = {}
 
     def __call__(self, states: States) -> PropertyResult:
@@ -72,7 +72,7 @@ class Check:
     def _key(self, states: States, has_aliases: bool) -> Hashable:  # noqa: FBT001  # private
         if has_aliases:  # a field may refer to an object in another
             return frozenset(states.items())
-        return tuple([get(states[key]) for key, get in self._getters])
+        return tuple(map(call, self._getters, map(states.__getitem__, self._footprint)))
 
     def _system_of(self, states: States) -> System:
         return states[self._keys[0]].system_ if self._keys else self._predicate.system
@@ -107,7 +107,7 @@ class Check:
             self._footprint.setdefault(key, []).append(name)
         if added:
             self._memo.clear()
-            self._getters = [(key, attrgetter(*names)) for key, names in self._footprint.items()]
+            self._getters = [attrgetter(*names) for names in self._footprint.values()]
             self._predicate.footprint.add(added)
         return bool(added)
 

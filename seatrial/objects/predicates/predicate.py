@@ -121,7 +121,7 @@ class Predicate:
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run((self._callable, tuple(args), kwargs), plan)
+            value = runner.run((self._callable, args, kwargs), plan)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:

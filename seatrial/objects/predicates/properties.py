@@ -199,9 +199,10 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
     """Return a function of all local states that gives the first check's message, or `text` instead."""
     checks = [state_check(predicate, binding) for binding in bindings]
     names = {name for binding in bindings for name in binding.names}
+    size = len(predicate.system.participants)
 
     def goal(local_states: tuple[State, ...], *, describes: bool = True) -> PropertyResult:
-        if not local_states or len(local_states) < len(local_states[0].system_.participants):
+        if len(local_states) < size:
             return None  # the system has not started, or a step has failed, which no-failure reports
         variants = [_by_name(local_states)]
         if MESSAGES in names:
@@ -232,7 +233,10 @@ def _has_no_message(local_states: Sequence[State]) -> bool:
 
 
 def _changes_only_links(before: Sequence[State], after: Sequence[State]) -> bool:
-    return all(old == new or only_links_differ(old, new) for old, new in zip(before, after, strict=True))
+    for old, new in zip(before, after):  # noqa: B905  # a keyword is slow
+        if old is not new and not (only_links_differ(old, new) or old == new):
+            return False
+    return True
 
 
 def _first_message(checks: Iterable[Callable[[States], PropertyResult]], states: States) -> PropertyResult:

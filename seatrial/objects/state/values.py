@@ -48,15 +48,17 @@ class Truth(Enum):
 class At(str):
     """A thread's position as properties see it. Comparing it with an unknown label is an error."""
 
-    __slots__ = ("labels_",)
+    __slots__ = ("labels_", "text_")
     labels_: frozenset[str]
+    text_: str
+    """The same as a plain string, which is quicker to compare."""
 
     def __eq__(self, other: object) -> bool:
-        if type(other) is str and other not in self.labels_:
-            raise ModelError(
-                f"no thread of that class is ever at {other!r} ({suggest_name(other, self.labels_)})"
-            )
-        return str.__eq__(self, other)
+        if type(other) is not str:
+            return str.__eq__(self, other)
+        if other in self.labels_:
+            return other == self.text_
+        raise ModelError(f"no thread of that class is ever at {other!r} ({suggest_name(other, self.labels_)})")
 
     def __ne__(self, other: object) -> bool:
         return not self == other
@@ -68,6 +70,8 @@ class Unset(Enum):
     """The value of a thread's variable that is not set, or not needed any more."""
 
     UNSET = "unset"
+
+    __hash__ = object.__hash__  # as in `Truth`
 
     def __str__(self) -> str:
         return self.value

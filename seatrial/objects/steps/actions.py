@@ -67,6 +67,7 @@ def compile_system(system: System) -> core.System:
         symmetries=_interchangeable(system),
         checks_purity=True,
         may_branch=True,
+        reorder=reactions.reordered,
     )
     return with_initial_states(compiled, system, reactions)
 

@@ -63,6 +63,17 @@ class With:
 
 
 @frozen(cache_hash=True)
+class Offer:
+    """Like `With`, but the process comes first, and the last shared object runs the step.
+
+    `seen` starts with the state of the process. See `seatrial.objects.steps.reaction.Reactions.reordered`.
+    """
+
+    event: Event
+    seen: tuple[State, ...] = ()
+
+
+@frozen(cache_hash=True)
 class Become:
     """The event that writes back shared objects. Each takes the first state and passes on the rest."""
 

@@ -8,12 +8,10 @@ from attrs import evolve
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import ANONYMOUS, Event, Message, Passed, ProcessId, Receive
-from seatrial.core.system import Action, ActionKind
+from seatrial.core.system import Action, ActionKind, Parts
 from seatrial.objects.process import Process
 from seatrial.objects.steps.events import Crash, Dequeue, Drop, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
-
-Parts = tuple[tuple[ProcessId, Event], ...]
 
 
 def parts_of(system: System, name: str, event: Event) -> Parts:

@@ -4,10 +4,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from inspect import isasyncgenfunction, iscoroutinefunction
+from itertools import islice
 from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Refusal
+from seatrial.core.network import Messages
 from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     ANONYMOUS,
@@ -16,11 +18,12 @@ from seatrial.core.process import (
     Local,
     Message,
     Outcome,
+    Passed,
     ProcessId,
     Query,
     Receive,
 )
-from seatrial.core.system import Action, Branching
+from seatrial.core.system import Action, Branching, Parts
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import location_of
 from seatrial.objects.guard.runner import runner_for
@@ -33,6 +36,7 @@ from seatrial.objects.steps.events import (
     Dequeue,
     Do,
     Drop,
+    Offer,
     ReceiveOnce,
     With,
     without_choices,
@@ -45,13 +49,16 @@ from seatrial.objects.system import State, System, with_links
 MAX_KEPT = 1 << 16
 """How many results of steps with choices are kept, at least. An engine soon asks for each of them."""
 
+MAX_STREAMED = 256
+"""How many results of one step `Reactions.results` computes in a batch."""
+
 _Found = Result | dict[Choices, Result] | None
 """The result of a step, or those of its choices if it makes any, or None if it is disabled."""
 
 _Results = Callable[[StepStates, Event], _Found]
 
 _DONE = Become(())
-_EVENTS = frozenset({Do, Chosen, With, Become, Receive, ReceiveOnce, Dequeue})
+_EVENTS = frozenset({Do, Chosen, With, Offer, Become, Receive, ReceiveOnce, Dequeue})
 """The events that the direct path handles."""
 
 
@@ -71,6 +78,7 @@ class Reactions:
         self._kept: list[dict[tuple[StepStates, Event], dict[Choices, Result]]] = [{}, {}]
         self._kept_size = 0
         self._roots = system.roots
+        self._write_backs: dict[int, Become] = {}
         self._path: DirectPath | None = None
         self._shared = {name for name, process in system.participants.items() if isinstance(process, Shared)}
 
@@ -97,6 +105,20 @@ class Reactions:
                 path.batch(partial(run, results))
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
+    def reordered(self, parts: Parts) -> Parts:
+        """Return parts with the same effect, in which a process comes before its shared objects.
+
+        A shared object usually has far more states than a process. In this order, only the step itself is a
+        reaction that depends on them: otherwise passing the state on and writing it back are too.
+        """
+        for index, (first, event) in enumerate(parts):
+            if type(event) is With:
+                process = next(name for name, _ in parts[index:] if name not in self._shared)
+                shared = (first, *map(ProcessId, self._system.shared_objects[process][1:]))
+                rest = [(name, Passed()) for name in (*shared, process, *shared[:-1])]
+                return (*parts[:index], (process, Offer(event.event)), *rest, *parts[index + len(rest) + 1 :])
+        return parts
+
     def _direct_path(self) -> DirectPath | None:
         runner = runner_for(self._roots)
         if self._path is None or self._path.runner is not runner:
@@ -107,8 +129,14 @@ class Reactions:
         system, kind = self._system, type(event)
         if kind is Do:
             return self._step((local,), event, results)
+        if kind is Offer:
+            seen = (*event.seen, local)
+            if len(seen) > len(system.shared_objects[seen[0].place_]):
+                return self._step(seen, event.event, results, owner=-1)
+            is_possible = event.seen or _can_run(local, without_choices(event.event))
+            return Outcome(local, (), Offer(event.event, seen)) if is_possible else None
         if kind is Become:
-            return Outcome(event.states[0], (), _write_back(event.states))
+            return self._passing(event.states, (), 0)
         if kind is With:
             if process in self._shared:
                 return Outcome(local, (), With(event.event, (*event.seen, local)))
@@ -128,13 +156,15 @@ class Reactions:
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
-
-        def run_directly(choices: Choices) -> Any:
-            if (path := self._direct_path()) is None:
-                raise DetourError
-            return path.batch(partial(path.run_once, states, event, choices))
-
-        return self._steppers[states[0].place_].results(states, event, run_directly)
+        done, size = 0, 1
+        if path := self._direct_path():
+            walk = path.explore(states, event, [()])
+            with suppress(DetourError):
+                while chunk := path.batch(partial(list, islice(walk, size))):
+                    yield from chunk
+                    done, size = done + len(chunk), min(2 * size, MAX_STREAMED)
+                return
+        yield from islice(self._steppers[states[0].place_].results(states, event), done, None)
 
     def _results(self, states: StepStates, event: Event) -> _Found:
         if path := self._direct_path():
@@ -146,13 +176,13 @@ class Reactions:
             return Refusal(str(error))
         return results.get((), results)
 
-    def _step(self, states: StepStates, event: Event, results: _Results) -> Outcome | None:
-        """Run an event for the first of `states`. The others are its shared objects."""
+    def _step(self, states: StepStates, event: Event, results: _Results, owner: int = 0) -> Outcome | None:
+        """Run an event for the first of `states`, as the reaction of the one at index `owner`, 0 or -1."""
         system, local = self._system, states[0]
         choices: Choices = ()
         if type(event) is Chosen:
             event, choices = event.event, event.choices
-        is_action, links = type(event) is Do, local.links_
+        is_action = type(event) is Do
         if local.is_stopped_ or (is_action and event.at is not None and not _can_run(local, event)):
             return None
         is_message = not is_action and isinstance(event, Receive)
@@ -162,14 +192,19 @@ class Reactions:
             result = self._kept[0].get(key) or self._kept[1].get(key) or self._keep(key, results(*key))
             result = result.get(choices) if type(result) is dict else None
         elif type(result := results(states, event)) is dict:
-            return self._branch(states, event, self._keep((states, event), result))
+            return self._branch(states, event, self._keep((states, event), result), owner)
         if result is None:
             return None
         if is_message:
             system.received.add((type(system.participants[local.place_]), event.message.payload.method))
         if type(result) is not StepEffect:
-            return Outcome(result, (), _write_back(states))
-        return None if is_action and result.is_idle else self.outcome(result, links)
+            return self._passing((result, *states[1:]), (), owner)
+        if is_action and result.is_idle:
+            return None
+        after, sends = result.states, result.sends
+        if sends and (system.anonymous_messages or system.records_messages):
+            after, sends = self.sending(result)
+        return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
         """Keep the results of a step with choices for its branches, and return them."""
@@ -180,7 +215,7 @@ class Reactions:
             self._kept_size += len(results)
         return results
 
-    def _branch(self, states: StepStates, event: Event, results: Mapping[Choices, Result]) -> Outcome | None:
+    def _branch(self, states: StepStates, event: Event, results: Mapping[Choices, Result], owner: int) -> Outcome | None:
         """Return the branches of a step that calls `choose`."""
         process, keeps_idle = states[0].place_, type(event) is not Do
         branches = [
@@ -188,7 +223,8 @@ class Reactions:
             for choices, result in results.items()
             if keeps_idle or not _is_idle(result)
         ]
-        return Branching(states[0], (), _write_back(states), tuple(branches)) if branches else None
+        unchanged = self._passing(states, (), owner)
+        return Branching(unchanged.local, (), unchanged.passes, tuple(branches)) if branches else None
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
         """Lose a message. If it matters which copy is lost, each position is a branch."""
@@ -202,20 +238,27 @@ class Reactions:
             )
         return _relinked(local, next(iter(results.values()), None))
 
-    def outcome(self, effect: StepEffect, links: Any) -> Outcome:
-        """Return the outcome of a step, in which its messages are added to the sender's `links`."""
-        system, states, sends = self._system, effect.states, effect.sends
+    def sending(self, effect: StepEffect) -> tuple[StepStates, Messages]:
+        """Return the states and messages of a step as the network needs them: anonymous, or in the links."""
+        system, (local, *shared), sends = self._system, effect.states, effect.sends
         if system.anonymous_messages:
             sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
         elif sends and system.records_messages:
-            links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
-        local = states[0] if links is states[0].links_ else with_links(states[0], links)
-        return Outcome(local, sends, _write_back(states))
+            links = enqueue(local.links_, sends, ordered=system.ordered, merges=system.merge_messages)
+            local = local if links is local.links_ else with_links(local, links)
+        return (local, *shared), sends
 
-
-def _write_back(states: StepStates) -> Become:
-    """Return the event that passes all states but the first on to their shared objects."""
-    return Become(states[1:]) if len(states) > 1 else _DONE
+    def _passing(self, states: tuple[Any, ...], sends: Messages, owner: int) -> Outcome:
+        """Return an outcome with the first or the last of some states, which passes the others on."""
+        others = states[:-1] if owner else states[1:]
+        if not owner or len(others) > 1:
+            return Outcome(states[owner], sends, Become(others) if others else _DONE)
+        # The engine compares this event with earlier ones, which is quick if they are the same object.
+        if (event := self._write_backs.get(id(others[0]))) is None:
+            if len(self._write_backs) >= MAX_KEPT:
+                self._write_backs.clear()
+            event = self._write_backs[id(others[0])] = Become(others)
+        return Outcome(states[-1], sends, event)
 
 
 def _is_idle(result: object) -> bool:

@@ -5,7 +5,7 @@ If there are several, every process is first `Unstarted`, and one action with a 
 
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -32,7 +32,7 @@ from seatrial.core.system import Action, ActionKind, Branch, Branching
 from seatrial.objects.choose import MAX_OUTCOMES
 from seatrial.objects.declarations.marks import initial_methods
 from seatrial.objects.steps.anonymous import Mailbox
-from seatrial.objects.steps.choices import choices_of
+from seatrial.objects.steps.choices import Argument, choices_of
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.links import enqueue
 from seatrial.objects.steps.reaction import Reactions
@@ -111,6 +111,10 @@ def with_initial_states(compiled: core.System, system: System, reactions: Reacti
     )
 
 
+def _call_of(method: str, arguments: Sequence[Argument]) -> Do:
+    return Do(method, tuple([(argument.name, argument.value) for argument in arguments]))
+
+
 class _Starts:
     """Enumerates the initial states, and extends the transition function to `Unstarted` processes."""
 
@@ -122,13 +126,14 @@ class _Starts:
         calls: Sequence[tuple[ProcessId, str]],
     ) -> None:
         self._compiled, self._system, self._reactions = compiled, system, reactions
-        self._calls = [(name, method, [*choices_of(system, name, method)]) for name, method in calls]
+        self._calls = [(name, [*map(partial(_call_of, method), choices_of(system, name, method))]) for name, method in calls]
         parts = ((compiled.processes[0], Start()),)
         self.action = Action(KIND, parts, description="the system starts", fair=True, starts=True)
         self._format = lru_cache(1 << 12, typed=True)(format_value)
         self._last_results: dict[int, tuple[StepStates, list[_Initial]]] = {}
         self._by_event: dict[Start, tuple[Mapping[str, Local], _Sends]] = {}
         self._branches: tuple[Action, ...] = ()
+        self._last_outcome = Outcome(None)
 
     def initial_states(self) -> Iterator[_Initial]:
         """Yield the initial states depth first, each as soon as it is found."""
@@ -164,18 +169,18 @@ class _Starts:
 
     def _run(self, states: StepStates, index: int) -> Iterator[_Initial]:
         """Yield what each result of one method adds to an initial state."""
-        (name, method, choices), changes = self._calls[index], []
-        for arguments in choices:
-            event = Do(method, tuple((argument.name, argument.value) for argument in arguments))
+        (name, events), changes = self._calls[index], []
+        for event in events:
+            arguments = tuple([value for _, value in event.arguments])
             for chosen, result in self._reactions.results(states, event):
                 if isinstance(result, Failure):
                     raise WrongUsage(f"cannot compute the initial state: {result}")
-                outcome = self._reactions.outcome(result, states[0].links_)
-                values = (*(argument.value for argument in arguments), *chosen)
+                after, sends = self._reactions.sending(result)
+                values = arguments + chosen
                 change = _Initial(
-                    {state.place_: state for state in (outcome.local, *result.states[1:])},
-                    tuple([(name, message) for message in outcome.sends]),
-                    ((name, method, values),) if values else (),
+                    {state.place_: state for state in after},
+                    tuple([(name, message) for message in sends]),
+                    ((name, event.method, values),) if values else (),
                     (f"{name} chooses {', '.join(map(self._format, values))}",) if values else (),
                 )
                 if index:  # the first method runs only once
@@ -216,15 +221,9 @@ class _Starts:
     def react_all(self, queries: Sequence[Query], run_job: RunJob | None = None) -> list[Any]:
         react_all = batches_of(self._compiled.react)
         assert react_all is not None
-        return [
-            self.react(*query)
-            if outcome is UNDECIDED
-            and type(query[2]) is Start
-            and type(query[1]) is Unstarted
-            and self._branches
-            else outcome
-            for query, outcome in zip(queries, react_all(queries, run_job), strict=True)
-        ]
+        if not (self._branches and any(type(local) is Unstarted for _, local, _ in queries[-1:])):
+            return react_all(queries, run_job)
+        return [self.react(*query) if type(query[1]) is Unstarted else UNDECIDED for query in queries]
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if type(local) is not Unstarted:
@@ -238,5 +237,10 @@ class _Starts:
         if (found := self._by_event.get(event)) is None:
             return None
         local_states, sends = found
-        own = tuple([message for sender, message in sends if sender == process]) if sends else ()
-        return Outcome(local_states[process], own)
+        after = local_states[process]
+        if sends:
+            return Outcome(after, tuple([message for sender, message in sends if sender == process]))
+        # Most processes start in few states, so the previous outcome is often the same.
+        if self._last_outcome.local is not after:
+            self._last_outcome = Outcome(after)
+        return self._last_outcome

@@ -5,7 +5,6 @@ choice that it was not given, and records the others for later runs.
 """
 
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Iterable, Iterator
-from contextlib import suppress
 from functools import partial
 from types import FunctionType
 from typing import Any, TypeAlias, TypeVar
@@ -23,7 +22,6 @@ from seatrial.objects.guard.determinism import OrderError, evaluate
 from seatrial.objects.inspection.origin import is_internal
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
-from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.runtime.watchdog import CallTimeoutError
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
@@ -109,18 +107,13 @@ class Stepper:
         """Return the messages that a run has sent."""
         return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
-    def results(
-        self, states: StepStates, event: Event, shortcut: Callable[[Choices], _Run[Result]] | None = None
-    ) -> Iterator[tuple[Choices, Result]]:
+    def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, in order, and its result.
 
-        `shortcut` is tried first for each run. Raises WrongUsage if there are too many.
+        Raises WrongUsage if there are too many.
         """
 
         def run(choices: Choices) -> _Run[Result]:
-            if shortcut is not None:
-                with suppress(DetourError):
-                    return shortcut(choices)
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
                 found: _Run[Result] = evaluate(attempt, key, cache_key=(event, states, choices))
@@ -141,18 +134,15 @@ class Stepper:
             except (ModelError, WrongUsage) as error:
                 yield (), self._refusal(event, error)
 
-    def explore(
-        self, run: Callable[[Choices], _Run[Any]], event: Event, first: _Run[Any] | None = None
-    ) -> Iterator[tuple[Choices, Any]]:
-        """Traverse the tree of choices, depth first. `first` is the result of ``run(())``, if known."""
+    def explore(self, run: Callable[[Choices], _Run[Any]], event: Event) -> Iterator[tuple[Choices, Any]]:
+        """Traverse the tree of choices, depth first."""
         pending, runs = list[Choices]([()]), 0
         while pending:
             choices, runs = pending.pop(), runs + 1
-            result, further = run(choices) if choices or first is None else first
-            for options in further:
-                pending += [(*choices, option) for option in options[:0:-1]]
-                choices += options[:1]
-            if len(choices) > MAX_CHOICES or runs + len(pending) > MAX_OUTCOMES:
+            result, options = run(choices)
+            choices, others = branches_after(choices, options)
+            pending += others
+            if is_too_large(choices, runs + len(pending)):
                 method = call_of(event).method
                 raise WrongUsage(
                     f"{self._name} in {method}: one step calls choose() more than {MAX_CHOICES} times, or "
@@ -194,7 +184,7 @@ class Stepper:
     def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run[Result]:
         system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
         step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
-        step["choices"], step["options"] = choices, []
+        step["choices"], step["options"] = [*reversed(choices)], []
         try:
             self._load(states)
             try:
@@ -250,6 +240,20 @@ class Stepper:
             result = call(function, *args, **kwargs)
         if result is not None and type(result) is not Sent and not STEP.is_disabled:
             _check_result(result, event)
+
+
+def branches_after(choices: Choices, options: Iterable[Choices]) -> tuple[Choices, list[Choices]]:
+    """Return all choices of a run that met some more options, and the starts of the other runs, last first."""
+    others = []
+    for alternatives in options:
+        others += [(*choices, option) for option in alternatives[:0:-1]]
+        choices += alternatives[:1]
+    return choices, others
+
+
+def is_too_large(choices: Choices, runs: int) -> bool:
+    """Return whether a step has too many choices in one run, or too many runs."""
+    return len(choices) > MAX_CHOICES or runs > MAX_OUTCOMES
 
 
 @per_check

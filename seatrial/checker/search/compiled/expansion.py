@@ -37,6 +37,9 @@ STEPS_PER_ROW = 8
 class Expansion:
     """The tables, workers, store and statistics that local and distributed searches both need."""
 
+    shares_ids = False
+    """Whether other processes must number local states and events as this one does."""
+
     def __init__(
         self,
         system: System,
@@ -64,7 +67,9 @@ class Expansion:
         """Start with empty tables, before any row is expanded."""
         self.predecessors = self.store.predecessors
         self.inspector = Inspector(self._properties, raise_model_errors=True)
-        self.tables = Tables(self.system, self._properties, self._renamings, self._workers)
+        # Checkpoints and the nodes of a cluster exchange ids, which depend on the order of the parts.
+        reorders = not (self.store.is_persistent or self.shares_ids)
+        self.tables = Tables(self.system, self._properties, self._renamings, self._workers, reorders=reorders)
         self.monitor = PropertyMonitor(self.tables, self.inspector)
         self.store.attach(self.tables, self.monitor)
 

@@ -81,6 +81,7 @@ class Tables:
 
     `locals`, `messages`, `events` and `actions` map ids to values. Local states are interned per process:
     `local_ids` is keyed by (process index, local state). `program` is the kernels' view of the tables.
+    With `reorders`, the parts of actions are those of `System.reorder`, where that is possible.
     """
 
     def __init__(
@@ -89,7 +90,13 @@ class Tables:
         properties: Iterable[Property],
         renamings: tuple[Renaming, ...],
         workers: int = 1,
+        *,
+        reorders: bool = False,
     ) -> None:
+        # A wrapper of `react` has no batches, and may not know the events of the other order.
+        reorders = reorders and len(renamings) == 1 and batches_of(system.react) is not None
+        is_in_bounds = reorders and not any(exceeded(system.bounds, local) for local in system.initial_locals)
+        self._reorder = system.reorder if is_in_bounds else None
         self.system, self._evaluator = system, ForkingEvaluator(workers)
         self.renamings = renamings
         self.locals: list[Local] = []
@@ -304,6 +311,7 @@ class Tables:
         """Call the model for each local state and event. Return an outcome id or DISABLED for each."""
         react = self.system.react if len(self.renamings) == 1 else self._react_renamed
         ids, rows, branching, sources = [], list[Any](), {}, self._outcome_before
+        indices, local_ids = self._process_indices, self.local_ids
         sends, passes, first, last = None, None, 0, 0
         pairs = zip(
             map(self.locals.__getitem__, local_states), map(self.events.__getitem__, events), strict=True
@@ -316,11 +324,10 @@ class Tables:
             if outcome is None:
                 ids.append(DISABLED)
                 continue
-            after = (
-                local
-                if outcome.local is before
-                else self._intern_local(self._process_indices[process], outcome.local)
-            )
+            key = indices[process], outcome.local
+            after = local if key[1] is before else local_ids.get(key)
+            if after is None:
+                after = self._new_local(*key)
             if self._exceeded[after] is None:
                 self._exceeded[after] = self._exceeded_mask(outcome.local)
             if outcome.sends is not sends or outcome.passes is not passes:  # comparing values is slow
@@ -341,14 +348,14 @@ class Tables:
         """Return the offset of a list of actions in `branches`."""
         if actions and actions[0].starts:
             return self._start_offset or self._intern_starts(actions)
-        if actions not in self._branch_offsets:
+        if (offset := self._branch_offsets.get(actions)) is None:
             check_candidates(len(actions))
-            self._branch_offsets[actions] = self._arrays["branches"].append(len(actions))
+            offset = self._branch_offsets[actions] = self._arrays["branches"].append(len(actions))
             for action in actions:
                 if action not in self._branch_ids:
                     self._branch_ids[action] = self._add_action(action, self._priorities[action.kind])
                 self._arrays["branches"].append(self._branch_ids[action])
-        return self._branch_offsets[actions]
+        return offset
 
     def _intern_starts(self, actions: tuple[Action, ...]) -> int:
         """Like `_intern_branches`, for the only list that chooses an initial state. It may be very long."""
@@ -410,14 +417,12 @@ class Tables:
             for value_hash in self.hasher.hash_pair(renaming.process(process), renaming.of(local))
         ]
         self.hasher.check_collision(hashes[0], (process, local))
-        for name, value in {
-            "local_hashes": hashes,
-            "steps_watched": isinstance(local, self._steps),
-            "projections": self._intern_projection(local),
-            "views": [self._hash(process, *self._project(group[0], local)) for group in self.views],
-            "action_masks": self._initial_masks[process_index],
-        }.items():
-            self._arrays[name].append(value)
+        arrays = self._arrays
+        arrays["local_hashes"].append(hashes)
+        arrays["steps_watched"].append(isinstance(local, self._steps))
+        arrays["projections"].append(self._intern_projection(local) if self._pairs else -1)
+        arrays["views"].append([self._hash(process, *self._project(group[0], local)) for group in self.views])
+        arrays["action_masks"].append(self._initial_masks[process_index])
         return local_id
 
     def _project(self, prop: Property, local: Local) -> tuple[Any, ...]:
@@ -473,15 +478,16 @@ class Tables:
         return message_id
 
     def _add_action(self, action: Action, priority: int) -> int:
-        check_parts(len(action.parts))
+        parts = self._reorder(action.parts) if self._reorder else action.parts
+        check_parts(len(parts))
         first, columns = self._arrays["parts"].size, []
-        for process, event in action.parts:
+        for process, event in parts:
             event_id = PASSED if isinstance(event, Passed) else self._intern_event(process, event, action)
             columns.append(-1 if event_id == PASSED else self._arrays["slots"].array[event_id])
             self._arrays["parts"].append((self._process_indices[process], event_id, columns[-1]))
         self.actions.append(action)
-        repeats = len({process for process, _ in action.parts}) < len(action.parts)
-        self.max_parts = max(self.max_parts, len(action.parts))
+        repeats = len({process for process, _ in parts}) < len(parts)
+        self.max_parts = max(self.max_parts, len(parts))
         check_sends(self._max_sends, self.max_parts)
         consumed, hash_deltas = NO_MESSAGE, [0, 0]
         if action.consumes and action.message is not None:
@@ -491,7 +497,7 @@ class Tables:
         form = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
         if form == PLAIN and len(columns) == 1 and not priority:
             form = SINGLE
-        first_part = self._process_indices[action.parts[0][0]], columns[0]
+        first_part = self._process_indices[parts[0][0]], columns[0]
         return self._arrays["actions"].append(
             (
                 first,

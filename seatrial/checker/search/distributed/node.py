@@ -101,6 +101,7 @@ class NodeResult:
 class SyncedExpansion(Expansion):
     """A level expander whose tables follow the shared query log."""
 
+    shares_ids = True
     sync_queries: SyncQueries
     query_batches: list[Array]
 
