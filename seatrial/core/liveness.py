@@ -12,7 +12,7 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
-from seatrial.core.property import Projection, PropertyKind
+from seatrial.core.property import Footprint, Projection, PropertyKind
 from seatrial.core.rule import description_of
 
 GoalResult = str | None
@@ -76,6 +76,8 @@ class LivenessProperty:
     projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
     family: str | None = None
     """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
+    footprints: tuple[Footprint, ...] = field(default=(), eq=False, kw_only=True)
+    """Those of the goal and the trigger, if both have one."""
     source: str | None = field(default=None, eq=False, kw_only=True)
     """As for `Property`."""
     kind: ClassVar[PropertyKind] = PropertyKind.LIVENESS

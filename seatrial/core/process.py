@@ -10,7 +10,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import partial
 from typing import Any, TypeAlias, TypeVar
 
-from attrs import frozen
+from attrs import define, frozen
 
 from seatrial.core.encoding import arguments_of
 from seatrial.core.parallel import RunJob
@@ -103,7 +103,7 @@ class Passed:
     """
 
 
-@frozen
+@define(unsafe_hash=True)  # never changed, but a frozen instance takes three times as long to create
 class Outcome:
     """The result of ``react`` for an enabled event.
 

@@ -4,7 +4,7 @@ A property function returns a message if it is violated or, for a witness, reach
 Its docstring is the description in reports. See `seatrial.core.liveness` for liveness.
 """
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Sequence
 from enum import Enum, StrEnum
 from functools import cache, lru_cache
 from types import ModuleType
@@ -61,14 +61,14 @@ class Shape(Enum):
 
 
 class Footprint(Protocol):
-    """The parts of local states that a property has read so far. `size` grows whenever they do.
+    """Tells which parts of its local states a property reads. Each part has a bit, which it sets in `used`.
 
-    Once the property has been evaluated, it has the same result for any arguments with equal footprints.
+    A later call has the same result if its local states have the same projections for those bits.
     """
 
-    size: int
+    used: int
 
-    def __call__(self, local: Any, /) -> Hashable: ...
+    def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]: ...
 
 
 @frozen
@@ -87,7 +87,7 @@ class Property:
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
     """For a step or all processes: returns whether to ignore arguments, which then do not exercise it."""
     footprint: Footprint | None = field(default=None, eq=False, kw_only=True)
-    """For a property of all processes: lets an engine skip arguments that differ only in unread parts."""
+    """For `PAIR` and `ALL`: lets an engine skip arguments that differ only in unread parts."""
     source: str | None = field(default=None, eq=False, kw_only=True)
     """For a property that a user has added to a scenario: the ``module:name`` by which a trace finds it."""
 

@@ -31,7 +31,7 @@ _UNORDERED = set, frozenset, UnorderedDict
 _SCALARS = frozenset({*PLAIN, bool})
 
 _Options = tuple[dict[Any, int], tuple[Any, ...], bool]
-"""The index of each option by its snapshot; the snapshots in order; and whether no option can be a constant."""
+"""The index of each option by its snapshot; the sorted snapshots; and whether none can be a constant."""
 
 
 @frozen(cache_hash=True)

@@ -126,6 +126,11 @@ class Execution:
     def instances(self, cls):
         return [member for member in self.members.values() if isinstance(member, cls)]
 
+    def local_state(self, name):
+        """Return a value that changes if a step changes one process."""
+        thread = describe(self.threads[name].state(), {}) if name in self.threads else None
+        return _describe_attributes(self.members[name], {}), thread, name in self.stopped
+
     def state(self):
         """Return a value that is equal for two executions exactly if they are in the same state."""
         seen = {}

@@ -62,6 +62,7 @@ def in_step(function, before, after):
     return [
         result
         for process in after.instances(hints(function)["after"])
+        if before.local_state(process._name) != after.local_state(process._name)
         for result in results(function, after, {}, before=before.members[process._name], after=process)
     ]
 

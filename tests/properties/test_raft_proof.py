@@ -14,6 +14,7 @@ from seatrial.checker.proof.induction import (
     FIRST,
     ObligationResult,
     check_obligation,
+    load_hints,
     proof_obligations,
     symbolic_transition,
 )
@@ -97,7 +98,7 @@ def test_each_conjunct_is_needed(conjunct: Conjunct) -> None:
     """Without any one conjunct, another conjunct or a conclusion is no longer provable."""
     weaker = evolve(PROOF, invariant=tuple(other for other in PROOF.invariant if other is not conjunct))
     finite_model = SmallStates(weaker)
-    dependents = {goal for goal, conjuncts in PROOF.hints.items() if conjunct.name in conjuncts}
+    dependents = {goal for goal, conjuncts in load_hints(PROOF).items() if conjunct.name in conjuncts}
     assert any(
         finite_model.is_satisfiable([*obligation.assumptions, ~obligation.goal])
         for obligation in proof_obligations(weaker, finite_model.state)

@@ -52,7 +52,7 @@ class Inspector:
         self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
         self._check_locals = cache(self._evaluate_locals)
         self.of_local = cache(self.evaluate_local)
-        self.of_pair = cache(self._evaluate_pair)
+        self.of_pair = cache(self.evaluate_pair)
         self.of_message = cache(self._evaluate_message)
         self.of_local_step = cache(self.evaluate_step)
 
@@ -123,7 +123,7 @@ class Inspector:
         observations = self.evaluate(self._by_shape[Shape.ONE], (local,), local)
         return observations + self.evaluate(self._reflexive, (local,), local, local)
 
-    def _evaluate_pair(self, a: Local, b: Local) -> Observations:
+    def evaluate_pair(self, a: Local, b: Local) -> Observations:
         return self.evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
 
     def evaluate_step(self, before: Local, after: Local) -> Observations:

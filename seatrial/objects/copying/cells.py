@@ -165,7 +165,7 @@ class Cells:
         return part.snapshot
 
     def items_of(self, cell: Cell) -> tuple[Any, ...]:
-        """Return the `Outline` of a list or dict and the parts of its items. Of any other cell, only itself."""
+        """Return the `Outline` of a list or dict and the parts of its items. For other cells, the cell."""
         if not cell.items:
             make, *parts = cell.key
             if make is _list:

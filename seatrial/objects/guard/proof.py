@@ -13,6 +13,7 @@ import gc
 import sys
 from collections.abc import Iterable
 from contextlib import suppress
+from enum import Enum
 from types import (
     BuiltinFunctionType,
     CodeType,
@@ -98,8 +99,11 @@ class Proof:
 
     def needs_instrumentation(self, function: FunctionType) -> bool:
         """Return whether a function of the model may do anything that rewriting its code would observe."""
-        facts = facts_of(original_code(function.__code__))
-        return self._is_observed or facts.compares_identity or Op.CATCH in facts.kinds
+        return (
+            self._is_observed
+            or _compares_identity(function)
+            or Op.CATCH in facts_of(original_code(function.__code__)).kinds
+        )
 
     def _follow(self, pending: list[Any]) -> None:
         while pending:
@@ -176,7 +180,7 @@ class Proof:
         self._attributes |= facts.attributes
         self._is_observed |= facts.has_set_literal or not facts.attributes.isdisjoint({"keys", "items"})
         is_reinitialized = "__init__" in facts.attributes and "super" not in facts.globals
-        self.notices_sharing |= (facts.compares_identity or is_reinitialized) and not is_generated(code)
+        self.notices_sharing |= (_compares_identity(function) or is_reinitialized) and not is_generated(code)
         self._namespaces.append(function)
         built_in = object.__getattribute__(function, "__builtins__")
         variables = [namespace.get(name, built_in.get(name)) for name in facts.globals]
@@ -186,6 +190,21 @@ class Proof:
 def _require(condition: object) -> None:
     if not condition:
         raise _UnprovableError
+
+
+def _compares_identity(function: FunctionType) -> bool:
+    """Return whether a function applies ``is`` to more than constants, classes and members of enums."""
+    facts, built_in = (
+        facts_of(original_code(function.__code__)),
+        object.__getattribute__(function, "__builtins__"),
+    )
+    for name, *attributes in facts.identity_operands:
+        cls = function.__globals__.get(name, built_in.get(name))
+        if not issubclass(type(cls), type):
+            return True
+        if attributes and not (issubclass(cls, Enum) and attributes[0] in cls.__members__):
+            return True
+    return facts.compares_identity
 
 
 def _module_of(function: FunctionType) -> str:

@@ -201,7 +201,16 @@ SUBSCRIPT, CONTAINS = "[]", "in"
 
 _PUSHES = ("LOAD_CONST", "LOAD_DEREF", "LOAD_FAST", "LOAD_GLOBAL", "LOAD_SMALL_INT", "PUSH_NULL")
 _OPERATIONS = {
-    *("BINARY_OP", "BINARY_SUBSCR", "BUILD_TUPLE", "CALL", "LOAD_ATTR", "LOAD_METHOD", "PRECALL", "UNARY_NEGATIVE"),
+    *(
+        "BINARY_OP",
+        "BINARY_SUBSCR",
+        "BUILD_TUPLE",
+        "CALL",
+        "LOAD_ATTR",
+        "LOAD_METHOD",
+        "PRECALL",
+        "UNARY_NEGATIVE",
+    ),
 }
 """Opcodes that replace their operands by one result or, in loading a method, one operand by two."""
 
@@ -242,7 +251,9 @@ def _use_of(ops: Sequence[Instruction], load: int) -> str:
         return _callee_of(ops, load) if ops[load + 1].value == 1 else ""
     above = 0
     for index, op in enumerate(ops[load + 1 :], load + 1):
-        if above == 1 and (op.kind is Op.CHANGE_ITEM or op.is_subscript or _is_augmented(ops[index : index + 3])):
+        if above == 1 and (
+            op.kind is Op.CHANGE_ITEM or op.is_subscript or _is_augmented(ops[index : index + 3])
+        ):
             return SUBSCRIPT
         name, after = op.opname, above + op.stack_effect
         if not (name.startswith(_PUSHES) or (name in _OPERATIONS and min(above, after) > 0)):
@@ -264,7 +275,11 @@ def _callee_of(ops: Sequence[Instruction], load: int) -> str:
     is_variable = ops[first].opname.startswith(("LOAD_FAST", "LOAD_DEREF")) and ops[first].stack_effect == 1
     function = ops[first - 1]
     is_straight = not any(op.is_jump_target for op in ops[first : load + 2])
-    return function.value if is_variable and is_straight and function.kind is Op.GLOBAL and function.is_called else ""
+    return (
+        function.value
+        if is_variable and is_straight and function.kind is Op.GLOBAL and function.is_called
+        else ""
+    )
 
 
 class Facts:
@@ -287,7 +302,9 @@ class Facts:
         self.compared: set[str] = set()
         """The names in the operands of ``is``."""
         self.compares_identity = False
-        """Whether the right side of some ``is`` may be other than a constant."""
+        """Whether the right side of some ``is`` may be other than a constant or in `identity_operands`."""
+        self.identity_operands: set[tuple[str, ...]] = set()
+        """The global variables, with at most one attribute, that are the right side of ``is``."""
         self.has_set_literal = False
         self.generators: list[CodeType] = []
         for part in nested_code(code):
@@ -320,9 +337,19 @@ class Facts:
                     str(name) for names in code.co_consts if type(names) is tuple for name in names
                 )
             elif op.kind is Op.IS:
-                self.compares_identity |= previous.kind is not Op.CONSTANT or op.is_jump_target
+                self._read_identity(ops[max(index - 2, 0) : index + 1])
                 if previous.kind is not Op.CONSTANT:
                     self.compared.update(str(operand.value) for operand in ops[max(index - 3, 0) : index])
+
+    def _read_identity(self, ops: Sequence[Instruction]) -> None:
+        """Note the right side of the ``is`` that ends some instructions."""
+        first = -3 if ops[-2].kind is Op.ATTRIBUTE else -2
+        if any(op.is_jump_target for op in ops[first + 1 :]):
+            self.compares_identity = True
+        elif ops[first].kind is Op.GLOBAL:
+            self.identity_operands.add(tuple([op.value for op in ops[first:-1]]))
+        else:
+            self.compares_identity |= ops[-2].kind is not Op.CONSTANT
 
 
 def facts_of(code: CodeType) -> Facts:

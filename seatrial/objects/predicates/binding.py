@@ -23,6 +23,9 @@ from seatrial.support.annotations import signature
 BEFORE, AFTER, MESSAGE, MESSAGES = "<before>", "<after>", "<message>", "<messages>"
 """Used in a binding, instead of a process name, for the sides of a step, one message, and all messages."""
 
+NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
+"""The keys under which the states of a check may have a `MessageList`."""
+
 IN_FLIGHT = "in_flight"
 """The attribute of a whole system that has its messages."""
 
@@ -128,7 +131,9 @@ def _getter(argument: Argument) -> Callable[[Mapping[Any, Any]], Any]:
         getters = {IN_FLIGHT: lambda objects: [*objects[side, MESSAGES]]} if argument.has_messages else {}
         for group, names in argument.groups.items():
             is_single = isinstance(names, str)
-            getters[group] = itemgetter((side, names)) if is_single else _collector(list, product([side], names))
+            getters[group] = (
+                itemgetter((side, names)) if is_single else _collector(list, product([side], names))
+            )
         return lambda objects: _SystemView(**{name: get(objects) for name, get in getters.items()})
     if isinstance(argument, Fixed):
         return lambda _: argument.value

@@ -1,16 +1,16 @@
 """Apply a property function to local states, and memoize it by the fields that it reads."""
 
 from collections.abc import Callable, Hashable, Sequence
-from functools import cache, partial
+from functools import cache, partial, reduce
 from itertools import product
-from operator import attrgetter, call
+from operator import attrgetter, call, or_
 from typing import Any
 
 from seatrial.core.property import PropertyResult
-from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
-from seatrial.objects.predicates.footprint import UNSEEN, describe_state, describe_step, fields_read
+from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, NETWORKS, Binding
+from seatrial.objects.predicates.footprint import LINKS, UNSEEN, describe_state, describe_step, fields_read
 from seatrial.objects.predicates.inflight import messages_of
-from seatrial.objects.predicates.predicate import NETWORKS, Predicate, Result, States
+from seatrial.objects.predicates.predicate import Predicate, Result, States
 from seatrial.objects.predicates.views import CachedViews, NeedsAllFields, Side, Views
 from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.system import Read, State, System
@@ -43,7 +43,10 @@ class Check:
         self._views: dict[tuple[System, bool], CachedViews] = {}
         self._footprint: dict[Any, list[str]] = {}
         self._getters: list[Callable[[Any], Hashable]] = []
-        self._memo: dict[Hashable, Result] = {}
+        self._mask = 0
+        self._memo: dict[Hashable, tuple[Result, int]] = {}
+        """Each result, with the mask of the fields that it depends on."""
+        self._has_networks = binding.has_messages
 
     def __call__(self, states: States) -> PropertyResult:
         """Return a message if the property is violated, or the witness is reached."""
@@ -60,14 +63,16 @@ class Check:
         """Return whether the function is satisfied, and its own message."""
         has_aliases = any(map(_has_aliases, states.values()))
         key = self._key(states, has_aliases)
-        if (result := self._memo.get(key)) is None:
-            result, reads = self._evaluate(states, can_cache=self._can_cache and not has_aliases)
-            if reads is not None and self._extend(states, reads):
+        if (found := self._memo.get(key)) is None:
+            found = self._evaluate(states, can_cache=self._can_cache and not has_aliases)
+            if found[1] & ~self._mask or not self._memo:
+                self._extend(states, found[1])
                 key = self._key(states, has_aliases)
             if len(self._memo) >= MAX_RESULTS:
                 self._memo.clear()
-            self._memo[key] = result
-        return result
+            self._memo[key] = found
+        self._predicate.footprint.used |= found[1]
+        return found[0]
 
     def _key(self, states: States, has_aliases: bool) -> Hashable:  # noqa: FBT001  # private
         if has_aliases:  # a field may refer to an object in another
@@ -77,39 +82,42 @@ class Check:
     def _system_of(self, states: States) -> System:
         return states[self._keys[0]].system_ if self._keys else self._predicate.system
 
-    def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, Sequence[Read] | None]:
-        """Return the result, and the reads unless they are known to be in the footprint."""
+    def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, int]:
+        """Return the result, and the mask of the fields that were read."""
         predicate, system = self._predicate, self._system_of(states)
         if can_cache:
             runner = predicate.runner(system)
             key = system, runner.shares_values
             if key not in self._views:
-                self._views[key] = CachedViews(system, self._sides, linked=self._linked, shares=key[1])
+                self._views[key] = CachedViews(
+                    system, self._sides, predicate.footprint, linked=self._linked, shares=key[1]
+                )
             views = self._views[key]
+            views.used = LINKS if self._has_networks else 0
             try:
                 if runner.is_open:
                     result = runner.batch(
                         partial(predicate.evaluate_directly, self._binding, states, views, runner)
                     )
-                    return result, views.new_reads()
+                    return result, views.used
             except DetourError:
                 views.is_abandoned = True  # it may have changed a copy
             except NeedsAllFields:
                 self._can_cache = False
-        return predicate.evaluate(self._binding, states, Views(system, self._sides, linked=self._linked))
+        result, reads = predicate.evaluate(
+            self._binding, states, Views(system, self._sides, linked=self._linked)
+        )
+        bits = map(predicate.footprint.bit, fields_read(states, [*reads, *self._assigned]))
+        return result, reduce(or_, bits, LINKS if self._has_networks else 0)
 
-    def _extend(self, states: States, reads: Sequence[Read]) -> bool:
-        """Add some reads to the footprint. Return whether it has grown."""
-        networks = [(key, "messages") for key in NETWORKS if key in states]
-        fields = fields_read(states, [*reads, *networks, *self._assigned])
-        added = [(key, name) for key, name in fields if name not in self._footprint.get(key, ())]
-        for key, name in added:
+    def _extend(self, states: States, mask: int) -> None:
+        """Add some fields to the keys of the memo."""
+        self._mask |= mask
+        self._footprint = {key: ["messages"] for key in NETWORKS if key in states}
+        for key, name in self._predicate.footprint.reads(self._mask):
             self._footprint.setdefault(key, []).append(name)
-        if added:
-            self._memo.clear()
-            self._getters = [attrgetter(*names) for names in self._footprint.values()]
-            self._predicate.footprint.add(added)
-        return bool(added)
+        self._getters = [attrgetter(*names) for names in self._footprint.values()]
+        self._memo.clear()
 
 
 _has_aliases = attrgetter("has_aliases_")

@@ -2,37 +2,55 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Mapping, Sequence
+from operator import attrgetter
 from typing import Any
 
 from seatrial.core.encoding import format_value
 from seatrial.objects.process import WHOLE_OBJECT
 from seatrial.objects.state.scope import per_check
-from seatrial.objects.system import Read, value_of
+from seatrial.objects.system import Read, State, value_of
 
 UNSEEN = "<unseen>"
 """In place of an attribute: any field may have been read. Messages do not show it."""
 
 
+LINKS = 1
+"""The bit for the messages in flight."""
+
+
 class FieldFootprint:
-    """The fields that a property has read in any state; see `seatrial.core.property.Footprint`."""
+    """Numbers the fields that a property reads; see `seatrial.core.property.Footprint`."""
 
     def __init__(self) -> None:
-        self.size = 0
-        self._reads: set[Read] = set()
-        self._fields = defaultdict[Any, list[str]](list)
+        self.used = 0
+        self._bits: dict[Read, int] = {}
 
-    def add(self, reads: Sequence[Read]) -> None:
-        """Add some results of `fields_read`."""
-        for read in reads:
-            if read not in self._reads:
-                self._reads.add(read)
-                self._fields[read[0]].append(read[1])
-                self.size += 1
+    def bit(self, read: Read) -> int:
+        """Return the bit of a result of `fields_read`."""
+        return self._bits.setdefault(read, 2 << len(self._bits))
 
-    def __call__(self, local: Any, /) -> Hashable:
-        if getattr(local, "has_aliases_", True):  # or it is not the state of a process
-            return (local,)
-        return tuple([getattr(local, field) for field in self._fields[local.place_]]), None
+    def reads(self, mask: int) -> list[Read]:
+        """Return the fields of processes that are in a mask."""
+        return [read for read, bit in self._bits.items() if bit & mask]
+
+    def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]:
+        common = ("place_", "links_") if mask & LINKS else ("place_",)
+        fields = defaultdict[Any, list[str]](list)
+        for process, name in self.reads(mask):
+            fields[process].append(name)
+        getters = {process: attrgetter(*common, *names) for process, names in fields.items()}
+        default = attrgetter(*common)
+
+        def of_other(local: Any) -> Hashable:
+            """Project a state whose fields may refer to each other, or one that is not that of a process."""
+            return (local,) if isinstance(local, State) or mask & LINKS else type(local)
+
+        return [
+            of_other(local)
+            if getattr(local, "has_aliases_", True)
+            else getters.get(local.place_, default)(local)
+            for local in local_states
+        ]
 
 
 def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:

@@ -14,7 +14,7 @@ from seatrial.objects.guard.determinism import evaluate
 from seatrial.objects.guard.runner import Roots, Runner, runner_for
 from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.message import InFlight
-from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding, Fixed, Group
+from seatrial.objects.predicates.binding import MESSAGE, NETWORKS, Binding, Fixed, Group
 from seatrial.objects.predicates.footprint import FieldFootprint
 from seatrial.objects.predicates.inflight import are_intact, view_of
 from seatrial.objects.predicates.preflight import Preflight
@@ -30,10 +30,6 @@ States = Mapping[Any, Any]
 
 Result = tuple[bool, str]
 """Whether the function is satisfied, and its message, which may be empty."""
-
-
-NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
-"""The keys under which `States` may have a `MessageList`."""
 
 _SATISFIED = True, ""
 

@@ -16,6 +16,7 @@ from seatrial.objects.inspection.bytecode import layers
 from seatrial.objects.message import Call
 from seatrial.objects.predicates.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.predicates.checks import only_links_differ, state_check, step_check, transition_check
+from seatrial.objects.predicates.footprint import LINKS
 from seatrial.objects.predicates.inflight import MessageList, messages_of
 from seatrial.objects.predicates.predicate import Predicate, States, located
 from seatrial.objects.steps.actions import fairness_of
@@ -89,7 +90,8 @@ class PropertyDefinition:
         if bindings[0].has_messages:
             system.records_messages = True
             prop = _reading_messages(system, self._property(Shape.ALL, State, _goal(predicate, bindings)))
-            return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
+            skips = partial(_has_no_message, predicate) if MESSAGE in bindings[0].names else None
+            return [evolve(prop, skips=skips, footprint=predicate.footprint)]
         return [self._state_property(predicate, bindings)]
 
     def _bindings(
@@ -143,7 +145,9 @@ class PropertyDefinition:
 
         size = len(bindings[0].singles)
         if size == 2 and all(len(scope) == size for scope in checks):
-            return self._property(Shape.PAIR, State, check_some, _without_links)
+            return evolve(
+                self._property(Shape.PAIR, State, check_some, _without_links), footprint=predicate.footprint
+            )
         if size < 2 and all(len(scope) == size for scope in checks):
             return self._property(Shape.ONE, State, check_some)
         prop = self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
@@ -154,7 +158,7 @@ class PropertyDefinition:
     ) -> Iterator[LivenessProperty]:
         assert isinstance(self.when, TemporalOperator)
         for binding in bindings:
-            trigger = None
+            trigger, footprints = None, [goal.footprint]
             system.records_messages |= binding.has_messages
             if self.after is not None:
                 condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
@@ -162,6 +166,7 @@ class PropertyDefinition:
                 system.records_messages |= trigger_bindings[0].has_messages
                 subject = ", ".join(binding.processes) or "the messages in flight"
                 trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
+                footprints.append(condition.footprint)
             prop = LivenessProperty(
                 name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.processes]),
                 description=self.description,
@@ -172,6 +177,7 @@ class PropertyDefinition:
                 unmet_goal=_after_start(_goal(goal, [binding])),
                 trigger=trigger,
                 family=self.name,
+                footprints=tuple(footprints),
             )
             if system.mailbox:
                 unmet_goal, trigger = reading_mailbox(prop.unmet_goal), trigger and reading_mailbox(trigger)
@@ -208,6 +214,7 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
         if MESSAGES in names:
             variants = [{**variants[0], MESSAGES: messages_of(local_states)}]
         elif MESSAGE in names:
+            predicate.footprint.used |= LINKS  # even if there is no message to check
             messages = dict.fromkeys(messages_of(local_states).messages)
             variants = [{**variants[0], MESSAGE: MessageList((message,))} for message in messages]
         for states in variants:
@@ -228,7 +235,8 @@ def _after_start(goal: Goal) -> Goal:
     return with_shortcut(unmet, partial(unmet, describes=False))
 
 
-def _has_no_message(local_states: Sequence[State]) -> bool:
+def _has_no_message(predicate: Predicate, local_states: Sequence[State]) -> bool:
+    predicate.footprint.used |= LINKS
     return not any(state.links_ for state in local_states)
 
 

@@ -8,11 +8,11 @@ from types import FunctionType
 from typing import Any, Never
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.copying.cells import Cell, NoCellError
+from seatrial.objects.copying.cells import Cell, NoCellError, copy_of
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.predicates.footprint import UNSEEN
-from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_reader, set_role
+from seatrial.objects.predicates.footprint import UNSEEN, FieldFootprint
+from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
 from seatrial.objects.runtime.attempt import Attempt, current
 from seatrial.objects.state.identity import is_same
 from seatrial.objects.state.reads import clear_cached_properties, clear_default_entries
@@ -22,7 +22,9 @@ from seatrial.objects.state.values import Unset
 from seatrial.objects.system import Read, State, System, as_position, set_fields
 
 MAX_VIEWS = 1 << 12
-"""How many states of one process keep their copies, for each property."""
+"""How many values of one process keep their copies, for each property."""
+
+_ABSENT, _UNSET = object(), Unset.UNSET
 
 Side = Mapping[Hashable, str]
 """The names of processes that are seen at the same moment, by the key of their states."""
@@ -78,58 +80,56 @@ class NeedsAllFields(BaseException):
 
 
 class CachedViews(Views):
-    """Copies whose fields are loaded on first use, and are kept for later calls with the same states.
+    """Copies whose fields are loaded on first use. Mutable values are kept for later calls.
 
     `close` raises NeedsAllFields if the property did anything else with a process.
+
+    Attributes:
+        used: Gets the bit in `footprint` of each field that is read.
     """
 
-    def __init__(self, system: System, sides: Sequence[Side], *, linked: bool, shares: bool) -> None:
+    def __init__(
+        self, system: System, sides: Sequence[Side], footprint: FieldFootprint, *, linked: bool, shares: bool
+    ) -> None:
         super().__init__(system, sides, linked=linked)
         self._copiers = copiers_of(system, shares=shares)
         self.cells, self.named = self._copiers.cells, dict(system.references)
-        self.is_abandoned, self._reported = False, -1
-        self._generation, self._noted = self._copiers.generation, set[Read]()
-        self._slots = [_Slot(self, key, name) for side in sides for key, name in side.items()]
-        self._objects = {slot.key: slot.view for slot in self._slots}
+        self.footprint, self.used, self.is_abandoned = footprint, 0, False
+        self.states: Mapping[Any, State] = {}
+        self.loaded: list[_Fields] = []
+        """The processes of which the current call has read a field."""
+        self.mutable: list[tuple[Any, Cell]] = []
+        """Each value that the current call could change, with its cell."""
+        self._generation = self._copiers.generation
+        self._fields = [_Fields(self, key, name) for side in sides for key, name in side.items()]
+        self._as_loaded = [fields.loaded for fields in self._fields]
+        self._objects = {fields.key: fields.view for fields in self._fields}
         if linked:
             self.named |= {name: self._objects[key] for side in sides for key, name in side.items()}
 
     def open(self, states: Mapping[Any, State]) -> Mapping[Hashable, Any]:
         SCOPE.set(self.system.scope)
         self._copiers.trim()
-        self.cells.named = self.named
+        self.cells.named, self.states = self.named, states
         if self._generation != self._copiers.generation or self.is_abandoned:
             self._generation, self.is_abandoned = self._copiers.generation, False
-            for slot in self._slots:
-                slot.forget()
-        for slot in self._slots:
-            if states[slot.key] is not slot.fields.state:
-                slot.show(states[slot.key])
+            for fields in self._fields:
+                fields.forget()
+        for fields in self.loaded:
+            fields.clear()
+            fields.loaded.clear()
+        self.loaded, self.mutable = [], []
         return self._objects
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:  # noqa: ARG002  # the interface of `Views`
-        """Return the fields that were read in any call so far."""
-        self.cells.begin()
-        for slot in self._slots:
-            fields = slot.fields
-            if fields != fields.loaded or (
-                fields.mutable and not all(starmap(self._is_intact, fields.mutable))
-            ):
-                self.is_abandoned = True
+        """Return nothing, because `used` has the reads."""
+        self.is_abandoned |= self._fields != self._as_loaded
+        if self.mutable:
+            self.cells.begin()
+            self.is_abandoned |= not all(starmap(self._is_intact, self.mutable))
         if self.is_abandoned:
             raise NeedsAllFields
-        return self._reads
-
-    def new_reads(self) -> list[Read] | None:
-        """Return the fields that were read in any call so far, or None if that list was already returned."""
-        reported, self._reported = self._reported, len(self._reads)
-        return None if reported == self._reported else self._reads
-
-    def note(self, key: Hashable, name: str) -> None:
-        """Record that a field was read."""
-        if (key, name) not in self._noted:
-            self._noted.add((key, name))
-            self._reads.append((key, name))
+        return []
 
     def _is_intact(self, value: Any, cell: Cell) -> bool:
         try:
@@ -138,93 +138,86 @@ class CachedViews(Views):
             return False
 
 
-class _Slot:
-    """One argument of a property: an instance that shows one state after another."""
-
-    def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
-        system, self.views, self.key = views.system, views, key
-        self.view: Participant = object.__new__(type(system.participants[name]))
-        object.__setattr__(self.view, "name_", str(name))
-        self.names, self.wired = frozenset(system.start[name].names_), system.wired[name]
-        self.optional = system.optional[name]
-        self._by_state: dict[int, _Fields] = {}
-        self.forget()
-
-    def forget(self) -> None:
-        self._by_state.clear()
-        self.fields = _Fields(self, None)
-        set_role(self.view, VIEW, self.fields.__getitem__, self.abandon)
-
-    def abandon(self, *_: object) -> Never:
-        self.views.is_abandoned = True
-        raise NeedsAllFields
-
-    def show(self, state: State) -> None:
-        fields = self._by_state.get(id(state))
-        if fields is None:
-            if len(self._by_state) >= MAX_VIEWS:
-                self._by_state.clear()
-            fields = self._by_state[id(state)] = _Fields(self, state)
-        self.fields = fields
-        set_fields(self.view, fields)
-        set_reader(self.view, fields.__getitem__)
-
-    def read_other(self, name: str) -> Any:
-        """Read an attribute that is not a field."""
-        if name == "is_stopped":
-            self.views.note(self.key, name)
-            return self.fields.state.is_stopped_
-        if name in WHOLE_OBJECT:
-            self.abandon()
-        descriptor = class_attribute(type(self.view), name)
-        if isinstance(descriptor, cached_property):
-            return descriptor.func(self.view)  # caching would change the state
-        return object.__getattribute__(self.view, name)
-
-
 class _Fields(dict[str, Any]):
     """The instance dictionary of a view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
 
-    __slots__ = ("_slot", "loaded", "mutable", "state")
+    __slots__ = ("_bits", "_cached", "_copies", "_name", "_positions", "_views", "key", "loaded", "view")
 
-    def __init__(self, slot: _Slot, state: Any) -> None:
-        self._slot, self.state = slot, state
+    def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
+        system, self._views, self.key, self._name = views.system, views, key, name
+        self.view: Participant = object.__new__(type(system.participants[name]))
+        object.__setattr__(self.view, "name_", str(name))
+        self._bits = {field: views.footprint.bit((key, field)) for field in system.start[name].names_}
+        members = (item for base in type(self.view).__mro__ for item in vars(base).items())
+        self._cached = {name for name, member in members if isinstance(member, cached_property)}
         self.loaded: dict[str, Any] = {}
-        self.mutable: list[tuple[Any, Cell]] = []
-        """Each value that a property could change, with its cell."""
+        self._copies: dict[tuple[str, int], tuple[Any, Cell, Any]] = {}
+        """The copy, cell and snapshot of a value, by its field and the id of that snapshot."""
+        self._positions: dict[Any, Any] = {}
+        self.forget()
+
+    def forget(self) -> None:
+        self.clear()
+        self._copies.clear()
+        set_fields(self.view, self)
+        set_role(self.view, VIEW, self.__getitem__, self._abandon)
+
+    def _abandon(self, *_: object) -> Never:
+        self._views.is_abandoned = True
+        raise NeedsAllFields
 
     def __missing__(self, name: str) -> Any:
-        slot = self._slot
-        if name in slot.names:
-            slot.views.note(slot.key, name)
-            value = getattr(self.state, name)
-        elif name in slot.wired:
-            value = slot.wired[name]
+        views = self._views
+        if bit := self._bits.get(name):
+            views.used |= bit
+            value = getattr(views.states[self.key], name)
         else:
-            return slot.read_other(name)
-        if value is Unset.UNSET and name in slot.optional:
-            return slot.read_other(name)
-        if type(value) not in PLAIN:
-            value = self._copy(value)
-        elif name == "at":
-            value = as_position(type(slot.view), value)
+            value = views.system.wired[self._name].get(name, _ABSENT)
+        if type(value) in PLAIN:
+            if name == "at":
+                value = self._positions.get(value) or self._position(value)
+        elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
+            return self._read_other(name)
+        else:
+            value, cell, _ = self._copies.get((name, id(value))) or self._copy(name, value)
+            if cell.build:
+                views.mutable.append((value, cell))
+        if not self.loaded:
+            views.loaded.append(self)
         self[name] = self.loaded[name] = value
         return value
 
-    def _copy(self, snapshot: Any) -> Any:
-        """Return the value of a snapshot. Its constructors and hashes are not part of the property."""
-        hook, attempt, views = sys.getprofile(), current.attempt or Attempt(is_same), self._slot.views
+    def _position(self, at: Any) -> Any:
+        self._positions[at] = as_position(type(self.view), at)
+        return self._positions[at]
+
+    def _read_other(self, name: str) -> Any:
+        """Read an attribute that is not a field."""
+        if name == "is_stopped":
+            self._views.used |= self._views.footprint.bit((self.key, "is_stopped_"))
+            return self._views.states[self.key].is_stopped_
+        if name in WHOLE_OBJECT:
+            self._abandon()
+        if name in self._cached and isinstance(
+            descriptor := class_attribute(type(self.view), name), cached_property
+        ):
+            return descriptor.func(self.view)  # caching would change the state
+        return object.__getattribute__(self.view, name)
+
+    def _copy(self, name: str, snapshot: Any) -> tuple[Any, Cell, Any]:
+        """Copy the value of a snapshot. Its constructors and hashes are not part of the property."""
+        hook, attempt = sys.getprofile(), current.attempt or Attempt(is_same)
         was_running, attempt.is_running = attempt.is_running, False
         try:
             if type(hook) is FunctionType:
                 sys.setprofile(None)
-            cell = views.cells.of_snapshot(snapshot)
-            if cell.build is None:
-                return cell.value
-            self.mutable.append((value := cell.build(), cell))
-            return value  # noqa: TRY300  # the finally block applies to it
+            if len(self._copies) >= MAX_VIEWS:
+                self._copies.clear()
+            cell = self._views.cells.of_snapshot(snapshot)
+            entry = self._copies[name, id(snapshot)] = copy_of(cell), cell, snapshot
+            return entry  # noqa: TRY300  # the finally block applies to it
         except NoCellError:
-            self._slot.abandon()
+            self._abandon()
         finally:
             attempt.is_running = was_running
             if type(hook) is FunctionType:

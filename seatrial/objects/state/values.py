@@ -58,7 +58,9 @@ class At(str):
             return str.__eq__(self, other)
         if other in self.labels_:
             return other == self.text_
-        raise ModelError(f"no thread of that class is ever at {other!r} ({suggest_name(other, self.labels_)})")
+        raise ModelError(
+            f"no thread of that class is ever at {other!r} ({suggest_name(other, self.labels_)})"
+        )
 
     def __ne__(self, other: object) -> bool:
         return not self == other

@@ -6,13 +6,12 @@ what happened.
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from operator import is_
 from types import CoroutineType
 from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
-from seatrial.objects.copying.copier import Changes, Copier, Image, copiers_of
+from seatrial.objects.copying.copier import Changes, Image, copiers_of
 from seatrial.objects.copying.footprint import Fields, Footprint, Parts
 from seatrial.objects.guard.runner import ProvenRunner, Runner
 from seatrial.objects.message import Sent
@@ -56,6 +55,7 @@ class _Actor:
     def __init__(self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool]) -> None:
         self.stepper, self.fields, self._is_lazy = stepper, fields, is_lazy
         self.copiers = [own.copier for own in fields]
+        self._images, self._shared = self.copiers[0].images, [*enumerate(self.copiers)][1:]
         self.calls: dict[int, _Call] = {}
         """By the id of the event, which an invocation keeps alive. That is quicker than its hash."""
 
@@ -68,21 +68,22 @@ class _Actor:
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:
         """Return the image of each state, and all their parts in a row."""
-        images, parts = [], ()
-        for copier, state in zip(self.copiers, states):  # noqa: B905  # a keyword is slow
-            images.append(image := copier.images.get(id(state)) or copier.image(state))
+        image = self._images.get(id(states[0])) or self.copiers[0].image(states[0])
+        images, parts = [image], image[1]
+        for index, copier in self._shared:
+            images.append(image := copier.images.get(id(states[index])) or copier.image(states[index]))
             parts += image[1]
         return images, parts
 
     def effect(self, states: StepStates, images: list[Image], delta: _Delta) -> StepEffect:
         changes, sends = delta
-        if len(states) == 1:
-            state = self.copiers[0].successor(images[0], changes[0]) if changes[0] else states[0]
-            return StepEffect((state,), sends, state is states[0] and not sends)
-        after: StepStates = ()
-        for copier, image, own in zip(self.copiers, images, changes):  # noqa: B905  # as above
-            after += (copier.successor(image, own) if own else image[0],)
-        return StepEffect(after, sends, not sends and all(map(is_, after, states)))
+        state = self.copiers[0].successor(images[0], changes[0]) if changes[0] else states[0]
+        after: StepStates = (state,)
+        is_idle = state is states[0] and not sends
+        for index, copier in self._shared:
+            state = copier.successor(images[index], changes[index]) if changes[index] else states[index]
+            after, is_idle = (*after, state), is_idle and state is states[index]
+        return StepEffect(after, sends, is_idle)
 
 
 class DirectPath:
@@ -174,7 +175,7 @@ class DirectPath:
         except _UNUSUAL:
             raise DetourError from None
 
-    def _memoize(  # noqa: PLR0917  # private, and keywords are slower
+    def _memoize(  # private, and keywords are slower
         self, actor: _Actor, images: list[Image], parts: Parts, call: _Call, choices: Choices
     ) -> _Run:
         """Run a step with some choices and the first option of all others, in every order of its sets."""
@@ -197,14 +198,19 @@ class DirectPath:
         call[1].memo[call[1].key(parts, choices)] = run
         return run
 
-    def _run(  # noqa: PLR0917  # as above
+    def _run(  # as above
         self, actor: _Actor, images: list[Image], call: _Call, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Choices]]:
         """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
         (invocation, footprint), step, runner = call, self._step, self.runner
         for (fields, selection, reader), image in zip(footprint.members, images):  # noqa: B905  # as above
             fields.clear()
-            fields.footprint, fields.selection, fields.parts, fields.split = footprint, selection, image[1], {}
+            fields.footprint, fields.selection, fields.parts, fields.split = (
+                footprint,
+                selection,
+                image[1],
+                {},
+            )
             fields.copier.fill(fields, image[1], selection)
             process = fields.copier.process
             set_fields(process, fields)

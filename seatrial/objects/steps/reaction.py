@@ -91,10 +91,15 @@ class Reactions:
         outcomes: list[Any] = []
 
         def run(results: _Results) -> None:
+            react, step, append = self._react, self._step, outcomes.append
             for process, local, event in queries:
                 try:
-                    is_known = isinstance(local, State) and type(event) in _EVENTS
-                    outcomes.append(self._react(process, local, event, results) if is_known else UNDECIDED)
+                    if not isinstance(local, State) or (kind := type(event)) not in _EVENTS:
+                        append(UNDECIDED)
+                    elif kind is Do or (kind is Chosen and type(event.event) is Do):
+                        append(step((local,), event, results))
+                    else:
+                        append(react(process, local, event, results))
                 except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
                     outcomes.append(UNDECIDED)
 
@@ -127,8 +132,6 @@ class Reactions:
 
     def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
         system, kind = self._system, type(event)
-        if kind is Do:
-            return self._step((local,), event, results)
         if kind is Offer:
             seen = (*event.seen, local)
             if len(seen) > len(system.shared_objects[seen[0].place_]):
@@ -143,7 +146,7 @@ class Reactions:
             return self._step((local, *event.seen), event.event, results)
         if kind is Dequeue:
             return _relinked(local, dequeue(local.links_, event, ordered=system.ordered))
-        if type(without_choices(event)) is Drop:
+        if (kind is Drop or kind is Chosen) and type(without_choices(event)) is Drop:
             return self._drop(local, event)
         if process == system.environment:
             return system.budgets.react(local, event)
@@ -215,7 +218,9 @@ class Reactions:
             self._kept_size += len(results)
         return results
 
-    def _branch(self, states: StepStates, event: Event, results: Mapping[Choices, Result], owner: int) -> Outcome | None:
+    def _branch(
+        self, states: StepStates, event: Event, results: Mapping[Choices, Result], owner: int
+    ) -> Outcome | None:
         """Return the branches of a step that calls `choose`."""
         process, keeps_idle = states[0].place_, type(event) is not Do
         branches = [

@@ -126,7 +126,10 @@ class _Starts:
         calls: Sequence[tuple[ProcessId, str]],
     ) -> None:
         self._compiled, self._system, self._reactions = compiled, system, reactions
-        self._calls = [(name, [*map(partial(_call_of, method), choices_of(system, name, method))]) for name, method in calls]
+        self._calls = [
+            (name, [*map(partial(_call_of, method), choices_of(system, name, method))])
+            for name, method in calls
+        ]
         parts = ((compiled.processes[0], Start()),)
         self.action = Action(KIND, parts, description="the system starts", fair=True, starts=True)
         self._format = lru_cache(1 << 12, typed=True)(format_value)

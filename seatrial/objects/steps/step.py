@@ -243,7 +243,7 @@ class Stepper:
 
 
 def branches_after(choices: Choices, options: Iterable[Choices]) -> tuple[Choices, list[Choices]]:
-    """Return all choices of a run that met some more options, and the starts of the other runs, last first."""
+    """Return all choices of a run that met more options, and the starts of the other runs, last first."""
     others = []
     for alternatives in options:
         others += [(*choices, option) for option in alternatives[:0:-1]]

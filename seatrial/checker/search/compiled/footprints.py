@@ -1,53 +1,109 @@
-"""Skip combinations of local states that differ from a checked one only in what no property has read."""
+"""Skip the arguments of a property that differ from an earlier one only in what the property did not read."""
 
 from collections.abc import Callable, Hashable, Sequence
+from itertools import repeat
+from operator import attrgetter, or_
 
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, GrowableArray
 from seatrial.core.process import Local
-from seatrial.core.property import Property
+from seatrial.core.property import Footprint
 
 BATCH = 1 << 12
-"""How many combinations get a signature at once. The signatures are void when a footprint grows."""
+"""How many rows get their signatures at once."""
+
+MAX_PATTERNS = 8
+"""Every row is looked up in each pattern, so beyond this many, a new one is merged with others."""
+
+_UNKNOWN = -1
+
+Masks = tuple[int, ...]
+"""What one evaluation has read: `Footprint.used` for each property."""
 
 
-class FootprintFilter:
-    """Filters the arguments of global properties, which all have a footprint. `local_states` may grow."""
+class _Pattern:
+    """The results of the evaluations that read at most some parts of their local states."""
 
-    def __init__(self, properties: Sequence[Property], local_states: Sequence[Local]) -> None:
-        self._footprints = [prop.footprint for prop in properties if prop.footprint is not None]
-        self._locals = local_states
-        self._reset()
-
-    def _reset(self) -> None:
-        self._size = self._current_size()
+    def __init__(self, masks: Masks, footprints: Sequence[Footprint], local_states: Sequence[Local]) -> None:
+        self._reads, self._locals = [*zip(footprints, masks, strict=True)], local_states
         self._class_ids: dict[Hashable, int] = {}
-        self._classes = GrowableArray(np.int32)
-        self._satisfied: set[bytes] = set()
+        self._classes = GrowableArray(np.int32, fill=-1)
+        self.results: dict[bytes, bool] = {}
+        self.hits = 0
 
-    def _current_size(self) -> int:
-        return sum([footprint.size for footprint in self._footprints])
-
-    def _signatures(self, rows: Array) -> list[bytes]:
-        """Return a value for each row of local state ids, which is equal if the footprints are."""
-        for local in self._locals[self._classes.size :]:
-            key = tuple([footprint(local) for footprint in self._footprints])
-            self._classes.append(self._class_ids.setdefault(key, len(self._class_ids)))
-        classes = np.ascontiguousarray(self._classes.array[rows])
-        signatures: list[bytes] = classes.view(f"V{classes.strides[0]}").ravel().tolist()
+    def signatures(self, rows: Array) -> list[bytes]:
+        """Return a value for each row of local state ids, which is equal if those parts are."""
+        self._classes.resize(len(self._locals))
+        classes, ids = self._classes.array, self._class_ids
+        new = [*dict.fromkeys(rows[classes[rows] < 0].tolist())]
+        local_states = [*map(self._locals.__getitem__, new)]
+        keys = zip(*[footprint.project(local_states, mask) for footprint, mask in self._reads], strict=True)
+        classes[new] = [ids.setdefault(key, len(ids)) for key in keys]
+        found = np.ascontiguousarray(classes[rows])
+        signatures: list[bytes] = found.view(f"V{found.itemsize * found.shape[1]}").ravel().tolist()
         return signatures
 
-    def check(self, rows: Array, is_violation: Callable[[int], bool]) -> None:
-        """Call `is_violation` with the index of each row, in order, unless its result must be False."""
-        begin = 0
-        while begin < len(rows):
-            if self._current_size() != self._size:
-                self._reset()
-            for signature in self._signatures(rows[begin : begin + BATCH]):
-                begin += 1
-                if signature not in self._satisfied:
-                    if not is_violation(begin - 1):
-                        self._satisfied.add(signature)
-                    if self._current_size() != self._size:
-                        break
+
+class FootprintMemo:
+    """Memoizes a function of rows of local state ids, which calls only properties with these footprints.
+
+    Args:
+        footprints: Those of the properties.
+        local_states: The local states by id. The sequence may grow.
+        repeats_true: Whether to call the function for every row that makes it true, as for a violation.
+    """
+
+    def __init__(
+        self, footprints: Sequence[Footprint], local_states: Sequence[Local], *, repeats_true: bool
+    ) -> None:
+        self._footprints, self._locals, self._repeats_true = footprints, local_states, repeats_true
+        self._patterns: dict[Masks, _Pattern] = {}
+        self._covering: dict[Masks, _Pattern] = {}
+
+    def results(self, rows: Array, function: Callable[[int], bool]) -> Array:
+        """Return ``function(index)`` for each row. The calls that are needed are made in order."""
+        results = np.full(len(rows), _UNKNOWN, np.int8)
+        for begin in range(0, len(rows), BATCH):
+            indexes = np.arange(begin, min(begin + BATCH, len(rows)))
+            for pattern in sorted(self._patterns.values(), key=attrgetter("hits"), reverse=True):
+                found = map(pattern.results.get, pattern.signatures(rows[indexes]), repeat(_UNKNOWN))
+                results[indexes] = np.fromiter(found, np.int8, len(indexes))
+                before, indexes = len(indexes), indexes[results[indexes] == _UNKNOWN]
+                pattern.hits += before - len(indexes)
+            results[indexes] = self._evaluate(rows[indexes], indexes.tolist(), function)
+        return results.astype(bool)
+
+    def _evaluate(self, rows: Array, indexes: list[int], function: Callable[[int], bool]) -> list[bool]:
+        """Find the results of rows that match no earlier batch, but may match each other."""
+        results, signatures = [], dict[_Pattern, list[bytes]]()
+        for row, index in enumerate(indexes):
+            for pattern, column in signatures.items():
+                if (result := pattern.results.get(column[row])) is not None:
+                    break
+            else:
+                result, pattern = self._call(function, index)
+                if pattern not in signatures:
+                    signatures[pattern] = pattern.signatures(rows)
+                if not (result and self._repeats_true):
+                    pattern.results[signatures[pattern][row]] = result
+            results.append(result)
+        return results
+
+    def _call(self, function: Callable[[int], bool], index: int) -> tuple[bool, _Pattern]:
+        for footprint in self._footprints:
+            footprint.used = 0
+        result = function(index)
+        masks = tuple([footprint.used for footprint in self._footprints])
+        return result, self._covering.get(masks) or self._cover(masks)
+
+    def _cover(self, masks: Masks) -> _Pattern:
+        """Return a pattern that includes some reads."""
+        wider = masks
+        if len(self._patterns) >= MAX_PATTERNS:
+            for known in self._patterns:
+                wider = tuple(map(or_, wider, known))
+        if wider not in self._patterns:
+            self._patterns[wider] = _Pattern(wider, self._footprints, self._locals)
+        self._covering[masks] = self._patterns[wider]
+        return self._patterns[wider]

@@ -11,6 +11,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap
+from seatrial.checker.search.compiled.footprints import FootprintMemo
 from seatrial.checker.search.compiled.kernels.expand import PRUNED
 from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.search import Exploration
@@ -86,6 +87,17 @@ def _blocks(search: Exploration) -> Iterator[tuple[int, Array]]:
 def _evaluate_goal(search: Exploration, prop: LivenessProperty, goal: Goal) -> Array:
     """Return a mask of the states that satisfy a goal, evaluating it once per combination of projections."""
     processes = len(search.system.processes)
+    if prop.footprints:
+        local_states = search.tables.locals
+        memo = FootprintMemo(prop.footprints, local_states, repeats_true=False)
+
+        def holds(rows: Array, index: int) -> bool:
+            return (
+                goal(goal_argument(prop, tuple(map(local_states.__getitem__, rows[index].tolist())))) is None
+            )
+
+        blocks = (rows[:, :processes] for _, rows in _blocks(search))
+        return np.concatenate([memo.results(rows, partial(holds, rows)) for rows in blocks])
     projections = [goal_argument(prop, (local,)) for local in search.tables.locals]
     distinct = [(), *dict.fromkeys(filter(None, projections))]
     ids = {projection: index for index, projection in enumerate(distinct)}

@@ -14,13 +14,14 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys, unpack_key
-from seatrial.checker.search.compiled.footprints import FootprintFilter
+from seatrial.checker.search.compiled.footprints import FootprintMemo
 from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Local, ProcessId
+from seatrial.core.property import Property
 from seatrial.core.system import GlobalState
 
 if TYPE_CHECKING:
@@ -43,11 +44,8 @@ class PropertyMonitor:
         self._tables = tables
         self._inspector = inspector
         self._known_pairs, self._known_combinations, self._known_steps = set[int](), set[int](), set[int]()
-        self._filters = {
-            view: FootprintFilter(properties, tables.locals)
-            for view, properties in enumerate(tables.views)
-            if len(tables.renamings) == 1 and all(prop.footprint for prop in properties)
-        }
+        self._view_memos = [self._memo(properties, tables.locals) for properties in tables.views]
+        self._pair_memo = self._memo([prop for group in tables.pairs for prop in group], tables.projections)
         self.witnesses: dict[str, str] = {}
         self.violated: set[str] = set()
         self.bad_locals: set[int] = set()
@@ -57,6 +55,12 @@ class PropertyMonitor:
         self.bad_steps: set[tuple[int, int]] = set()
         self.journal: array[int] | None = None
         """If set, receives the kind and the ids of each argument that the properties are evaluated on."""
+
+    def _memo(self, properties: Sequence[Property], local_states: Sequence[Local]) -> FootprintMemo | None:
+        footprints = [prop.footprint for prop in properties if prop.footprint]
+        if not properties or len(footprints) < len(properties) or len(self._tables.renamings) > 1:
+            return None
+        return FootprintMemo(footprints, local_states, repeats_true=True)
 
     @property
     def combinations(self) -> int:
@@ -86,8 +90,7 @@ class PropertyMonitor:
         """Check every argument that the kernels have reported since the last call."""
         self._check_flagged()
         for worker in workers:
-            for key in add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs):
-                self._check_pair(*unpack_key(key))
+            self._check_pairs([*add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs)])
         for worker in workers:
             keys, rows = worker.combinations.drain()
             for view in range(len(self._tables.views)):
@@ -152,18 +155,31 @@ class PropertyMonitor:
         if self._violates(self._inspector.of_message, self._tables.messages[value_id]):
             self.bad_messages.add(value_id)
 
-    def _check_pair(self, a: int, b: int) -> None:
+    def _check_pairs(self, keys: Sequence[int]) -> None:
+        if self._pair_memo and self.journal is None:  # after a resume, the properties may read more
+            rows = np.column_stack(np.divmod(np.array(keys, np.int64) - 1, 1 << 32))
+            self._pair_memo.results(rows, lambda index: self._check_pair(*unpack_key(keys[index])))
+        else:
+            for key in keys:
+                self._check_pair(*unpack_key(key))
+
+    def _check_pair(self, a: int, b: int) -> bool:
         self._record(PAIR, a, b)
-        if self._violates(self._inspector.of_pair, self._tables.projections[a], self._tables.projections[b]):
+        # The memo must see what the properties read, which a cached result would hide.
+        evaluate = self._inspector.evaluate_pair if self._pair_memo else self._inspector.of_pair
+        if self._violates(evaluate, self._tables.projections[a], self._tables.projections[b]):
             self.bad_pairs.add(_key(a, b))
+        return _key(a, b) in self.bad_pairs
 
     def _check_combinations(self, keys: Sequence[int], view: int, rows: Array) -> None:
         def is_violation(index: int) -> bool:
+            # The memo needs the reads of the properties, even if another worker has reported this row.
+            self._known_combinations.discard(keys[index])
             self._check_combination(keys[index], view, rows[index].tolist())
             return (view, keys[index]) in self.bad_combinations
 
-        if view in self._filters and self.journal is None:  # after a resume, the properties may read more
-            self._filters[view].check(rows, is_violation)
+        if (memo := self._view_memos[view]) and self.journal is None:  # as for pairs
+            memo.results(rows, is_violation)
             self._known_combinations.update(keys)
         else:
             for key, local_ids in zip(keys, rows.tolist(), strict=True):

@@ -93,10 +93,7 @@ class Tables:
         *,
         reorders: bool = False,
     ) -> None:
-        # A wrapper of `react` has no batches, and may not know the events of the other order.
-        reorders = reorders and len(renamings) == 1 and batches_of(system.react) is not None
-        is_in_bounds = reorders and not any(exceeded(system.bounds, local) for local in system.initial_locals)
-        self._reorder = system.reorder if is_in_bounds else None
+        self._reorder = system.reorder if reorders and len(renamings) == 1 and _can_reorder(system) else None
         self.system, self._evaluator = system, ForkingEvaluator(workers)
         self.renamings = renamings
         self.locals: list[Local] = []
@@ -105,12 +102,11 @@ class Tables:
         self.projections: list[Local] = []
         """A representative local state for each projection that the pairwise properties read."""
         self.bound_bits = {"in-flight": IN_FLIGHT_BIT, "copies": COPIES_BIT}
-        self._last_renaming = 0
-        self.max_parts = 1
+        self._last_renaming, self.max_parts = 0, 1
         properties = tuple(properties)
         self.views = _group_by_projection(prop for prop in properties if prop.shape is Shape.ALL)
         """The global properties (over all processes), grouped by the projection that they read."""
-        self._pairs = _group_by_projection(prop for prop in properties if prop.shape is Shape.PAIR)
+        self.pairs = _group_by_projection(prop for prop in properties if prop.shape is Shape.PAIR)
         self._steps = tuple(prop.of for prop in properties if prop.shape is Shape.STEP)
         self._process_indices = {
             process: process_index for process_index, process in enumerate(system.processes)
@@ -420,7 +416,7 @@ class Tables:
         arrays = self._arrays
         arrays["local_hashes"].append(hashes)
         arrays["steps_watched"].append(isinstance(local, self._steps))
-        arrays["projections"].append(self._intern_projection(local) if self._pairs else -1)
+        arrays["projections"].append(self._intern_projection(local) if self.pairs else -1)
         arrays["views"].append([self._hash(process, *self._project(group[0], local)) for group in self.views])
         arrays["action_masks"].append(self._initial_masks[process_index])
         return local_id
@@ -439,7 +435,7 @@ class Tables:
 
     def _intern_projection(self, local: Local) -> int:
         """Return the id of a local state's projection, or -1 if no pairwise property applies to it."""
-        projection = tuple([self._project(group[0], local) for group in self._pairs])
+        projection = tuple([self._project(group[0], local) for group in self.pairs])
         if not any(projection):
             return -1
         projection_id = self._projection_ids.setdefault(projection, len(self.projections))
@@ -609,6 +605,12 @@ class Tables:
             | COPIES_BIT * bool(network.bag and network.copies),
             **arrays,
         )
+
+
+def _can_reorder(system: System) -> bool:
+    if batches_of(system.react) is None:  # it is a wrapper, which may not know the events of the other order
+        return False
+    return not any(exceeded(system.bounds, local) for local in system.initial_locals)
 
 
 def _priority(kind: ActionKind) -> int:

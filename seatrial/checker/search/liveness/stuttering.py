@@ -35,7 +35,7 @@ def with_stuttering(graph: Graph, prop: LivenessProperty) -> Graph:
 
 def _states(graph: Graph, prop: LivenessProperty, stutter: Stutter) -> Array:
     """Return the states in which stuttering is possible."""
-    view = evolve(prop, of=object, projection=stutter.projection)
+    view = evolve(prop, of=object, projection=stutter.projection, footprints=())
     is_possible = graph.evaluate(
         view, lambda projection: None if stutter.is_possible(projection) else "every choice has an effect"
     )

@@ -1,0 +1,256 @@
+"""Steps are memoized by the items that they use, and properties by the fields that they read."""
+
+import sys
+from copy import deepcopy
+
+import pytest
+from outcomes import counts, search, steps
+
+from seatrial import InFlight, Process, Shared, System, UnorderedDict, choose, may, remote, require
+from seatrial.checker.search.engines import COMPILED
+from seatrial.objects.copying.items import Items
+from seatrial.objects.guard.runner import ProvenRunner
+from seatrial.objects.inspection.instructions import CONTAINS, SUBSCRIPT, use_of_attribute
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+
+class Spy:
+    """Records the use of each load of ``x``."""
+
+    def __init__(self):
+        self.uses, self.inner, self.key = [], self, 0
+
+    def __getattr__(self, name):
+        self.uses.append(use_of_attribute(sys._getframe(1), name))
+        return [0, 0]
+
+
+@pytest.mark.parametrize(
+    ("statement", "expected"),
+    [
+        ("s.x[0]", [SUBSCRIPT]),
+        ("s.x[i] = 1", [SUBSCRIPT]),
+        ("s.x[i - 1] += 1", [SUBSCRIPT]),
+        ("del s.x[s.key]", [SUBSCRIPT]),
+        ("s.x[len(s.x) - 1]", [SUBSCRIPT, "len"]),
+        ("s.x[int('0'.strip())]", [SUBSCRIPT]),
+        ("0 in s.x", [CONTAINS]),
+        ("sum(s.inner.x)", ["sum"]),
+        ("y = s.x", [""]),
+        ("(y := s.x)[0]", [""]),
+        ("s.x[(y := 0)]", [""]),
+        ("s.x[0 if i else 1]", [""]),
+        ("(s.x + [1])[0]", [""]),
+        ("(s.x, 1)[0]", [""]),
+        ("(s.x or i)[0]", [""]),
+        ("[s.x][0]", [""]),
+        ("s.x.copy()[0]", [""]),
+        ("s.x in [1]", [""]),
+        ("0 in s.x in [1]", [""]),
+        ("max(s.x, [1])[0]", [""]),
+        ("max([1], s.x)", [""]),
+        ("[].append(s.x)", [""]),
+        ("(len if i else sum)(s.x)", [""]),
+        ("len(s.x if i else s.x)", [""]),
+        ("'{0.x}'.format(s)[0]", [""]),
+        ("s.key, s.x[0], s.x", [SUBSCRIPT, ""]),
+    ],
+)
+def test_use_of_an_attribute(statement, expected):
+    namespace, spy = {}, Spy()
+    exec(f"def function(s, i):\n    {statement}", namespace)  # noqa: S102
+    namespace["function"](spy, 0)
+    assert expected == spy.uses
+
+
+def reachable(initial, actions):
+    """Count the states and transitions of plain functions on a plain object."""
+    seen, pending, transitions = {repr(vars(initial))}, [initial], 0
+    while pending:
+        before = pending.pop()
+        for action, index in ((action, index) for action in actions for index in (0, 1)):
+            after = deepcopy(before)
+            action(after, index)
+            transitions += repr(vars(after)) != repr(vars(before))
+            if repr(vars(after)) not in seen:
+                seen.add(repr(vars(after)))
+                pending.append(after)
+    return len(seen), transitions
+
+
+STATEMENTS = [
+    "s.x[i][0] = s.x[i - 1][0]",
+    "s.x[i] = [s.x[-1][0]]",
+    "s.x[0], s.x[1] = s.x[1], s.x[0]",
+    "s.x[s.x[i][0]][0] = 2 - i",
+    "s.x[i][0] += s.x[i][0] < 1; s.x.reverse()",
+    "row = s.x[i]; s.x.reverse(); row[0] = 0",
+    "row = s.x[i]; s.x = [[0], row, [1]]; row[0] = 2",
+    "s.x[s.x.reverse() or 0][0] = i",
+    "s.x[True][0] = i",
+    "s.x[i][0] = True if s.x[i][0] else 0",
+    "s.x[:1] = [[i]]",
+    "s.x[0][0] = len(s.x) % 3; s.x[2:] = [[0]] * (len(s.x) < 3) + [[1]]",
+    "s.x[0][0] = int([1] in s.x)",
+    "s.d[i] = s.x[i][0]",
+    "s.d[bool(i)] = len(s.d)",
+    "s.x[0][0] = s.d[i] if i in s.d else 2",
+    "s.d[i] = 0; del s.d[i]; s.d[1 - i] = 1",
+    "s.d = {1: 0, 0: 1} if i else {0: 1, 1: 0}; s.d[i] = s.x[0][0]",
+    "try:\n        s.x[0][0] = s.d[i]\n    except KeyError as error:\n        s.x[0][0] = error.args[0]; s.d[i] = 2",
+]
+
+
+@pytest.mark.parametrize("statement", STATEMENTS)
+def test_counts_equal_those_of_plain_python(statement, monkeypatch):
+    subscripts, read = [], Items.__getitem__
+    monkeypatch.setattr(Items, "__getitem__", lambda *args: subscripts.append(1) or read(*args))
+    namespace = {"__name__": __name__}
+    source = f"def act(s, i):\n    {statement}\ndef count(s, i):\n    s.x[i][0] = (s.x[i][0] + 1) % 3"
+    exec(compile(source, __file__, "exec"), namespace)  # noqa: S102
+    act, count = namespace["act"], namespace["count"]
+
+    class Plain:
+        def __init__(self):
+            self.x, self.d = [[0], [1], [2]], {0: 0}
+
+    class Table(Process, Plain):
+        @may
+        def first(self, index: bool):
+            act(self, int(index))
+
+        @may
+        def second(self, index: bool):
+            count(self, int(index))
+
+    assert reachable(Plain(), [act, count]) == counts(search(lambda: System(table=Table())))
+    assert subscripts
+
+
+def test_an_item_that_is_stored_twice_stays_an_alias():
+    class Rows(Process):
+        rows = [[0], [0]]
+
+        @may
+        def link(self):
+            self.rows[1] = self.rows[0]
+
+        @may
+        def write(self):
+            self.rows[0][0] = 1
+
+    report = search(lambda: System(rows=Rows()), always=lambda rows: rows.rows[1] == [0])
+    assert len(steps(report)) == 2
+
+
+def test_a_shadowed_builtin_gets_the_real_field():
+    namespace = {"__name__": __name__, "len": lambda values: values[1]}
+    exec(compile("def size(s):\n    return len(s.x)", __file__, "exec"), namespace)  # noqa: S102
+    size = namespace["size"]
+
+    class Sized(Process):
+        x = [0, 0]
+        seen = 0
+
+        @may
+        def write(self):
+            self.x[1] = 7
+
+        @may
+        def read(self):
+            self.seen = size(self)
+
+    assert len(steps(search(lambda: System(sized=Sized()), always=lambda sized: sized.seen != 7))) == 2
+
+
+class Memory(Shared):
+    cells: dict
+
+
+class Writer(Process):
+    memory: Memory
+
+    @may
+    def write(self):
+        self.memory.cells[choose(self.memory.cells)] = choose([0, 1, 2])
+
+
+@pytest.mark.parametrize("kind", [dict, UnorderedDict])
+def test_a_step_runs_once_for_each_value_of_the_item_that_it_uses(kind, monkeypatch):
+    calls, run = [], ProvenRunner.run
+    monkeypatch.setattr(ProvenRunner, "run", lambda *args: calls.append(1) or run(*args))
+    report = search(
+        lambda: System(
+            memory=Memory(kind.fromkeys("abcde", 0) if kind is dict else kind(dict.fromkeys("abcde", 0))),
+            writer=Writer(),
+        ),
+        engines=[COMPILED],
+    )
+    assert (3**5, 3**5 * 5 * 2) == counts(report)
+    assert 0 < len(calls) <= 5 * 3 * 3
+
+
+class Bit(Process):
+    value = 0
+    noise = 0
+
+    @may
+    def flip(self):
+        self.value = 1 - self.value
+
+    @may
+    def hum(self):
+        self.noise = 1 - self.noise
+
+
+def bits():
+    return System(bits=[Bit() for _ in range(6)])
+
+
+def test_a_property_with_many_patterns_of_reads_misses_nothing():
+    def is_quiet(bits):
+        """It reads another set of fields for each combination of values."""
+        return [bit.noise for bit in bits if bit.value] != [1, 0, 1, 1]
+
+    assert len(steps(search(bits, always=is_quiet))) == 7
+
+
+def test_a_pair_that_was_checked_in_the_initial_state_hides_no_other():
+    def differ(first: Bit, second: Bit):
+        return not (first.value and second.noise)
+
+    assert len(steps(search(bits, always=differ))) == 2
+
+
+def test_a_state_without_messages_hides_none_with_one():
+    class Echo(Process):
+        sent = False
+
+        @may
+        def start(self):
+            require(not self.sent)
+            self.sent = True
+            remote(self).ping(1)
+
+        def ping(self, number):
+            remote(self).ping(min(number + 1, 3))
+
+    def is_small(echo, message: InFlight):
+        return message.arguments["number"] < 3 or not echo.sent
+
+    assert len(steps(search(lambda: System(echo=Echo()), always=is_small))) == 3
+
+
+def test_a_shared_object_that_starts_beyond_its_limit_prunes_alike_in_both_engines():
+    class Count(Shared):
+        n = 3
+
+    class Reset(Process):
+        count: Count
+
+        @may
+        def reset(self):
+            self.count.n = 0
+
+    assert (1, 0) == counts(search(lambda: System(count=Count(), reset=Reset(), limits={"count.n": 1})))
