@@ -1,5 +1,7 @@
 """Steps are memoized by the items that they use, and properties by the fields that they read."""
 
+# ruff: noqa: FBT001, RUF012  # an action may take a boolean, and a list as a default is safe in a process
+
 import sys
 from copy import deepcopy
 
@@ -98,7 +100,7 @@ STATEMENTS = [
     "s.x[0][0] = s.d[i] if i in s.d else 2",
     "s.d[i] = 0; del s.d[i]; s.d[1 - i] = 1",
     "s.d = {1: 0, 0: 1} if i else {0: 1, 1: 0}; s.d[i] = s.x[0][0]",
-    "try:\n        s.x[0][0] = s.d[i]\n    except KeyError as error:\n        s.x[0][0] = error.args[0]; s.d[i] = 2",
+    "try: s.x[0][0] = s.d[i]\n    except KeyError as error: s.x[0][0] = error.args[0]; s.d[i] = 2",
 ]
 
 

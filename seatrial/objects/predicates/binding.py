@@ -128,7 +128,9 @@ def _getter(argument: Argument) -> Callable[[Mapping[Any, Any]], Any]:
         return _collector(argument.container, argument.names)
     if isinstance(argument, WholeSystem):
         side = argument.side
-        getters = {IN_FLIGHT: lambda objects: [*objects[side, MESSAGES]]} if argument.has_messages else {}
+        getters: dict[str, Callable[[Any], Any]] = {}
+        if argument.has_messages:
+            getters[IN_FLIGHT] = lambda objects: [*objects[side, MESSAGES]]
         for group, names in argument.groups.items():
             is_single = isinstance(names, str)
             getters[group] = (

@@ -41,7 +41,7 @@ class FieldFootprint:
         getters = {process: attrgetter(*common, *names) for process, names in fields.items()}
         default = attrgetter(*common)
 
-        def of_other(local: Any) -> Hashable:
+        def of_other(local: Any) -> Any:
             """Project a state whose fields may refer to each other, or one that is not that of a process."""
             return (local,) if isinstance(local, State) or mask & LINKS else type(local)
 

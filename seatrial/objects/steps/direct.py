@@ -98,7 +98,9 @@ class DirectPath:
         fields = {name: Fields(copier, can_split=can_split) for name, copier in self._copiers.of.items()}
         is_lazy = {name: system.has_plain_fields(name) for name in fields}
         self._actors = {
-            name: _Actor(stepper, *([table[other] for other in stepper.names] for table in (fields, is_lazy)))
+            name: _Actor(
+                stepper, [*map(fields.__getitem__, stepper.names)], [*map(is_lazy.__getitem__, stepper.names)]
+            )
             for name, stepper in steppers.items()
         }
         self._active: _Actor | None = None

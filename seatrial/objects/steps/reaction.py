@@ -163,7 +163,7 @@ class Reactions:
         if path := self._direct_path():
             walk = path.explore(states, event, [()])
             with suppress(DetourError):
-                while chunk := path.batch(partial(list, islice(walk, size))):
+                while chunk := path.batch(partial(list[Any], islice(walk, size))):
                     yield from chunk
                     done, size = done + len(chunk), min(2 * size, MAX_STREAMED)
                 return
