@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from attrs import evolve
 
-from seatrial.audit.analysis.outcomes import Range
+from seatrial.audit.analysis.outcomes import Range, Run
 from seatrial.audit.analysis.solve import Solution
 from seatrial.audit.answers import Answer, Drain, Method, Recovery
 from seatrial.audit.cause import Cause, Doubt
@@ -19,6 +19,15 @@ from seatrial.audit.translation.situation import Situation
 _TOO_MANY = Cause(
     "there are too many orders to search, and the sampled ones did not decide", "raise --max-states"
 )
+
+
+def _falls_short(run: Run, workload: str) -> bool:
+    """Return whether a workload lacks ready pods at the end of a run."""
+    ready = Rules(run.problem, run.state).ready()
+    return any(
+        target.name == workload and target.fixed + moved < target.needed
+        for target, moved in zip(run.problem.workloads, ready, strict=True)
+    )
 
 
 class Interpretation:
@@ -68,7 +77,9 @@ class Interpretation:
         if not is_displaced or (high >= needed and (seen is None or seen.low >= needed)):
             return evolve(answer, recovery=Recovery.UNKNOWN, cause=doubt or _TOO_MANY)
         may_recover = Recovery.SOMETIMES if seen and seen.high >= needed else Recovery.NOT_ALWAYS
-        run = self.solution.seen.worst.get(name) or self.solution.examples.get(name)
+        # A run may end between two nodes of a drain, before the workload has lost anything.
+        runs = self.solution.seen.worst.get(name), self.solution.examples.get(name)
+        run = next((run for run in runs if run and _falls_short(run, name)), None)
         cause = why_not_ready(Rules(run.problem, run.state), name) if run else doubt or TOLERATES_LOSS
         return evolve(answer, recovery=Recovery.NEVER if high < needed else may_recover, cause=cause, run=run)
 

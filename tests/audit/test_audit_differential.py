@@ -20,3 +20,8 @@ def test_predictions_agree_with_the_oracle(tmp_path, shape):
 @pytest.mark.parametrize("shape", SHAPES)
 def test_predictions_agree_with_the_oracle_on_many_clusters(tmp_path, shape):
     assert [] == [error for seed in range(1000) for error in compare(shape, seed, tmp_path, Counter())]
+
+
+def test_a_run_that_ends_before_the_harm_is_no_counterexample(tmp_path):
+    """Every complete run of this drain needs preemption, so the sampled ones end after its first node."""
+    assert [] == compare("ranked", 511, tmp_path, Counter())
