@@ -56,7 +56,7 @@ LABELS = {"deaths": "host-failures", "returns": "host-recoveries", "give-ups": "
 EXTERNAL_MEMBERS = "external etcd hosts; with 0, each control-plane node runs a member (stacked)"
 
 ENABLES = {
-    "deaths": ("host-died", "unacknowledged-write-lost", "elect", "return"),
+    "deaths": ("host-died", "unacknowledged-write-lost", "elect", "probe", "return"),
     "returns": ("unacknowledged-write-lost",),
     "down": ("host-died", "stuck-on-dead-apiserver", "return"),
     "cuts": (
