@@ -225,6 +225,13 @@ def test_a_pair_that_was_checked_in_the_initial_state_hides_no_other():
     assert len(steps(search(bits, always=differ))) == 2
 
 
+def test_reading_is_stopped_without_the_attribute_reader_is_noticed():
+    def runs(bits):
+        return not all(bit.value and object.__getattribute__(bit, "is_stopped") for bit in bits)
+
+    assert len(steps(search(lambda: System(bits=[Bit(), Bit()], stops=2), always=runs))) == 4
+
+
 def test_a_state_without_messages_hides_none_with_one():
     class Echo(Process):
         sent = False

@@ -52,7 +52,7 @@ class Cell:
         """The function that created the cell, and its arguments."""
         self.snapshot: Any = None
         self.items: tuple[Any, ...] = ()
-        """The result of `Cells.items_of`, once it was needed."""
+        """Once `Cells.items_of` was called: the `Outline` and then the items, or else only the cell."""
 
 
 class Outline:

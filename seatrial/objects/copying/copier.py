@@ -122,7 +122,7 @@ class Copiers:
         """How often the cells were forgotten."""
 
     def trim(self) -> None:
-        """Bound the memory. Call this between steps."""
+        """Bound the memory. Call this between calls of the model."""
         if self.cells.trim():
             self.generation += 1
             for copier in self.of.values():

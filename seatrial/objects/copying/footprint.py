@@ -29,7 +29,7 @@ class Fields(dict[str, Any]):
 
     __slots__ = ("_can_split", "copier", "footprint", "parts", "read_all", "selection", "split")
 
-    footprint: "Footprint"
+    footprint: "StepFootprint"
     parts: Parts
     selection: Selection
 
@@ -55,13 +55,13 @@ class Fields(dict[str, Any]):
         outline = self.copier.cells.items_of(part)[0]
         if outline is part:
             return None
-        if use is not SUBSCRIPT:
-            function = None if use is CONTAINS else frame.f_globals.get(use, frame.f_builtins.get(use))
-            if not (function is len or (outline.is_dict and (function is choose or use is CONTAINS))):
+        if use != SUBSCRIPT:
+            function = None if use == CONTAINS else frame.f_globals.get(use, frame.f_builtins.get(use))
+            if not (function is len or (outline.is_dict and (function is choose or use == CONTAINS))):
                 return None
         if name not in self.split:
             self.split[name] = Items(part, partial(self.select, name))
-        return self.split[name] if use is SUBSCRIPT else outline.keys
+        return self.split[name] if use == SUBSCRIPT else outline.keys
 
     def select(self, *names: str) -> bool:
         """Add whole fields to the footprint, and load those not yet assigned. Return whether any is new."""
@@ -87,7 +87,7 @@ class Fields(dict[str, Any]):
         return changes
 
 
-class Footprint:
+class StepFootprint:
     """What the step for one event has used in any state so far, and its results by those values.
 
     Indexes refer to the parts of all processes of the step, in a row.
@@ -99,7 +99,7 @@ class Footprint:
             {} if lazy else {**own.copier.everything} for own, lazy in zip(fields, is_lazy, strict=True)
         ]
         self.memo: dict[Hashable, Any] = {}
-        self._split: list[int] = []
+        self._split_indexes: list[int] = []
         self._positions: dict[Hashable, dict[int, None]] = {}
         self._getters: dict[Hashable, Callable[[Parts], Hashable]] = {}
         """For the choices, field and outline of a run, what it has used of the `Cell.items`."""
@@ -114,8 +114,8 @@ class Footprint:
             offset += len(fields.copier.everything)
             is_full = len(selection) == len(fields.copier.everything)
             self.members.append((fields, selection, fields.read_all if is_full else fields.__getitem__))
-        self._whole: Callable[[Parts], Hashable] = itemgetter(*indexes) if indexes else len
-        self._split = [index for index in self._split if index not in indexes]
+        self._get_fields: Callable[[Parts], Hashable] = itemgetter(*indexes) if indexes else len
+        self._split_indexes = [index for index in self._split_indexes if index not in indexes]
 
     def add_items(self, choices: Hashable) -> None:
         """Add the items that the last run has used, which made some choices."""
@@ -123,8 +123,8 @@ class Footprint:
         for fields in self._fields:
             for name, items in fields.split.items():
                 index = offset + fields.copier.everything[name]
-                if index not in self._split:
-                    self._split.append(index)
+                if index not in self._split_indexes:
+                    self._split_indexes.append(index)
                     self.memo.clear()
                 positions = self._positions.setdefault(key := (choices, index, items.outline), {})
                 if not items.loaded.keys() <= positions.keys():
@@ -135,8 +135,8 @@ class Footprint:
 
     def key(self, parts: Parts, choices: Hashable) -> Hashable:
         """Return the key in `memo` of a run that makes some choices."""
-        key: tuple[Hashable, ...] = choices, self._whole(parts)
-        for index in self._split:
+        key: tuple[Hashable, ...] = choices, self._get_fields(parts)
+        for index in self._split_indexes:
             part = parts[index]
             items = (part.items or self._items_of(part)) if type(part) is Cell else (part,)
             key += (self._getters.get((choices, index, items[0]), _OUTLINE)(items),)

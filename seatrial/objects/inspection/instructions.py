@@ -154,7 +154,7 @@ class Instruction:
 
 def instructions_of(code: CodeType) -> list[Instruction]:
     """Return the instructions of a function as the user wrote it, without those of nested functions."""
-    found = []
+    found, is_target = [], False
     for raw in dis.get_instructions(original_code(code)):
         if raw.opname == "RETURN_CONST":  # only 3.12 and 3.13 fuse these two
             parts = ("LOAD_CONST", raw.arg, raw.argval), ("RETURN_VALUE", None, None)
@@ -164,6 +164,8 @@ def instructions_of(code: CodeType) -> list[Instruction]:
             ]
         elif raw.opname != "EXTENDED_ARG":
             found.append(Instruction(raw))
+            found[-1].is_jump_target |= is_target
+        is_target = raw.opname == "EXTENDED_ARG" and (is_target or raw.is_jump_target)
     return found
 
 
@@ -200,18 +202,10 @@ def is_starting_loop(frame: FrameType) -> bool:
 SUBSCRIPT, CONTAINS = "[]", "in"
 
 _PUSHES = ("LOAD_CONST", "LOAD_DEREF", "LOAD_FAST", "LOAD_GLOBAL", "LOAD_SMALL_INT", "PUSH_NULL")
-_OPERATIONS = {
-    *(
-        "BINARY_OP",
-        "BINARY_SUBSCR",
-        "BUILD_TUPLE",
-        "CALL",
-        "LOAD_ATTR",
-        "LOAD_METHOD",
-        "PRECALL",
-        "UNARY_NEGATIVE",
-    ),
-}
+_OPERATIONS = frozenset({
+    "BINARY_OP", "BINARY_SUBSCR", "BUILD_TUPLE", "CALL", "LOAD_ATTR", "LOAD_METHOD", "PRECALL",
+    "UNARY_NEGATIVE",
+})  # fmt: skip
 """Opcodes that replace their operands by one result or, in loading a method, one operand by two."""
 
 _uses: dict[tuple[int, int, str], tuple[str, CodeType]] = {}

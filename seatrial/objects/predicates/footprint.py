@@ -63,7 +63,7 @@ def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
         elif name in {"is_stopped", "is_stopped_"}:
             found[process, "is_stopped_"] = None
         elif name in WHOLE_OBJECT or name == UNSEEN:
-            found |= {(process, field): None for field in fields}
+            found |= {(process, field): None for field in (*fields, *["is_stopped_"] * (name == UNSEEN))}
     return list(found)
 
 

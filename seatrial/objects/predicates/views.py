@@ -213,8 +213,12 @@ class _Fields(dict[str, Any]):
                 sys.setprofile(None)
             if len(self._copies) >= MAX_VIEWS:
                 self._copies.clear()
+            used, self._views.used = self._views.used, 0
             cell = self._views.cells.of_snapshot(snapshot)
             entry = self._copies[name, id(snapshot)] = copy_of(cell), cell, snapshot
+            if self._views.used:  # the copy depends on another field, so it cannot be kept
+                self._abandon()
+            self._views.used = used
             return entry  # noqa: TRY300  # the finally block applies to it
         except NoCellError:
             self._abandon()

@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
-from seatrial.objects.copying.footprint import Fields, Footprint, Parts
+from seatrial.objects.copying.footprint import Fields, Parts, StepFootprint
 from seatrial.objects.guard.runner import ProvenRunner, Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled, set_reader
@@ -42,7 +42,7 @@ _Delta = tuple[list[Changes], tuple[Message, ...]]
 _Run = tuple[_Delta | None, Choices, Sequence[Choices]]
 """A run's changes, or None if it is disabled; all its choices; and those with which other runs start."""
 
-_Call = tuple[Invocation, Footprint]
+_Call = tuple[Invocation, StepFootprint]
 
 _DISABLED: _Run = None, (), ()
 _UNUSUAL = (Exception, ModelError)
@@ -63,7 +63,7 @@ class _Actor:
         if isinstance(event, Crash | Stop):
             raise DetourError
         invocation = self.stepper.invocation(event)
-        call = self.calls[id(event)] = invocation, Footprint(self.fields, is_lazy=self._is_lazy)
+        call = self.calls[id(event)] = invocation, StepFootprint(self.fields, is_lazy=self._is_lazy)
         return call
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:

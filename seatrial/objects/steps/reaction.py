@@ -57,6 +57,9 @@ _Found = Result | dict[Choices, Result] | None
 
 _Results = Callable[[StepStates, Event], _Found]
 
+_FIRST, _LAST = 0, -1
+"""Which of the states of a step is that of the reacting process or object; see `Reactions.reordered`."""
+
 _DONE = Become(())
 _EVENTS = frozenset({Do, Chosen, With, Offer, Become, Receive, ReceiveOnce, Dequeue})
 """The events that the direct path handles."""
@@ -135,11 +138,11 @@ class Reactions:
         if kind is Offer:
             seen = (*event.seen, local)
             if len(seen) > len(system.shared_objects[seen[0].place_]):
-                return self._step(seen, event.event, results, owner=-1)
+                return self._step(seen, event.event, results, owner=_LAST)
             is_possible = event.seen or _can_run(local, without_choices(event.event))
             return Outcome(local, (), Offer(event.event, seen)) if is_possible else None
         if kind is Become:
-            return self._passing(event.states, (), 0)
+            return self._passing(event.states, (), _FIRST)
         if kind is With:
             if process in self._shared:
                 return Outcome(local, (), With(event.event, (*event.seen, local)))
@@ -179,8 +182,10 @@ class Reactions:
             return Refusal(str(error))
         return results.get((), results)
 
-    def _step(self, states: StepStates, event: Event, results: _Results, owner: int = 0) -> Outcome | None:
-        """Run an event for the first of `states`, as the reaction of the one at index `owner`, 0 or -1."""
+    def _step(
+        self, states: StepStates, event: Event, results: _Results, owner: int = _FIRST
+    ) -> Outcome | None:
+        """Run an event for the first of `states`, as the reaction of the one at index `owner`."""
         system, local = self._system, states[0]
         choices: Choices = ()
         if type(event) is Chosen:
@@ -255,8 +260,8 @@ class Reactions:
 
     def _passing(self, states: tuple[Any, ...], sends: Messages, owner: int) -> Outcome:
         """Return an outcome with the first or the last of some states, which passes the others on."""
-        others = states[:-1] if owner else states[1:]
-        if not owner or len(others) > 1:
+        others = states[1:] if owner == _FIRST else states[:-1]
+        if owner == _FIRST or len(others) > 1:
             return Outcome(states[owner], sends, Become(others) if others else _DONE)
         # The engine compares this event with earlier ones, which is quick if they are the same object.
         if (event := self._write_backs.get(id(others[0]))) is None:

@@ -157,7 +157,7 @@ class PropertyMonitor:
 
     def _check_pairs(self, keys: Sequence[int]) -> None:
         if self._pair_memo and self.journal is None:  # after a resume, the properties may read more
-            rows = np.column_stack(np.divmod(np.array(keys, np.int64) - 1, 1 << 32))
+            rows = np.array([*map(unpack_key, keys)], np.int64)
             self._pair_memo.results(rows, lambda index: self._check_pair(*unpack_key(keys[index])))
         else:
             for key in keys:
