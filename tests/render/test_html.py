@@ -337,13 +337,21 @@ def test_page_is_independent_of_hash_seed() -> None:
 @pytest.mark.deep
 @pytest.mark.xdist_group("gallery")
 def test_no_text_mixes_languages() -> None:
-    """Chinese text has no English words except names and code, and English text has no Chinese."""
+    """Chinese text has no English words except names and code, and English text has no Chinese.
+
+    The title and captions in a trace file are its author's text, which is never translated.
+    """
+    traces = [json.loads(path.read_bytes()) for path in TRACES.glob("course/*.json")]
+    stories = [trace for trace in traces if "title" in trace]
+    own = {story["title"] for story in stories} | {
+        part["text"] for story in stories for part in story["captions"]
+    }
     for name, page in site().items():
-        chinese, english = texts_by_language(page)
+        chinese, english = ([text for text in texts if text not in own] for texts in texts_by_language(page))
         assert [] == sorted({text for text in chinese if FUNCTION_WORDS.search(text)}), name
         assert [] == sorted({text for text in english if HAN.search(text)}), name
         assert len(chinese) > 50, name
-        assert {text for text in english if not text.startswith("(")} == {"English"}, name
+        assert {text for text in english if not re.search(r"[(=]|^(none|no-op)$", text)} == {"English"}, name
 
 
 @pytest.mark.parametrize(

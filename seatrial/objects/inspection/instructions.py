@@ -154,8 +154,15 @@ class Instruction:
 
 def instructions_of(code: CodeType) -> list[Instruction]:
     """Return the instructions of a function as the user wrote it, without those of nested functions."""
+    code = original_code(code)
+    return [*_instructions_of(code, id(code))]
+
+
+@lru_cache(1024)
+def _instructions_of(code: CodeType, _identity: int) -> list[Instruction]:
+    """Memoize by identity too: code objects of different files can be equal."""
     found, is_target = [], False
-    for raw in dis.get_instructions(original_code(code)):
+    for raw in dis.get_instructions(code):
         if raw.opname == "RETURN_CONST":  # only 3.12 and 3.13 fuse these two
             parts = ("LOAD_CONST", raw.arg, raw.argval), ("RETURN_VALUE", None, None)
             found += [
@@ -353,5 +360,4 @@ def facts_of(code: CodeType) -> Facts:
 
 @lru_cache(4096)
 def _facts_of(code: CodeType, _identity: int) -> Facts:
-    """Memoize by identity too: code objects of different files can be equal."""
     return Facts(code)
