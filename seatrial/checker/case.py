@@ -253,9 +253,9 @@ def case_of(
         _validate_properties(scenario := extended, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
-        selected = find_properties(scenario, property)
-        only = selected[0]
-        added = [prop for prop in scenario.all_properties if prop.source and not only.source]
+        selected = _select_properties(scenario, property)
+        only, has_added = selected[0], any(prop.source for prop in selected)
+        added = [prop for prop in scenario.all_properties if prop.source and not has_added]
         liveness = tuple(prop for prop in liveness if prop in {*selected, *added})
         checked = tuple(
             prop for prop in checked if prop in {*selected, *added, no_failure} or prop.is_witness
@@ -286,6 +286,16 @@ def case_of(
         coverage,
         secondary,
     )
+
+
+def _select_properties(scenario: Scenario, names: str) -> tuple[Property | LivenessProperty, ...]:
+    """Return the properties with one name, or with several that are separated by commas."""
+    listed = [names] if scenario.named(names) else [*dict.fromkeys(names.split(","))]
+    selected = tuple(prop for name in listed for prop in find_properties(scenario, name))
+    for prop in selected if len(listed) > 1 else ():
+        if prop.is_witness:
+            raise WrongUsage(f"a search for the witness {prop.name} checks no other property; run two checks")
+    return selected
 
 
 def _importable_name(target: object, known: Mapping[str, object], fallback: str) -> str:

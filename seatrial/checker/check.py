@@ -65,7 +65,7 @@ def check(  # noqa: C901  # the phases of a check, in order
         scenario: A scenario or its name.
         given: Parameter values that override the defaults.
         mutant: A mutant class or name, to check instead of the correct protocol.
-        property: The name of the only property to check.
+        property: The name of the only property to check, or several names with commas between them.
         limits: When to stop early.
         engine: The search engine and its options.
         fair: Whether liveness properties keep their fairness assumptions.

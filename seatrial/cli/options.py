@@ -200,8 +200,10 @@ def case_options(command: Command) -> Command:
         "--property",
         "property_name",
         metavar="NAME",
-        help="Check only this property. For a witness (a reachability property), `check` shows the shortest "
-        "run that reaches it.",
+        multiple=True,
+        callback=lambda _context, _option, names: ",".join(names) if names else None,
+        help="Check only this property; repeat it for several. For a witness (a reachability property), "
+        "`check` shows the shortest run that reaches it.",
     )(command)
     return mutant_option(command)
 

@@ -356,6 +356,22 @@ def test_single_property(run: Run) -> None:
     assert "\n  not checked: log-matching," in result.out
 
 
+@pytest.mark.parametrize("names", [("election-safety", "log-matching"), ("log-matching", "election-safety")])
+def test_several_properties(run: Run, names) -> None:
+    """Each --property counts, whatever its position."""
+    options = [part for name in names for part in ("--property", name)]
+    result = run("check", "raft", "--mutant", "vote-twice", *options, *REFERENCE)
+    assert result.code == 12
+    assert "VIOLATED: election-safety" in result.out
+    assert "log-matching" not in result.out.partition("not checked:")[2]
+
+
+def test_a_witness_cannot_be_selected_with_another_property(run: Run) -> None:
+    result = run("check", "raft", "--property", "log-matching", "--property", "leader-elected")
+    assert result.code == 2
+    assert "a search for the witness leader-elected checks no other property" in result.err
+
+
 @pytest.mark.slow
 def test_check_avoids_unneeded_imports() -> None:
     """Importing every library and model would take longer than most searches."""

@@ -96,10 +96,10 @@ def check_symmetric(
             if renamed == process:
                 raise WrongUsage(
                     f"invalid --symmetry: {process} distinguishes interchangeable ids at "
-                    f"{type(event).__name__}. Omit --symmetry"
+                    f"{_name_of(event)}. Omit --symmetry"
                 )
             raise WrongUsage(
-                f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different "
+                f"invalid --symmetry: {process} and {renamed} react to {_name_of(event)} in different "
                 "ways, so they are not interchangeable. Omit --symmetry"
             )
         if original and permuted and bool(original[1]) != bool(permuted[1]):
@@ -108,6 +108,15 @@ def check_symmetric(
                 f"{process} and {renamed}; give them the same limit, or omit --symmetry"
             )
     return original and original[0]
+
+
+def _name_of(event: Event) -> str:
+    """Name an event by its class or, in a Python model, by the method that it calls."""
+    inner = event
+    while hasattr(inner, "event"):
+        inner = inner.event
+    call = getattr(getattr(inner, "message", None), "payload", inner)
+    return str(getattr(call, "method", type(event).__name__))
 
 
 def _unordered(outcome: Outcome, rename: Callable[[Any], Any] = lambda value: value) -> Hashable:
