@@ -293,7 +293,11 @@ class _Writer:
         """Return the expression of a step property of the whole system. Stuttering satisfies it."""
         first, last = ("nodes[0]", "nodes[-1]") if self.is_grouped else (self.names[0], self.names[-1])
         condition = self.condition("{0}")
-        old, new = (condition.replace("{0}", f"{side}.{last}") for side in ("before", "after"))
+        # A step property cannot follow a reference, so it takes the memory from the system.
+        old, new = (
+            condition.replace("{0}.memory", f"{side}.memory").replace("{0}", f"{side}.{last}")
+            for side in ("before", "after")
+        )
         return self.pick(
             f"({new}) or not ({old}) or before.{first}.n == 1",
             f"({old}) == ({new}) or before.{first}.n == after.{first}.n",
