@@ -143,12 +143,12 @@ def measure(jobs: list[Job], turns: int, selection: str) -> Runs:
     return runs
 
 
-def report(runs: Runs, spaces: list[Space], models: list[Model]) -> dict[str, list[str]]:
+def report(runs: Runs, spaces: list[Space], models: list[Model], turns: int) -> dict[str, list[str]]:
     """Return the lines of each measured group, by its marker in docs/benchmarks.md."""
     today = f"{datetime.now(UTC):%d %B %Y}"
     # The searches import this checkout, whose version may differ from the installed metadata.
     version = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
-    heading = f"Measured with seatrial {version} on {today}, {os.cpu_count()} processors:"
+    heading = f"Measured with seatrial {version} on {today}, {os.cpu_count()} processors, `--turns {turns}`:"
     blocks = {}
     if spaces:
         blocks["peers"] = [heading, "", *tables.table(runs, spaces)]
@@ -185,7 +185,7 @@ def main() -> None:
         runs = measure(prepare(spaces, models, needs_all=args.write), args.turns, "+".join(sorted(names)))
     except KeyboardInterrupt:
         parser.exit(130, "Interrupted. Run the same command to resume.")
-    blocks = report(runs, spaces, models)
+    blocks = report(runs, spaces, models, args.turns)
     print(*("\n".join(lines) for lines in blocks.values()), sep="\n\n")
     if args.write:
         tables.publish(ROOT, blocks)
