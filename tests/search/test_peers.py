@@ -112,7 +112,7 @@ def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
     )
     built_in = page.read_text(encoding="utf-8").partition("<!-- python-models -->")[0]
 
-    tables.publish(tmp_path, peers.report(model_runs(paxos=(1, 3)), [], list(PYTHON_MODELS)))
+    tables.publish(tmp_path, peers.report(model_runs(paxos=(1, 3)), [], list(PYTHON_MODELS), 1))
 
     assert page.read_text(encoding="utf-8").startswith(built_in)
     best = max(tables.published(built_in, "peers"), key=lambda comparison: comparison.speedup)

@@ -104,7 +104,7 @@ class Reactions:
                     else:
                         append(react(process, local, event, results))
                 except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
-                    outcomes.append(UNDECIDED)
+                    append(UNDECIDED)
 
         if path := self._direct_path():
             results = prefetch(self._system, path, run, run_job) if run_job else path.results
