@@ -9,6 +9,7 @@ import warnings
 from collections import Counter
 from dataclasses import replace
 from itertools import cycle
+from math import ceil
 from pathlib import Path
 
 import pytest
@@ -97,7 +98,7 @@ def test_random_programs_with_branches_and_queues():
 def test_ten_thousand_programs(shard):
     """Each shard has an environment of its own, so no program is in two."""
     features = [name for name in FEATURES if ENVIRONMENTS[shard] or "durable" not in name]  # it adds crashes
-    compare(programs(features, [ENVIRONMENTS[shard]]), 10_000 // len(ENVIRONMENTS), shard)
+    compare(programs(features, [ENVIRONMENTS[shard]]), ceil(10_000 / len(ENVIRONMENTS)), shard)
 
 
 def test_the_oracle_is_independent():
