@@ -56,10 +56,10 @@ def run(command: list[str]) -> Run:
     if code != (INCOMPLETE if STOP_AT_ONCE[0] in command else 0):
         raise SystemExit(f"{' '.join(command)}\n{output}\nended with code {code}")
     search = 0.0
-    if match := re.search(r"^(\d+) states generated, (\d+) distinct", output, re.MULTILINE):  # TLC
+    if match := re.search(r"^(\d+) states generated, (\d+) distinct", output, re.MULTILINE):
+        # No transition generates an initial state. TLC says how many there are, and the Rust models have one.
         initial = re.search(r"^Finished computing initial states: (\d+)", output, re.MULTILINE)
-        assert initial is not None, output
-        counts = int(match[2]), int(match[1]) - int(initial[1])  # no transition generates an initial state
+        counts = int(match[2]), int(match[1]) - (int(initial[1]) if initial else 1)
     else:
         report = json.loads(output)
         counts, search = (report["states"], report["transitions"]), report.get("seconds", 0.0)

@@ -156,3 +156,9 @@ def test_different_counts_fail_the_benchmark(counts: tuple[int, int]) -> None:
         peers.require_equal_counts(
             SMALL[0], {"TLC": [Run(10, 20, 1, 1, 1)], "seatrial": [Run(*counts, 1, 1, 1)]}
         )
+
+
+@pytest.mark.parametrize(("prefix", "transitions"), [("", 9), ("Finished computing initial states: 3\n", 7)])
+def test_counts_are_read_from_tlc_and_from_stateright(prefix, transitions):
+    run = tools.run([sys.executable, "-c", f"print({prefix + '10 states generated, 4 distinct'!r})"])
+    assert (4, transitions) == (run.states, run.transitions)
