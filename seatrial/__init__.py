@@ -28,13 +28,16 @@ __all__ = [
     "Cluster",
     "Durable",
     "Fuzz",
+    "FuzzAsyncio",
     "History",
     "HistoryReport",
+    "Host",
     "InFlight",
     "ModelWarning",
     "NotPossible",
     "Process",
     "RecordedHistory",
+    "Rejected",
     "Report",
     "Scenario",
     "SeatrialError",
@@ -42,13 +45,16 @@ __all__ = [
     "System",
     "UnorderedDict",
     "WrongUsage",
+    "after_recovery",
     "audit_cluster",
     "check",
     "check_history",
     "choose",
+    "client_operation",
     "initially",
     "linearizable",
     "may",
+    "operation",
     "remote",
     "replay",
     "require",
@@ -58,6 +64,8 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
+    from seatrial.aio.api import Host, Rejected, after_recovery, client_operation, operation
+    from seatrial.aio.fuzz import FuzzAsyncio
     from seatrial.audit.api import AuditReport, audit_cluster
     from seatrial.checker.recorded.check import check_history
     from seatrial.checker.recorded.history import RecordedHistory
@@ -78,6 +86,8 @@ if TYPE_CHECKING:
     from seatrial.testing.fuzz import Fuzz
 else:
     _EXPORTS = {
+        "seatrial.aio.api": ("Host", "Rejected", "after_recovery", "client_operation", "operation"),
+        "seatrial.aio.fuzz": ("FuzzAsyncio",),
         "seatrial.audit.api": ("AuditReport", "audit_cluster"),
         "seatrial.testing.assertion": ("check",),
         "seatrial.testing.fuzz": ("Fuzz",),

@@ -2,6 +2,7 @@
 
 import re
 from importlib import import_module
+from importlib.resources import files
 from importlib.util import find_spec
 from inspect import getsource
 from keyword import iskeyword
@@ -10,11 +11,13 @@ from types import ModuleType
 
 import click
 
-import seatrial
 from seatrial.cli.output import write_text
 from seatrial.cli.screen import print_result
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import examples
+
+ASYNCIO, SERVICE = "asyncio", "seatrial.examples.replicated_store"
+"""The example that is a program with a `FuzzAsyncio` test rather than a model, and its package."""
 
 TEST_TEMPLATE = '''"""Check that {name} is correct, and that each mutant violates its target property."""
 
@@ -43,7 +46,12 @@ class _Command(click.Command):
 
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # click's own signature
         with formatter.section("Available examples"):
-            formatter.write_dl([(name, str(_module(name).__doc__).splitlines()[0]) for name in examples()])
+            modules = {name: _module(name) for name in examples()} | {
+                ASYNCIO: import_module(f"{SERVICE}.store")
+            }
+            formatter.write_dl(
+                [(name, str(module.__doc__).splitlines()[0]) for name, module in modules.items()]
+            )
 
 
 @click.command(cls=_Command)
@@ -52,30 +60,39 @@ class _Command(click.Command):
     "--like", metavar="EXAMPLE", help="The example to copy. [default: NAME if that is one, else lease-lock]"
 )
 def new(name: str, like: str | None) -> int:
-    """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
+    """Create a model or an asyncio service in NAME.py, and its tests in test_NAME.py, in the current directory."""
     if like is None:
         like = name.replace("_", "-") if name.replace("_", "-") in examples() else "lease-lock"
-    if like not in examples():
-        raise unknown_name("example", like, examples(), "seatrial new --help")
-    name, example_name = name.replace("-", "_"), like.replace("-", "_")
-    module = _module(like)
-    _check_name(name, {*vars(module), *seatrial.__all__} - {example_name})
-    files = {
-        Path(f"{name}.py"): re.sub(
-            rf"^(def |@|){example_name}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE
-        ),
-        Path(f"test_{name}.py"): TEST_TEMPLATE.format(name=name),
-    }
-    for file in files:
+    if like not in {*examples(), ASYNCIO}:
+        raise unknown_name("example", like, [*examples(), ASYNCIO], "seatrial new --help")
+    name = name.replace("-", "_")
+    texts = _service(name) if like == ASYNCIO else _model(name, like)
+    created = dict(zip((Path(f"{name}.py"), Path(f"test_{name}.py")), texts, strict=True))
+    for file in created:
         if file.exists():
             raise WrongUsage(f"{file} already exists, so nothing was written; choose another name")
-    for file, text in files.items():
+    for file, text in created.items():
         write_text(file, text)
-    print_result(
-        f"Created {' and '.join(map(str, files))}. Next, run:\n"
-        f"  seatrial check {name}:{name}\n  pytest test_{name}.py"
-    )
+    check = "" if like == ASYNCIO else f"  seatrial check {name}:{name}\n"
+    print_result(f"Created {' and '.join(map(str, created))}. Next, run:\n{check}  pytest test_{name}.py")
     return 0
+
+
+def _model(name: str, like: str) -> tuple[str, str]:
+    """Return the source of an example under another name, and of its tests."""
+    module, example_name = _module(like), like.replace("-", "_")
+    _check_name(name, {*vars(module), "Fuzz", "check"} - {example_name})
+    source = re.sub(rf"^(def |@|){example_name}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE)
+    return source, TEST_TEMPLATE.format(name=name)
+
+
+def _service(name: str) -> tuple[str, str]:
+    """Return the source of the asyncio service, and of a test that imports it under `name`."""
+    _check_name(name, set())
+    source, test = (
+        files(SERVICE).joinpath(file).read_text(encoding="utf-8") for file in ("store.py", "test_store.py")
+    )
+    return source, test.replace(f"{SERVICE}.store", name)
 
 
 def _module(example: str) -> ModuleType:

@@ -9,8 +9,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
-from seatrial.checker.trace.file import SCRIPTED, load
-from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on
+from seatrial.checker.trace.file import SCRIPTED, is_asyncio_failure, load, load_json, read
+from seatrial.checker.trace.replay import Replay, describe_no_violation, replay_on, replay_stored
 from seatrial.cli.options import (
     FORMATS,
     STEP_RANGE,
@@ -54,7 +54,14 @@ def replay_command(
 
     Exits with the code that `seatrial check` gave if it does, and with 0 if the violation is gone.
     """
-    replayed = replay(trace, driver=(*drivers, real) if real else drivers)
+    if is_asyncio_failure(content := load_json(trace)):
+        from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
+
+        unusable = {"--real": real, "--play": interactive, "--driver": drivers}
+        return asyncio_failure.replay_saved(
+            asyncio_failure.read(content, trace, unusable), trace, form, output
+        )
+    replayed = replay_stored(read(content, str(trace), (*drivers, real) if real else drivers), str(trace))
     if interactive:
         return _play(replayed)
     if real is not None:
@@ -161,6 +168,12 @@ def show(
     """
     form = format_of(form, output)
     require_text(form, output, verbose=verbose)
+    if is_asyncio_failure(content := load_json(trace)):
+        from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
+
+        unusable = {"--summary": summary, "--lang": language not in {None, ENGLISH}, "--driver": drivers}
+        saved = asyncio_failure.read(content, trace, unusable)
+        return asyncio_failure.show_failure(saved, form, output, steps, verbose=verbose)
     if summary and verbose:
         raise WrongUsage("--verbose lists every step, and --summary only some; remove one of them")
     if summary and steps is not None:
@@ -171,7 +184,7 @@ def show(
         form = {".md": "markdown", ".txt": "text"}.get(output.suffix.lower(), "json")
     if summary and form not in {None, *SUMMARY_FORMATS}:
         raise WrongUsage(f"a summary cannot be written as {form}; use --format text, markdown or svg")
-    replayed, document = replay(trace, driver=drivers), None
+    replayed, document = replay_stored(read(content, str(trace), drivers), str(trace)), None
     if summary:
         return _show_summary(replayed, form or "text", output, language or ENGLISH)
     if steps is not None:

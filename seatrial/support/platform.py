@@ -5,6 +5,7 @@ No function here fails because a platform lacks a facility; each documents its f
 
 import os
 import select
+import shutil
 import signal
 import sys
 import threading
@@ -154,6 +155,20 @@ def _read(path: Path) -> str:
 def _read_integers(path: Path) -> list[int]:
     """Return the numbers in a cgroup file, without ``max`` and ``-1``, which mean no limit."""
     return [int(word) for word in _read(path).split() if word.isdecimal()]
+
+
+def memory_directory() -> Path | None:
+    """Return a directory for temporary files that is kept in memory and has room, if there is one."""
+    path = Path("/dev/shm")  # noqa: S108  # the caller creates a private directory in it
+    with suppress(OSError):
+        if not WINDOWS and os.access(path, os.W_OK) and shutil.disk_usage(path).free >= 2**30:
+            return path
+    return None
+
+
+def is_device(path: Path) -> bool:
+    """Return whether a path names the null device or a standard stream."""
+    return path.as_posix() in {"/dev/null", "/dev/stdout", "/dev/stderr"} or path.name == os.devnull
 
 
 def sync_directory(path: Path) -> None:

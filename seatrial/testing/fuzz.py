@@ -11,7 +11,7 @@ from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 
-from hypothesis import HealthCheck, Phase, seed
+from hypothesis import seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.errors import Unsatisfiable
 from hypothesis.stateful import run_state_machine_as_test
@@ -33,6 +33,7 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage
+from seatrial.testing.examples import OutOfTime, example_settings
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.sizes import Sizes
@@ -41,15 +42,6 @@ from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.testing.validation import check_spelling, check_types
 
 E = TypeVar("E", bound=BaseException)
-
-SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow, HealthCheck.filter_too_much)
-"""A rule executes many model steps, and rejecting an invalid combination of parameters costs little."""
-
-SKIPPED_PHASES = (Phase.shrink, Phase.explain)
-"""Hypothesis phases replaced by `seatrial.checker.fuzzing.shrink`.
-
-Hypothesis could only shrink the seeds of its rules, whereas a short trace needs single actions removed.
-"""
 
 
 class Fuzz:
@@ -154,10 +146,6 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         raise WrongUsage(str(usage_error)) from None
 
 
-class _OutOfTime(BaseException):
-    """Ends a test at its time budget. Hypothesis would take an `Exception` for a failure."""
-
-
 def _run(fuzz: type[Fuzz], models: Models, seconds: float | None) -> None:
     """Run the state machine, and attach a shrunk trace to each violation that it raises."""
     __tracebackhide__ = True
@@ -173,13 +161,13 @@ def _run(fuzz: type[Fuzz], models: Models, seconds: float | None) -> None:
         if isinstance(error := sys.exception(), Exception | ModelError):
             failed[error], deadline = models.current, inf  # Hypothesis still has to replay this failure
         if clock.now() >= deadline:
-            raise _OutOfTime
+            raise OutOfTime
 
     try:
         try:
-            with suppress(_OutOfTime, NoValidSize):
+            with suppress(OutOfTime, NoValidSize):
                 run_state_machine_as_test(
-                    _machine(fuzz, models, on_run_end), settings=_settings(fuzz, seconds)
+                    _machine(fuzz, models, on_run_end), settings=example_settings(fuzz.settings, seconds)
                 )
             models.check_fitted()
             coverage.assert_not_vacuous()
@@ -213,18 +201,6 @@ def _machine(fuzz: type[Fuzz], models: Models, on_run_end: Callable[[Run], None]
     machine = type(f"{fuzz.__module__}.{fuzz.__qualname__}", (base,), members)
     class_seed = getattr(fuzz, "_hypothesis_internal_use_seed", None)  # set by `@seed`
     return machine if class_seed is None else seed(class_seed)(machine)
-
-
-def _settings(fuzz: type[Fuzz], seconds: float | None) -> Settings:
-    current = fuzz.settings or Settings()
-    return Settings(
-        current,
-        max_examples=current.max_examples if seconds is None else sys.maxsize,
-        derandomize=current.derandomize and seconds is None,  # or each night would repeat the last
-        deadline=None,
-        suppress_health_check={*current.suppress_health_check, *SUPPRESSED_HEALTH_CHECKS},
-        phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
-    )
 
 
 def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:

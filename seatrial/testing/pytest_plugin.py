@@ -93,9 +93,17 @@ def _duration(text: str) -> float:
     raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
 
 
+def _loaded_bases() -> tuple[Any, ...]:
+    """Return those of `Fuzz` and `FuzzAsyncio` that a test has imported."""
+    bases = {"seatrial.testing.fuzz": "Fuzz", "seatrial.aio.fuzz": "FuzzAsyncio"}
+    return tuple(
+        getattr(sys.modules[module], name) for module, name in bases.items() if module in sys.modules
+    )
+
+
 def _is_fuzz_test(item: pytest.Item) -> bool:
-    fuzz, cls = sys.modules.get("seatrial.testing.fuzz"), getattr(item, "cls", None)
-    is_fuzz_class = fuzz is not None and cls is not None and issubclass(cls, fuzz.Fuzz)
+    cls = getattr(item, "cls", None)
+    is_fuzz_class = cls is not None and issubclass(cls, _loaded_bases())
     return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
 
 
@@ -122,16 +130,15 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> None:
     """Attach the statistics of a `Fuzz` test to its report."""
-    fuzz = sys.modules.get("seatrial.testing.fuzz")
-    if fuzz is None or call.when != "call" or not isinstance(item, pytest.Function):
+    if call.when != "call" or not isinstance(item, pytest.Function):
         return
-    if isinstance(item.instance, fuzz.Fuzz) and item.instance.fuzzed is not None:
+    if isinstance(item.instance, _loaded_bases()) and item.instance.fuzzed is not None:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
         item.user_properties.append((PROPERTY, json.loads(json.dumps(item.instance.fuzzed))))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a line for each scenario that was fuzzed."""
+    """Write a line for each scenario and asyncio program that was fuzzed."""
     reports = (report for group in terminalreporter.stats.values() for report in group)
     fuzzed = [
         value
@@ -142,7 +149,9 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     ]
     if fuzzed:
         terminalreporter.section("fuzzed by seatrial")
-        for line in summary(fuzzed):  # type: ignore[arg-type]  # set by the hook above
+        scenarios = [value for value in fuzzed if isinstance(value, dict)]
+        programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
+        for line in (*summary(scenarios), *programs):
             terminalreporter.write_line(printable(line))
 
 

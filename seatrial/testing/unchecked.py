@@ -3,7 +3,7 @@
 import re
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, ValuesView
-from inspect import getattr_static, isfunction
+from inspect import getattr_static, iscoroutinefunction, isfunction
 
 from hypothesis.stateful import RuleBasedStateMachine
 
@@ -13,10 +13,10 @@ from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.objects.inspection.instructions import all_instructions, facts_of
 
-_INVARIANT = "hypothesis_stateful_invariant"
+INVARIANT = "hypothesis_stateful_invariant"
 
 _DECORATORS = {
-    _INVARIANT: "@invariant",
+    INVARIANT: "@invariant",
     "hypothesis_stateful_rule": "@rule",
     "hypothesis_stateful_initialize_rule": "@initialize",
     "hypothesis_stateful_preconditions": "@precondition",
@@ -49,7 +49,7 @@ def is_invariant(test: object, name: str) -> bool:
     """Return whether a member is a method with ``@invariant``, which pytest would not take for a test."""
     value = getattr_static(test, name, None)
     is_method = isfunction(value) and name not in vars(test)
-    return is_method and _has(value, _INVARIANT) and not name.startswith("test")
+    return is_method and _has(value, INVARIANT) and not name.startswith("test")
 
 
 def is_fixture(value: object) -> bool:
@@ -89,20 +89,33 @@ def refuse_unchecked(
         )
 
 
+def ignored_methods(test: object, entry_points: Collection[str]) -> tuple[list[str], set[str]]:
+    """Return the members that look like checks or operations but that nothing runs, and the names in use."""
+    used, ignored = used_names(test, entry_points), []
+    for name, items in _members(test).items():
+        marks = {mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)}
+        if marks and "@invariant" not in marks:
+            ignored.append(f"{name} ({min(marks)})")
+        elif name not in used and any(_is_suspect(name, item) or iscoroutinefunction(item) for item in items):
+            ignored.append(name)
+    return ignored, used
+
+
 def _members(test: object) -> dict[str, list[object]]:
     return {name: [*_contents(getattr_static(test, name))] for name in dir(test) if not name.startswith("__")}
 
 
-def used_names(test: object) -> set[str]:
+def used_names(test: object, entry_points: Collection[str] = ()) -> set[str]:
     """Return the members that pytest or the fuzzer runs, and the names that those or related tests use."""
     cls, members = type(test), _members(test)
     names = [
         name for name, items in members.items() if _RUN_BY_PYTEST.match(name) or any(map(is_fixture, items))
     ]
+    names += entry_points
     for name in members:
         if is_invariant(test, name):
             names.append(name)
-            members[name] += getattr(getattr_static(test, name), _INVARIANT).preconditions
+            members[name] += getattr(getattr_static(test, name), INVARIANT).preconditions
     for start in filter(isfunction, members.get("start_from", ())):
         names += facts_of(start.__code__).attributes
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses

@@ -9,6 +9,7 @@ breadth-first search guarantees the shortest run.
 from collections.abc import Hashable, Iterator, Sequence
 from contextlib import suppress
 
+from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.table import Move, Table
 from seatrial.checker.search.budget import Budget, LimitReached
@@ -72,14 +73,10 @@ class _Shrinker:
     def _remove_chunks(self) -> bool:
         """Remove runs of adjacent steps, down to single steps. Return whether the run became shorter."""
         length = len(self._best)
-        size = max(1, length // 2)
-        # Large chunks are aligned and halved, for speed. The few smallest sizes are tried at every offset.
-        while size:
-            for start in range(len(self._best) - size, -1, -1 if size < 4 else -size):
-                rest = self._best[start + size :]
-                if start < len(self._best) and not self._improves(start, rest) and size == 1:
-                    self._improves(start, rest, substitute=False)
-            size = size - 1 if size < 4 else size // 2
+        for start, size in chunks_to_remove(lambda: len(self._best)):
+            rest = self._best[start + size :]
+            if not self._improves(start, rest) and size == 1:
+                self._improves(start, rest, substitute=False)
         return len(self._best) < length
 
     def _remove_participants(self) -> bool:

@@ -38,6 +38,9 @@ FORMAT_VERSION = 4
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
 """A trace that uses none of these fields is written as version 3, which more readers accept."""
 
+ASYNCIO_FORMAT = "asyncio failure"
+"""The ``format`` of the files that `seatrial.aio.saved` reads."""
+
 SCRIPTED = "scripted-run"
 """In place of a property: the trace is a script that violates none."""
 
@@ -160,6 +163,16 @@ def serialize(trace: Trace) -> str:
 
 def load(path: Path, drivers: Collection[str] = ()) -> Trace:
     """Read a trace file, a report that contains a trace, or the trace with a cited id. See `read`."""
+    return read(load_json(path), str(path), drivers)
+
+
+def is_asyncio_failure(content: Json) -> bool:
+    """Return whether a file is the saved failure of a `FuzzAsyncio` test, rather than the trace of a model."""
+    return isinstance(content, dict) and content.get("format") == ASYNCIO_FORMAT
+
+
+def load_json(path: Path) -> Json:
+    """Return the JSON of a file, or of the trace with a cited id."""
     try:
         is_cited = is_trace_id(str(path)) and not path.is_file()
         content = find_trace(str(path)) if is_cited else json.loads(read_text(path))
@@ -171,7 +184,7 @@ def load(path: Path, drivers: Collection[str] = ()) -> Trace:
         raise WrongUsage(f"{path} cannot be read: {error.strerror}") from error
     except (ValueError, RecursionError) as error:  # RecursionError: deeply nested JSON
         raise WrongUsage(f"{path} is not a trace file: it is not JSON ({error})") from error
-    return read(content, str(path), drivers)
+    return content
 
 
 def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
@@ -179,6 +192,10 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
 
     Raises WrongUsage if it is damaged, or names a module that is not imported or a command not in `drivers`.
     """
+    if is_asyncio_failure(content):
+        raise WrongUsage(
+            f"{path} is the failure of an asyncio test; open it with seatrial show or seatrial replay"
+        )
     verdict = None
     if isinstance(content, dict) and "verdict" in content and "trace" in content:
         verdict, content = content["verdict"], content["trace"]
@@ -225,7 +242,7 @@ def structure_trace(content: Json) -> Trace:
         return cattrs.v.format_exception(error, kind).replace("expected Union", f"expected {kind}")
 
     try:
-        trace = _strict_converter().structure(swap_trace_property(_with_numeric_parameters(content)), Trace)
+        trace = strict_converter().structure(swap_trace_property(_with_numeric_parameters(content)), Trace)
         actual_id = trace_id(trace.scenario, trace.parameters, trace.mutant, trace.actions)
     except cattrs.BaseValidationError as error:
         first, *more = cattrs.transform_error(error, format_exception=format_error)
@@ -254,7 +271,7 @@ def _with_numeric_parameters(content: Json) -> Json:
 
 
 @cache
-def _strict_converter() -> "Converter":
+def strict_converter() -> "Converter":
     """Return a converter that coerces nothing: ``true`` is not an integer, and only a list is a tuple."""
     from cattrs import Converter  # noqa: PLC0415  # slow to import
 
@@ -272,6 +289,7 @@ def _strict_converter() -> "Converter":
     converter = Converter(forbid_extra_keys=True)
     for scalar in (str, int, bool, str | None, int | None):
         converter.register_structure_hook(scalar, exact_type)
+    converter.register_structure_hook(float, lambda value, _: float(exact_type(value, int | float)))
     converter.register_structure_hook(Any, lambda value, _: value)
     converter.register_structure_hook_func(
         lambda kind: getattr(kind, "__origin__", None) is tuple, list_as_tuple

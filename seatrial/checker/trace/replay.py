@@ -114,22 +114,25 @@ def replay(
     allow_properties(properties)
     if not isinstance(trace, Trace):
         drivers = (driver,) if isinstance(driver, str) else driver
-        is_embedded = isinstance(trace, Mapping)
-        if isinstance(trace, Mapping):
-            stored = read(trace, "the trace", drivers)
-            trace = stored.id
-        else:
-            stored = load(Path(trace), drivers)
-        replayed = replay(stored)
-        for difference in differences(stored, replayed):
-            raise WrongUsage(f"{trace}: {difference}; {MISMATCH_HINT}")
-        if is_embedded and is_former_wording(stored.finding, replayed.finding):
+        if not isinstance(trace, Mapping):
+            return replay_stored(load(Path(trace), drivers), str(trace))
+        stored = read(trace, "the trace", drivers)
+        replayed = replay_stored(stored, stored.id)
+        if is_former_wording(stored.finding, replayed.finding):
             return evolve(replayed, finding=stored.finding)  # a generated test compares the two exactly
         return replayed
     try:
         return _replay(trace)
     except WrongUsage as error:
         raise type(error)(f"{trace.id}: {error}") from error
+
+
+def replay_stored(stored: Trace, source: str) -> Replay:
+    """Replay a trace that was read from `source`. Raises WrongUsage if its text contradicts the run."""
+    replayed = replay(stored)
+    for difference in differences(stored, replayed):
+        raise WrongUsage(f"{source}: {difference}; {MISMATCH_HINT}")
+    return replayed
 
 
 def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:

@@ -1,0 +1,91 @@
+"""What the runs of a test have covered, and whether that is enough for it to pass."""
+
+from collections import Counter
+
+from seatrial.aio.definition import MESSAGE, Definition
+from seatrial.aio.plan import Plan
+from seatrial.aio.run import Result
+from seatrial.core.errors import CheckFailed
+from seatrial.support.text import plural
+
+MAX_UNDECIDED = 0.1
+"""The share of histories that may be too hard to check."""
+
+
+class Coverage:
+    """Adds up the runs of a test."""
+
+    def __init__(self, definition: Definition) -> None:
+        self._definition = definition
+        self.runs, self.seconds = 0, 0.0
+        self._counts, self._faults = Counter[tuple[str, str]](), Counter[str]()
+        self._errors: dict[str, str] = {}
+
+    def add(self, plan: Plan, result: Result) -> None:
+        """Count a run."""
+        self.runs, self.seconds = self.runs + 1, self.seconds + result.seconds
+        self._counts += result.counts
+        self._faults.update(fault.kind for fault in plan.faults)
+        self._errors = result.errors | self._errors  # the first run has no faults, so its errors tell most
+
+    def assert_not_vacuous(self) -> None:
+        """Raise CheckFailed if the runs may have passed only because nothing happened."""
+        __tracebackhide__ = True
+        if problem := self._vacuity():
+            raise CheckFailed(f"vacuous: {problem}")
+
+    def _vacuity(self) -> str | None:
+        definition, counts = self._definition, self._counts
+        if not definition.operations:
+            return "no operation succeeded, because there is none; add a method with @operation that uses the program"
+        idle = [name for name in definition.operations if not counts[name, "succeeded"]]
+        if len(idle) == len(definition.operations):
+            return f"no operation succeeded in {plural(self.runs, 'run')}; {self._why(idle[0])}"
+        for name in idle:
+            if name not in definition.never and definition.weight(name):
+                return (
+                    f"{name} never succeeded; {self._why(name)}. If that is intended, set never = [{name!r}]"
+                )
+        for check in definition.invariants:
+            if not counts[check.name, "evaluated"] and check.name not in definition.never:
+                return (
+                    f"no run evaluated {check.name}; weaken its precondition, or set never = [{check.name!r}]"
+                )
+        if len(definition.linked) > 1 and not counts["", "messages"] and MESSAGE not in definition.never:
+            return (
+                "no message passed between two machines, so no network fault had an effect; give the program "
+                f"host.address and those of host.peers instead of localhost, or set never = [{MESSAGE!r}]"
+            )
+        if counts["history", "incomplete"] > MAX_UNDECIDED * self.runs:
+            return (
+                f"{counts['history', 'incomplete']} of {self.runs} histories were too hard to check; set "
+                "history_key, or lower seconds or operations_per_second"
+            )
+        return None
+
+    def _why(self, name: str) -> str:
+        if name in self._errors:
+            return f"{name} ended with {self._errors[name]}"
+        return f"{name} never {'ended' if self._counts[name, 'started'] else 'started on a host that was up'}"
+
+    def summary(self) -> str:
+        """Return the line for pytest's summary."""
+        definition, counts = self._definition, self._counts
+        operations = (
+            f"{name} {counts[name, 'succeeded']:,} of {counts[name, 'started']:,}"
+            for name in definition.operations
+        )
+        untried = [kind for kind in definition.faults if not self._faults[kind]]
+        parts = [
+            f"{definition.name}: {plural(self.runs, 'run')}, {self.seconds:,.0f} simulated seconds",
+            f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
+            f"succeeded: {', '.join(operations)}" if definition.operations else "",
+            f"never injected: {', '.join(untried)}" if untried else "",
+        ]
+        if definition.specification is not None:
+            undecided = counts["history", "incomplete"]
+            note = f" ({undecided:,} more undecided)" if undecided else ""
+            parts.append(f"linearizable histories: {counts['history', 'holds']:,}{note}")
+        if counts["", "tolerated"]:
+            parts.append(f"uncaught but tolerated: {counts['', 'tolerated']:,}, such as {self._errors['']}")
+        return "; ".join(filter(None, parts))

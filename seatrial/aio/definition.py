@@ -1,0 +1,296 @@
+"""Read and validate the settings and methods of a `FuzzAsyncio` class."""
+
+import logging
+import re
+from ast import literal_eval
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from difflib import get_close_matches
+from inspect import (
+    Parameter,
+    getattr_static,
+    isasyncgenfunction,
+    iscoroutinefunction,
+    isgeneratorfunction,
+    signature,
+    unwrap,
+)
+from math import inf
+from os.path import isfile
+from typing import Any, NamedTuple
+
+from hypothesis import settings as Settings  # noqa: N812  # it is a class
+from hypothesis.strategies import SearchStrategy
+
+from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
+from seatrial.aio.plan import CLIENT, FAULTS, Values
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.testing.unchecked import INVARIANT, ignored_methods
+
+MAX_HOSTS = 100
+
+MESSAGE = "message"
+"""In ``never``: the hosts need not send each other anything."""
+
+_HOST_NAME = re.compile(r"[a-z][a-z0-9-]{0,62}")
+
+_SYNONYMS = {
+    **dict.fromkeys(("settle", "recovery_steps"), "recovery_seconds"),
+    **dict.fromkeys(("nodes", "servers"), "hosts"),
+    **dict.fromkeys(("max_examples", "derandomize", "stateful_step_count"), "settings"),
+    **dict.fromkeys(("spec", "linearizable"), "specification"),
+    "duration": "seconds",
+    "longest_fault": "max_fault_seconds",
+}
+
+
+class Operation(NamedTuple):
+    """A method with `operation` or `client_operation`.
+
+    Attributes:
+        defaults: Its parameters after the host, with their defaults.
+        drawn: The parameters that a plan gives it.
+    """
+
+    name: str
+    function: Callable[..., Any]
+    is_remote: bool
+    defaults: dict[str, Any]
+    drawn: tuple[str, ...]
+
+    def values_of(self, arguments: Mapping[str, Any]) -> list[Any]:
+        """Return all arguments of a call, in the order in which the specification takes them."""
+        return [*{**self.defaults, **arguments}.values()]
+
+
+class Check(NamedTuple):
+    """An invariant, or a method with `after_recovery`."""
+
+    name: str
+    function: Callable[..., Any]
+    preconditions: Sequence[Callable[..., Any]] = ()
+    takes_host: bool = False
+
+
+def literal(value: object, owner: str) -> str:
+    """Return the source text of an argument, as a saved failure stores it."""
+    text = repr(value)
+    with suppress(ValueError, SyntaxError):
+        if type(parsed := literal_eval(text)) is type(value) and parsed == value:
+            return text
+    raise WrongUsage(
+        f"{owner} gets {text}, which cannot be saved; use numbers, strings, bytes, and lists or dicts of "
+        "them, and build other objects in the operation"
+    )
+
+
+class Definition:
+    """The validated contents of a test.
+
+    Attributes:
+        values: The listed values of parameters.
+        strategies: The strategies of other parameters.
+        linked: The machines whose links can be cut.
+
+    Raises:
+        WrongUsage: A setting or a method is invalid, or would be ignored.
+    """
+
+    def __init__(self, test: Any, settings: Collection[str]) -> None:
+        self.test, self.name = test, type(test).__name__
+        self.operations: dict[str, Operation] = {}
+        self.invariants: list[Check] = []
+        self.recovery_checks: list[Check] = []
+        self.values: Values = {}
+        self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
+        self._read_methods(settings)
+        self.hosts = self._read_hosts(test.hosts)
+        has_client = any(operation.is_remote for operation in self.operations.values())
+        self.linked = (*self.hosts, CLIENT) if has_client else self.hosts
+        self.seconds, self.recovery_seconds, self.max_fault_seconds, self.stall_seconds = map(
+            self._positive, ("seconds", "recovery_seconds", "max_fault_seconds", "stall_seconds")
+        )
+        self.operations_per_second = self._positive("operations_per_second")
+        self.max_drift = self._positive("max_drift", below=1)
+        self._weights = self._read_weights(test.weights)
+        impossible = {"partition": len(self.hosts) < 2, "cut": len(self.linked) < 2}
+        chosen = self._names("faults", "fault", FAULTS)
+        self.faults = tuple(
+            kind for kind in FAULTS if kind in chosen and self.weight(kind) and not impossible.get(kind)
+        )
+        if chosen and not self.faults and all(map(self.weight, chosen)):
+            raise WrongUsage(f"one host cannot have a {chosen[0]}; add hosts, or choose other faults")
+        checks = [check.name for check in self.invariants]
+        self.never = self._names("never", "operation or invariant", [*self.operations, *checks, MESSAGE])
+        self.tolerates = self._read_tolerated(test.tolerates)
+        self.log_level = self._read_log_level(test.log_level)
+        self.specification, self.history_key = (
+            self._unbound(name) for name in ("specification", "history_key")
+        )
+        self._check_specification()
+        if not isinstance(test.settings, Settings | None):
+            raise self._invalid("settings", "write settings = hypothesis.settings(…)")
+        if isfile(test.traces):  # noqa: PTH113  # never raises
+            raise self._invalid("traces", "it is a file, so choose another path for the directory")
+
+    def weight(self, name: str) -> float:
+        """Return the relative frequency of an operation or a fault."""
+        return self._weights.get(name, 1)
+
+    def _invalid(self, name: str, remedy: str) -> WrongUsage:
+        return WrongUsage(f"invalid {self.name}.{name}: {getattr(self.test, name)!r}; {remedy}")
+
+    def _unbound(self, name: str) -> Any:
+        return vars(self.test).get(name, getattr(type(self.test), name))
+
+    def _positive(self, name: str, below: float = inf) -> float:
+        value = getattr(self.test, name)
+        if isinstance(value, bool) or not isinstance(value, int | float) or not 0 < value < below:
+            raise self._invalid(name, f"use a number above 0{'' if below == inf else f' and below {below}'}")
+        return value
+
+    def _names(self, setting: str, noun: str, known: Sequence[str]) -> tuple[str, ...]:
+        names = getattr(self.test, setting)
+        if isinstance(names, str) or not isinstance(names, Collection):
+            raise self._invalid(setting, f"use a list of names, such as [{known[0]!r}]")
+        for name in names:
+            if name not in known:
+                raise unknown_name(noun, str(name), known, "docs/guides/asyncio.md", owner=self.name)
+        return tuple(names)
+
+    def _read_hosts(self, hosts: object) -> tuple[str, ...]:
+        if type(hosts) is int and 1 <= hosts <= MAX_HOSTS:
+            return tuple(f"n{number}" for number in range(1, hosts + 1))
+        if isinstance(hosts, list | tuple) and 1 <= len(hosts) <= MAX_HOSTS:
+            valid = {name for name in hosts if isinstance(name, str) and _HOST_NAME.fullmatch(name)}
+            if len(valid - {CLIENT, "localhost"}) == len(hosts):
+                return tuple(hosts)
+        raise self._invalid(
+            "hosts",
+            f"use a number from 1 to {MAX_HOSTS}, or a list of distinct names of lower-case letters, digits "
+            f"and hyphens, other than {CLIENT} and localhost",
+        )
+
+    def _read_weights(self, weights: object) -> Mapping[str, float]:
+        if not isinstance(weights, Mapping) or not all(
+            isinstance(weight, int | float) and 0 <= weight < inf for weight in weights.values()
+        ):
+            raise self._invalid("weights", "map operations and faults to numbers from 0, as in {'crash': 2}")
+        self._names("weights", "operation or fault", [*self.operations, *FAULTS])
+        return weights
+
+    def _read_tolerated(self, classes: Any) -> tuple[type[BaseException], ...]:
+        found = tuple(classes) if isinstance(classes, list | tuple | set) else (classes,)
+        if not all(isinstance(cls, type) and issubclass(cls, BaseException) for cls in found):
+            raise self._invalid("tolerates", "use a list of exception classes")
+        return found
+
+    def _read_log_level(self, level: object) -> int:
+        number = logging.getLevelNamesMapping().get(level.upper()) if isinstance(level, str) else level
+        if type(number) is not int:
+            raise self._invalid("log_level", "use a level of the logging module, such as 'DEBUG'")
+        return number
+
+    def _check_specification(self) -> None:
+        if self.specification is None:
+            if self.history_key is not None:
+                raise WrongUsage(f"{self.name}.history_key has no effect without a specification; set both")
+            return
+        if not isinstance(self.specification, type):
+            raise self._invalid("specification", "use a class with a method for each operation")
+        if self.history_key is not None and not callable(self.history_key):
+            raise self._invalid("history_key", "use a function such as lambda method, key, *rest: key")
+        for name in self.operations:
+            if not callable(getattr(self.specification, name, None)):
+                raise WrongUsage(
+                    f"{self.specification.__name__} has no method for the operation {name}; add one, which "
+                    "does nothing if the operation neither reads nor changes the state"
+                )
+
+    def _read_methods(self, settings: Collection[str]) -> None:
+        test = self.test
+        if not iscoroutinefunction(getattr(test, "boot", None)):
+            raise WrongUsage(f"{self.name} must say how a host starts; define async def boot(self, host)")
+        self._require_parameters("boot", type(test).boot, ["host"])
+        used = ["boot", "before_run", "history_key"]
+        if iscoroutinefunction(test.before_run):
+            raise WrongUsage(f"{self.name}.before_run runs before there is an event loop; remove async")
+        for name, member in _members(test):
+            marked = getattr(member, "__func__", member)
+            marks = vars(marked) if callable(marked) and hasattr(marked, "__dict__") else {}
+            if not marks.keys() & {OPERATION, INVARIANT, AFTER_RECOVERY}:
+                continue
+            is_generator = isgeneratorfunction(unwrap(marked)) or isasyncgenfunction(unwrap(marked))
+            if marked is not member or is_generator or name.startswith("test") or name in settings:
+                raise WrongUsage(
+                    f"{self.name}.{name} must be a plain method without yield, and its name must neither be "
+                    "that of a setting nor start with test"
+                )
+            used.append(name)
+            if OPERATION in marks:
+                self._read_operation(name, member, marks[OPERATION])
+            if INVARIANT in marks:
+                if iscoroutinefunction(member):
+                    raise WrongUsage(f"the invariant {name} cannot await anything; remove async")
+                self._require_parameters(name, member, [])
+                self.invariants.append(Check(name, member, marks[INVARIANT].preconditions))
+            if AFTER_RECOVERY in marks:
+                takes_host = len(signature(member).parameters) > 1
+                self._require_parameters(name, member, ["host"][:takes_host])
+                self.recovery_checks.append(Check(name, member, takes_host=takes_host))
+        self._refuse_ignored(settings, used)
+
+    def _refuse_ignored(self, settings: Collection[str], entry_points: Sequence[str]) -> None:
+        ignored, used = ignored_methods(self.test, entry_points)
+        if ignored:
+            raise WrongUsage(
+                f"FuzzAsyncio would ignore {', '.join(ignored)} in {self.name}; mark a check with @invariant() "
+                "or @after_recovery, and an operation with @operation. Move a helper out of the class"
+            )
+        for name, _ in _members(self.test):
+            similar = (
+                [_SYNONYMS[name]]
+                if name in _SYNONYMS
+                else get_close_matches(name, [*settings, "before_run"], 1, 0.8)
+            )
+            if similar and name not in settings and name not in used:
+                raise WrongUsage(f"{self.name} has no setting {name!r}; did you mean {similar[0]}?")
+
+    def _require_parameters(self, name: str, function: Callable[..., Any], extra: list[str]) -> None:
+        try:
+            signature(function).bind("self", *extra)
+        except TypeError:
+            raise WrongUsage(f"{self.name}.{name} must take ({', '.join(['self', *extra])})") from None
+
+    def _read_operation(self, name: str, function: Callable[..., Any], mark: OperationMark) -> None:
+        parameters = [*signature(function).parameters.values()]
+        is_named = all(item.kind in {item.POSITIONAL_OR_KEYWORD, item.KEYWORD_ONLY} for item in parameters)
+        if (
+            not iscoroutinefunction(function)
+            or len(parameters) < 2
+            or not is_named
+            or parameters[1].name in mark.values
+        ):
+            raise WrongUsage(f"write the operation as async def {name}(self, host, …), with named parameters")
+        own = {parameter.name: parameter for parameter in parameters[2:]}
+        for key, source in mark.values.items():
+            if key not in own:
+                raise unknown_name("parameter", key, own, owner=name)
+            if isinstance(source, SearchStrategy):
+                self.strategies[name, key] = source
+            elif isinstance(source, list | tuple | range) and 0 < len(source) <= 10**5:
+                self.values = {**self.values, (name, key): [literal(value, name) for value in source]}
+            else:
+                raise WrongUsage(f"invalid {key} for {name}: {source!r}; use a list of values, or a strategy")
+        drawn = tuple(
+            key for key, item in own.items() if key in mark.values or item.default is Parameter.empty
+        )
+        self.operations[name] = Operation(
+            name, function, mark.is_remote, {key: item.default for key, item in own.items()}, drawn
+        )
+
+
+def _members(test: object) -> Iterator[tuple[str, Any]]:
+    """Yield the members of a test's class, in the order of their definition."""
+    names = dict.fromkeys(name for cls in reversed(type(test).__mro__) for name in vars(cls))
+    return ((name, getattr_static(type(test), name)) for name in names if not name.startswith("__"))

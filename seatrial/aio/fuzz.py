@@ -1,0 +1,193 @@
+"""`FuzzAsyncio`, a pytest base class that fuzzes an asyncio program with Hypothesis."""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
+from math import inf
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, ClassVar
+
+from hypothesis import HealthCheck, given, seed
+from hypothesis import settings as Settings  # noqa: N812  # it is a class
+from hypothesis import strategies as st
+
+from seatrial.aio.api import Host
+from seatrial.aio.coverage import Coverage
+from seatrial.aio.definition import Definition, literal
+from seatrial.aio.isolation.sandbox import Sandbox, sandbox
+from seatrial.aio.kernel.current import current
+from seatrial.aio.plan import FAULTS, Plan, draw_plan
+from seatrial.aio.report import report_failure
+from seatrial.aio.run import Result, run_plan
+from seatrial.checker.trace.library import TRACES
+from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.support.clock import clock
+from seatrial.testing.examples import OutOfTime, example_settings
+from seatrial.testing.time_budget import TIME_BUDGET
+
+MAX_VALUES = 8
+"""The values that one run takes from a strategy."""
+
+
+class FuzzAsyncio:
+    """Base class for a pytest test that runs an asyncio program on simulated hosts, with random faults.
+
+    Subclass it under a name that pytest collects, and define ``async def boot(self, host)``, which starts
+    the program on a `Host`, also after each crash. Add methods with `operation` or `client_operation`, with
+    Hypothesis's ``@invariant()``, and with `after_recovery`. Each run has its own copy of the test object.
+
+    Attributes:
+        hosts: The number of hosts, which are named ``n1``, ``n2`` and so on, or a list of names.
+        seconds: The simulated time in which faults and operations start.
+        recovery_seconds: The time that the program gets after the last fault, and then for each check.
+        max_fault_seconds: The longest that a fault lasts.
+        faults: The names of the faults to inject. Defaults to all.
+        weights: Per operation or fault, a factor for how likely it is.
+        operations_per_second: The average rate of operations.
+        max_drift: By what fraction a clock runs fast or slow during a ``drift`` fault.
+        specification: A class with a method for each operation, as for `check_history`. If it is set, the
+            history of every run must be linearizable.
+        history_key: The ``key`` function for `check_history`.
+        tolerates: The exception classes, besides network errors, that operations and hosts may raise.
+        never: The operations that need not succeed, the invariants that need not be evaluated, and
+            ``"message"`` if the hosts need not communicate.
+        log_level: The lowest level of the log lines in a timeline.
+        stall_seconds: The CPU time after which a callback is taken to be an endless loop.
+        traces: The directory in which failures are saved.
+        settings: Hypothesis settings. Defaults to the active profile.
+        fuzzed: A summary of the runs, set by the test and shown by pytest.
+        cluster: In a run, all hosts.
+
+    Raises:
+        CheckFailed: A run fails, or the test is vacuous, for example because no operation succeeded.
+        WrongUsage: The class is invalid, or the program uses something that is not simulated.
+
+    Example:
+        >>> class TestStore(FuzzAsyncio):
+        ...     async def boot(self, host):
+        ...         host.app = await start(host.address, [peer.address for peer in host.peers])
+        ...     @operation(key=["x", "y"])
+        ...     async def put(self, host, key, value):
+        ...         await host.app.put(key, value)
+        ...     @after_recovery
+        ...     def copies_agree(self):
+        ...         assert all(host.app.values == self.cluster[0].app.values for host in self.cluster)
+    """
+
+    hosts: ClassVar[int | Sequence[str]] = 3
+    seconds: ClassVar[float] = 10
+    recovery_seconds: ClassVar[float] = 5
+    max_fault_seconds: ClassVar[float] = 4
+    faults: ClassVar[Collection[str]] = FAULTS
+    weights: ClassVar[Mapping[str, float]] = {}
+    operations_per_second: ClassVar[float] = 4
+    max_drift: ClassVar[float] = 0.01
+    specification: ClassVar[type | None] = None
+    history_key: ClassVar[Callable[..., Any] | None] = None
+    tolerates: ClassVar[Collection[type[BaseException]]] = ()
+    never: ClassVar[Collection[str]] = ()
+    log_level: ClassVar[int | str] = "INFO"
+    stall_seconds: ClassVar[float] = 5
+    traces: ClassVar[Path | str] = TRACES
+    settings: ClassVar[Settings | None] = None
+    fuzzed: ClassVar[str | None] = None
+
+    if TYPE_CHECKING:
+        cluster: tuple[Host, ...]
+
+    @property
+    def live(self) -> list[Host]:
+        """In a run, the hosts that are up."""
+        return [host for host in self.cluster if host.is_up]
+
+    @property
+    def now(self) -> float:
+        """In a run, the true seconds since its start."""
+        if current.loop is None:
+            raise AttributeError("now exists only during a run")
+        return current.loop.world.now
+
+    def before_run(self) -> None:
+        """Override this to reset global state, or to set attributes, before the hosts of each run boot."""
+
+    def test_keeps_its_properties(self) -> None:
+        """Check that no generated run fails."""
+        __tracebackhide__ = True
+        try:
+            _fuzz(define(self), TIME_BUDGET.get())
+        except (CheckFailed, WrongUsage) as error:
+            error.__notes__ = []  # Hypothesis's notes show only a seed
+            raise error.with_traceback(None) from None
+
+    # Makes Hypothesis's pytest plugin report statistics for this test.
+    test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
+
+
+SETTINGS = tuple(name for name in FuzzAsyncio.__annotations__ if name != "cluster")
+
+
+def define(test: FuzzAsyncio) -> Definition:
+    """Read and validate a test."""
+    if reserved := [name for name in ("cluster", "live", "now") if _is_overridden(type(test), name)]:
+        raise WrongUsage(f"{type(test).__name__}.{reserved[0]} hides an attribute of FuzzAsyncio; rename it")
+    return Definition(test, SETTINGS)
+
+
+def _is_overridden(cls: type, name: str) -> bool:
+    return getattr(cls, name, None) is not getattr(FuzzAsyncio, name, None)
+
+
+class _RunFailed(Exception):  # noqa: N818  # a failed test, not an error
+    """Makes Hypothesis store the example in its database."""
+
+
+def _fuzz(definition: Definition, seconds: float | None) -> None:
+    __tracebackhide__ = True
+    coverage = Coverage(definition)
+    try:
+        with sandbox() as box:
+            if found := _search(box, definition, coverage, seconds):
+                raise CheckFailed(report_failure(box, definition, *found))
+    finally:
+        type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
+    coverage.assert_not_vacuous()
+
+
+def _search(
+    box: Sandbox, definition: Definition, coverage: Coverage, seconds: float | None
+) -> tuple[Plan, Result] | None:
+    """Run the plans whose seeds Hypothesis chooses, and return the first that fails."""
+    cls, deadline = type(definition.test), inf if seconds is None else clock.now() + seconds
+    endings: list[tuple[Plan, Result] | WrongUsage] = []
+
+    def run_example(number: int, drawn: dict[tuple[str, str], list[Any]]) -> None:
+        # Hypothesis repeats a failing example, and would call it flaky if the program is not deterministic.
+        if not endings:
+            try:
+                values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
+                plan = draw_plan(definition, number, {**definition.values, **values})
+                result = run_plan(box, definition, plan)
+            except WrongUsage as error:
+                endings.append(error)
+            else:
+                coverage.add(plan, result)
+                endings.extend([(plan, result)] if result.failure else [])
+        if endings:
+            raise _RunFailed
+        if clock.now() >= deadline:
+            raise OutOfTime
+
+    # The key in Hypothesis's database, and the seed of a derandomized test.
+    run_example._hypothesis_internal_add_digest = f"{cls.__module__}.{cls.__qualname__}".encode()  # type: ignore[attr-defined]  # noqa: SLF001
+    pools = {
+        key: st.lists(item, min_size=1, max_size=MAX_VALUES) for key, item in definition.strategies.items()
+    }
+    test = given(st.integers(0, 2**48), st.fixed_dictionaries(pools))(run_example)
+    options = example_settings(definition.test.settings, seconds, [HealthCheck.large_base_example])
+    test = Settings(options, report_multiple_bugs=False)(test)
+    if (class_seed := getattr(cls, "_hypothesis_internal_use_seed", None)) is not None:  # set by `@seed`
+        test = seed(class_seed)(test)
+    with suppress(OutOfTime, _RunFailed):
+        test()
+    if endings and isinstance(endings[0], WrongUsage):
+        raise endings[0]
+    return next((ending for ending in endings if not isinstance(ending, WrongUsage)), None)

@@ -1,0 +1,135 @@
+"""Virtual clocks and seeded randomness."""
+
+import _random
+import asyncio
+import os
+import random
+import tempfile
+import time
+import uuid
+from collections.abc import Callable
+from datetime import UTC, date, datetime, tzinfo
+from typing import Any
+
+from seatrial.aio.isolation.patches import Patches, Replacement
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.machine import UPTIME
+
+EPOCH = datetime(2026, 1, 1, tzinfo=UTC).timestamp() - UPTIME
+"""The wall clock minus the monotonic clock. Every run starts at the same moment."""
+
+TICK = 1e-6
+"""The least difference between two readings of a clock, so that no measured duration is zero."""
+
+MAX_SPIN = 1.0
+"""How far the readings may run ahead of the loop's clock before the program is taken to be busy-waiting."""
+
+_SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
+
+
+def monotonic(loop: HostLoop, *_: object) -> float:
+    """Read a host's monotonic clock."""
+    now = loop.time()
+    if now < loop.last_reading + TICK:
+        if loop.last_reading > now + MAX_SPIN:
+            refuse("waits for its clock without awaiting anything", "use await asyncio.sleep(…)")
+        now = loop.last_reading + TICK
+    loop.last_reading = now
+    return now
+
+
+def _wall_clock(loop: HostLoop, *_: object) -> float:
+    return EPOCH + monotonic(loop)
+
+
+def _by_clock_id(loop: HostLoop, _: object, clock: int) -> float:
+    is_wall = clock in {getattr(time, name, None) for name in ("CLOCK_REALTIME", "CLOCK_TAI")}
+    return _wall_clock(loop) if is_wall else monotonic(loop)
+
+
+def _in_nanoseconds(read: Replacement) -> Replacement:
+    return lambda *arguments: round(read(*arguments) * 1e6) * 1000
+
+
+def _defaults_to(read: Callable[[HostLoop], object], position: int = 0) -> Replacement:
+    """Return a replacement for a function whose argument at `position` defaults to the current time."""
+
+    def replacement(loop: HostLoop, original: Callable[..., Any], *args: Any) -> Any:
+        has_time = len(args) > position and args[position] is not None
+        return original(*args) if has_time else original(*args[:position], read(loop))
+
+    return replacement
+
+
+def _now(loop: HostLoop, _: object, cls: type[datetime], tz: tzinfo | None = None) -> datetime:
+    return cls.fromtimestamp(EPOCH + monotonic(loop), tz)
+
+
+def _sleep(_loop: HostLoop, _original: object, seconds: float) -> None:
+    if seconds:
+        refuse("calls time.sleep, which would stop every host", "use await asyncio.sleep(…)")
+
+
+def patch_clocks(patches: Patches) -> None:
+    """Make every clock of the standard library read the running host's virtual time."""
+    clocks: dict[str, Replacement] = {"time": _wall_clock, "clock_gettime": _by_clock_id}
+    clocks |= dict.fromkeys(("monotonic", "perf_counter", "process_time", "thread_time"), monotonic)
+    for name, read in clocks.items():
+        patches.function(time, name, read)
+        patches.function(time, f"{name}_ns", _in_nanoseconds(read))
+    for name in ("gmtime", "localtime", "ctime"):
+        patches.function(time, name, _defaults_to(_wall_clock))
+    patches.function(time, "asctime", _defaults_to(lambda _: time.localtime()))
+    patches.function(time, "strftime", _defaults_to(lambda _: time.localtime(), position=1))
+    patches.function(time, "sleep", _sleep)
+    utcnow: Replacement = lambda loop, _, cls: _now(loop, _, cls, UTC).replace(tzinfo=None)  # noqa: E731
+    patches.class_methods(datetime, {"now": _now, "utcnow": utcnow})
+    patches.class_methods(date, {"today": lambda loop, _, cls: cls.fromtimestamp(_wall_clock(loop))})
+
+
+def _generator(loop: HostLoop, generator: Any) -> Any:
+    return loop.random if generator is _SHARED_GENERATOR else generator
+
+
+def _seed(loop: HostLoop, original: Callable[..., None], generator: Any, value: object = None) -> None:
+    original(_generator(loop, generator), loop.entropy.getrandbits(128) if value is None else value)
+
+
+def _on_own_generator(loop: HostLoop, original: Callable[..., Any], generator: Any, *args: Any) -> Any:
+    return original(_generator(loop, generator), *args)
+
+
+def _as_completed(loop: HostLoop, original: Callable[..., Any], fs: Any, **options: Any) -> Any:
+    """Start the coroutines in a seeded order. asyncio's own order depends on their addresses."""
+    if asyncio.isfuture(fs) or asyncio.iscoroutine(fs):
+        return original(fs, **options)  # a TypeError
+    awaitables = [*dict.fromkeys(fs)]
+    loop.scheduling.shuffle(awaitables)
+    return original([*map(asyncio.ensure_future, awaitables)], **options)
+
+
+def patch_randomness(patches: Patches) -> None:
+    """Give each host its own state of the `random` module, and seeded entropy for everything else."""
+    patches.builtin(random.random, lambda loop, _: loop.random.random())  # type: ignore[arg-type]
+    patches.builtin(random.getrandbits, lambda loop, _, bits: loop.random.getrandbits(bits))  # type: ignore[arg-type]
+    for name in ("random", "getrandbits"):  # the module's other functions are methods that call these
+        patches.set(_SHARED_GENERATOR, name, getattr(random, name))
+    patches.method(_random.Random, "seed", _seed)
+    patches.method(_random.Random, "getstate", _on_own_generator)
+    patches.method(_random.Random, "setstate", _on_own_generator)
+    for name in ("urandom", "getrandom"):
+        patches.function(os, name, lambda loop, _, size, flags=0: loop.entropy.randbytes(size))  # noqa: ARG005
+    patches.function(os, "getpid", lambda loop, _: loop.pid)
+    patches.function(uuid, "getnode", lambda loop, _: int.from_bytes(loop.machine.address.encode()[-6:]))
+    patches.function(asyncio, "as_completed", _as_completed)
+
+
+def reset_shared_state(patches: Patches, temporary: str) -> None:
+    """Clear what the standard library remembers from earlier runs, for the duration of one run."""
+    patches.set(_SHARED_GENERATOR, "gauss_next", None)
+    patches.set(tempfile, "_name_sequence", None)
+    patches.set(tempfile, "tempdir", temporary)
+    for name in ("_generate_time_safe", "_last_timestamp", "_last_timestamp_v6", "_last_timestamp_v7"):
+        if hasattr(uuid, name):
+            patches.set(uuid, name, None)

@@ -1,0 +1,192 @@
+"""Refuse whatever would leave the simulation, or make it depend on the real machine."""
+
+import builtins
+import os
+import sys
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import reduce
+from importlib import import_module
+from importlib.machinery import ModuleSpec, PathFinder
+from pathlib import Path
+from types import ModuleType
+from typing import Any, NamedTuple, NoReturn
+from urllib.parse import urlsplit
+
+from seatrial.aio.isolation.patches import Patches, Replacement
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import TLS, HostLoop
+from seatrial.support.platform import is_device
+
+FAKE = "replace that part with a fake for the test"
+
+
+class Guard(NamedTuple):
+    """Functions and methods to refuse, as ``module:name`` or ``module:Class.method``, several to a text."""
+
+    action: str
+    remedy: str
+    targets: tuple[str, ...]
+
+
+GUARDS = (
+    Guard(
+        "starts a thread",
+        f"use a task, loop.run_in_executor or asyncio.to_thread, which are simulated, or {FAKE}",
+        ("threading:Thread.start", "_thread:start_new_thread start_new start_joinable_thread"),
+    ),
+    Guard(
+        "waits for another thread, which would stop every host",
+        "use asyncio's locks, events and queues",
+        ("threading:Condition.wait",),
+    ),
+    Guard(
+        "starts a subprocess or sends a signal",
+        FAKE,
+        (
+            "subprocess:Popen.__init__",
+            "_posixsubprocess:fork_exec",
+            "os:fork forkpty system posix_spawn posix_spawnp execv execve startfile kill killpg",
+            "multiprocessing.process:BaseProcess.start",
+            "signal:raise_signal alarm setitimer",
+        ),
+    ),
+    Guard(
+        "uses a real socket",
+        "create each socket in boot or in an operation, so that it is simulated",
+        (
+            "socket:socket.accept socket.bind socket.connect socket.connect_ex socket.listen socket.recv",
+            "socket:socket.recv_into socket.recvfrom socket.send socket.sendall socket.sendmsg socket.sendto",
+        ),
+    ),
+    Guard(
+        "creates a pair of real sockets, or polls sockets itself",
+        f"use asyncio's streams or transports, or {FAKE}",
+        ("socket:socketpair", "select:select poll", "selectors:DefaultSelector.__init__"),
+    ),
+    Guard(
+        "creates an event loop of its own",
+        "await the coroutine in boot instead: each host already has a loop",
+        ("asyncio:run set_event_loop_policy BaseEventLoop.__init__",),
+    ),
+    Guard(*TLS, ("ssl:SSLContext.wrap_bio SSLContext.wrap_socket",)),
+    Guard(
+        "uses uvloop, whose sockets and timers are real",
+        "leave it out in the test: each host already has a loop",
+        ("uvloop:run install new_event_loop Loop.__init__",),
+    ),
+    Guard(
+        "uses gRPC, whose threads and sockets are real",
+        "use a transport that is written on asyncio, such as grpclib, or give the test a fake channel",
+        (
+            "grpc._channel:Channel.__init__",
+            "grpc._server:_Server.__init__",
+            "grpc.aio._channel:Channel.__init__",
+            "grpc.aio._server:Server.__init__",
+        ),
+    ),
+    Guard("uses ZeroMQ, whose threads and sockets are real", FAKE, ("zmq.sugar.context:Context.socket",)),
+    Guard(
+        "uses c-ares, which sends real DNS queries",
+        "use asyncio's resolver; for aiohttp, pass TCPConnector(resolver=aiohttp.ThreadedResolver())",
+        ("pycares:Channel.__init__",),
+    ),
+)
+
+_WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
+
+
+def _refusing(guard: Guard) -> Replacement:
+    def replacement(*_: object, **__: object) -> NoReturn:
+        refuse(guard.action, guard.remedy)
+
+    return replacement
+
+
+def _guard_module(patches: Patches, module: ModuleType, name: str) -> None:
+    for guard in GUARDS:
+        for owner, _, paths in (target.partition(":") for target in guard.targets):
+            for *classes, attribute in (path.split(".") for path in paths.split() if owner == name):
+                with suppress(AttributeError):  # another version of the library
+                    patch = patches.method if classes else patches.function
+                    patch(reduce(getattr, classes, module), attribute, _refusing(guard))
+
+
+class _LateImports:
+    """An import hook that guards a library which a host is the first to import."""
+
+    def __init__(self, patches: Patches, names: set[str]) -> None:
+        self._patches, self._names = patches, names
+
+    def find_spec(self, name: str, path: Sequence[str] | None, _target: object = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path) if name in self._names else None
+        if spec is not None and spec.loader is not None:
+            loader, execute = spec.loader, spec.loader.exec_module
+
+            def execute_and_guard(module: ModuleType) -> None:
+                del loader.exec_module
+                execute(module)
+                _guard_module(self._patches, module, name)
+
+            loader.exec_module = execute_and_guard  # type: ignore[method-assign]
+        return spec
+
+
+def _check_write(loop: HostLoop, file: object) -> None:
+    """Refuse to change a file outside the run's directory, which hosts and later runs would share."""
+    if not isinstance(file, str | bytes | os.PathLike):
+        return
+    path = os.path.abspath(os.fsdecode(file))  # noqa: PTH100  # much faster
+    root = f"{loop.machine.directory.parent}{os.sep}"
+    if not f"{path}{os.sep}".startswith(root) and "__pycache__" not in path and not is_device(Path(path)):
+        refuse(f"writes to {path}, which is not on its disk", "configure a path under host.disk")
+
+
+def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
+    if set(mode) - set("rbt"):
+        _check_write(loop, file)
+    return original(file, mode, *args, **options)
+
+
+def _os_open(loop: HostLoop, original: Any, path: object, flags: int, *args: Any, **options: Any) -> Any:
+    if flags & _WRITING and options.get("dir_fd") is None:
+        _check_write(loop, path)
+    return original(path, flags, *args, **options)
+
+
+def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options: Any) -> Any:
+    name = os.fsdecode(database)
+    if name and ":memory:" not in name and "mode=memory" not in name and "mode=ro" not in name:
+        _check_write(loop, urlsplit(name).path if name.startswith("file:") else name)
+    return original(database, *args, **options)
+
+
+def _exit(_loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
+    raise SystemExit(status)
+
+
+def _ignore_handler(_loop: HostLoop, _original: object, number: int, _handler: object) -> Callable[..., Any]:
+    return import_module("_signal").getsignal(number)  # type: ignore[no-any-return]
+
+
+def install_guards(patches: Patches) -> None:
+    """Refuse threads, processes, real sockets, other event loops, and writes to the real disk."""
+    names = {target.partition(":")[0] for guard in GUARDS for target in guard.targets}
+    for name in sorted(names):
+        if name.partition(".")[0] in sys.stdlib_module_names:
+            with suppress(ImportError):
+                import_module(name)
+        if module := sys.modules.get(name):
+            _guard_module(patches, module, name)
+    hook = _LateImports(patches, names)
+    sys.meta_path.insert(0, hook)
+    patches.callback(sys.meta_path.remove, hook)
+    patches.function(builtins, "open", _open)
+    patches.function(os, "open", _os_open)
+    with suppress(ImportError):
+        patches.function(import_module("sqlite3"), "connect", _connect)
+    for name in ("fsync", "fdatasync"):  # every write survives a crash anyway
+        patches.function(os, name, lambda *_: None)
+    for name in ("_exit", "abort"):
+        patches.function(os, name, _exit)
+    patches.function(import_module("_signal"), "signal", _ignore_handler)

@@ -1,0 +1,84 @@
+"""Give hosts simulated sockets, and answer their name lookups."""
+
+import _socket
+import errno
+import socket
+from collections.abc import Callable
+from typing import Any
+
+from seatrial.aio.isolation.patches import Patches, dispatcher
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.sockets import ANY, Socket, os_error, resolve
+from seatrial.aio.kernel.tcp import TcpSocket
+from seatrial.aio.kernel.udp import UdpSocket
+
+_CLASSES: dict[int, type[Socket]] = {-1: TcpSocket, TcpSocket.type: TcpSocket, UdpSocket.type: UdpSocket}
+
+_PROTOCOLS = {socket.SOCK_STREAM: socket.IPPROTO_TCP, socket.SOCK_DGRAM: socket.IPPROTO_UDP}
+
+
+def _new_socket(  # noqa: PLR0917  # the socket's signature
+    loop: HostLoop,
+    _: object,
+    cls: type,
+    family: int = -1,
+    type: int = -1,  # noqa: A002
+    proto: int = -1,
+    fileno: object = None,
+) -> Socket:
+    if family == socket.AF_INET6:
+        raise os_error(errno.EAFNOSUPPORT)  # as on a machine without IPv6, which programs expect
+    if cls is not socket.socket or family not in {-1, socket.AF_INET} or type not in _CLASSES or fileno:
+        refuse("creates a real socket", "only TCP and UDP over IPv4 are simulated; configure one of those")
+    return _CLASSES[type](loop, max(proto, 0))
+
+
+def _getaddrinfo(  # noqa: PLR0917  # the function's signature
+    loop: HostLoop,
+    _: object,
+    host: str | bytes | None,
+    port: str | bytes | int | None,
+    family: int = 0,
+    type: int = 0,  # noqa: A002
+    proto: int = 0,
+    flags: int = 0,
+) -> list[Any]:
+    name, service = (value.decode() if isinstance(value, bytes) else value for value in (host, port))
+    if name is None:
+        name = ANY if flags & socket.AI_PASSIVE else "localhost"
+    if family not in {socket.AF_UNSPEC, socket.AF_INET} or ":" in str(name):
+        raise socket.gaierror(socket.EAI_FAMILY, "IPv6 is not simulated")
+    is_named = isinstance(service, str) and service and not service.isdigit()
+    number = socket.getservbyname(str(service)) if is_named else int(service or 0)
+    address, canonical = resolve(loop.machine, str(name)), name if flags & socket.AI_CANONNAME else ""
+    return [
+        (socket.AF_INET, kind, protocol, canonical, (address, number))
+        for kind, protocol in _PROTOCOLS.items()
+        if type in {0, kind} and proto in {0, protocol}
+    ]
+
+
+def _host_entry(loop: HostLoop, _: object, name: str) -> tuple[str, list[str], list[str]]:
+    address = resolve(loop.machine, name)
+    machine = loop.machine.network.by_address.get(address)
+    if machine is None and not address.startswith("127.0."):
+        raise socket.herror(1, "Unknown host")
+    return "localhost" if machine is None else machine.name, [], [address]
+
+
+def _getnameinfo(loop: HostLoop, original: Callable[..., Any], address: Any, flags: int) -> tuple[str, str]:
+    host, service = original(address, flags & ~socket.NI_NAMEREQD | socket.NI_NUMERICHOST)
+    machine = loop.machine.network.by_address.get(host)
+    return host if machine is None or flags & socket.NI_NUMERICHOST else machine.name, service
+
+
+def patch_sockets(patches: Patches) -> None:
+    """Replace the constructor of `socket.socket`, and the resolver."""
+    patches.set(socket.socket, "__new__", staticmethod(dispatcher(socket.socket.__new__, _new_socket)))
+    patches.function(_socket, "getaddrinfo", _getaddrinfo)
+    patches.function(_socket, "getnameinfo", _getnameinfo)
+    patches.function(_socket, "gethostname", lambda loop, _: loop.machine.name)
+    patches.function(_socket, "gethostbyname", lambda loop, _, name: resolve(loop.machine, name))
+    patches.function(_socket, "gethostbyname_ex", _host_entry)
+    patches.function(_socket, "gethostbyaddr", _host_entry)

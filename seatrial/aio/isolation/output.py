@@ -1,0 +1,81 @@
+"""Send what hosts log and print to the timeline. Thousands of passing runs would bury a failure otherwise."""
+
+import builtins
+import logging
+import sys
+import warnings
+from collections.abc import Callable
+from io import StringIO
+from typing import Any
+
+from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.kernel.loop import HostLoop
+
+
+def describe_exception(error: BaseException) -> str:
+    """Return the type and the message of an exception."""
+    try:
+        message = str(error)
+    except Exception:  # noqa: BLE001  # the program's own __str__
+        message = "<str() failed>"
+    return f"{type(error).__name__}: {message}" if message else type(error).__name__
+
+
+def _log(  # noqa: PLR0917  # the signature of Logger._log
+    loop: HostLoop,
+    _: object,
+    _logger: object,
+    level: int,
+    msg: object,
+    args: Any,
+    exc_info: Any = None,
+    **__: Any,
+) -> None:
+    error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
+    error = exc_info[1] if isinstance(exc_info, tuple) else error
+    if isinstance(error, AssertionError):  # servers catch and log whatever their handlers raise
+        loop.world.on_error(loop, {"exception": error})
+    if loop.world.timeline is None:
+        return
+    state = loop.last_reading  # formatting may read a clock, and a run that is not recorded skips it
+    try:
+        text = (
+            str(msg)
+            % (args[0] if len(args) == 1 and isinstance(args[0], dict) and "%(" in str(msg) else args)
+            if args
+            else str(msg)
+        )
+    except Exception:  # noqa: BLE001  # logging does not raise either
+        text = f"{msg} (with arguments that do not fit)"
+    loop.last_reading = state
+    cause = "" if error is None else f" ({describe_exception(error)})"
+    loop.world.note("log", loop.machine.name, f"{logging.getLevelName(level)} {text}{cause}")
+
+
+def _print(
+    loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
+) -> None:
+    if file is not None and file is not sys.stdout and file is not sys.stderr:
+        original(*values, file=file, **options)
+        return
+    buffer = StringIO()
+    original(*values, file=buffer, **options)
+    loop.world.note("log", loop.machine.name, buffer.getvalue().rstrip("\n"))
+    if sys.stdout is sys.__stdout__:  # pytest -s
+        original(buffer.getvalue(), end="", file=file)
+
+
+def capture_output(patches: Patches) -> None:
+    """Redirect logging and ``print``, and show each warning once."""
+    patches.method(logging.Logger, "_log", _log)
+    patches.method(logging.Logger, "isEnabledFor", lambda loop, _, __, level: level >= loop.world.log_level)
+    patches.function(builtins, "print", _print)
+    shown: set[object] = set()
+
+    def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
+        if (key := (warning.category, warning.filename, warning.lineno)) not in shown:
+            shown.add(key)
+            warning.source = None  # it would keep the program alive
+            original(warning)
+
+    patches.function(warnings, "_showwarnmsg", show_once)

@@ -1,0 +1,131 @@
+"""Replace functions for the code of hosts, and restore them.
+
+Rebinding ``time.monotonic`` would miss every reference that already exists: ``from time import monotonic``,
+a default argument, a dataclass's ``default_factory``, a compiled extension. A lease that is measured with a
+real clock never expires in a simulation, so its bugs would go unnoticed. Functions are therefore changed in
+place, as the time-machine package does, and all references follow.
+"""
+
+import ctypes
+import gc
+from collections.abc import Callable
+from contextlib import ExitStack
+from functools import wraps
+from types import BuiltinFunctionType, FunctionType
+from typing import Any
+
+from seatrial.aio.kernel.current import current
+from seatrial.core.errors import WrongUsage
+
+Replacement = Callable[..., Any]
+"""Takes the running host's loop, the original function, and that function's arguments."""
+
+_VARARGS_AND_KEYWORDS = 0x0003
+
+
+class _Definition(ctypes.Structure):
+    """CPython's ``PyMethodDef``."""
+
+    _fields_ = (
+        ("name", ctypes.c_char_p),
+        ("function", ctypes.c_void_p),
+        ("flags", ctypes.c_int),
+        ("doc", ctypes.c_char_p),
+    )
+
+
+_Fields = ctypes.c_void_p * 5
+"""CPython's ``PyCFunctionObject`` after the header: definition, self, module, weak references, vectorcall."""
+
+
+def _api(name: str, result: Any, *arguments: Any) -> Any:
+    return ctypes.PYFUNCTYPE(result, *arguments)((name, ctypes.pythonapi))
+
+
+_new_builtin = _api("PyCMethod_New", ctypes.py_object, *[ctypes.c_void_p] * 4)
+_increment, _decrement = (_api(name, None, ctypes.py_object) for name in ("Py_IncRef", "Py_DecRef"))
+_type_modified = _api("PyType_Modified", None, ctypes.py_object)
+_CALL = ctypes.cast(ctypes.pythonapi.PyObject_Call, ctypes.c_void_p)
+
+
+def dispatcher(original: Callable[..., Any], replacement: Replacement) -> Callable[..., Any]:
+    """Return a function that calls the replacement for a host, and the original for any other caller."""
+
+    def dispatch(*args: Any, **kwargs: Any) -> Any:
+        loop = current.loop
+        return original(*args, **kwargs) if loop is None else replacement(loop, original, *args, **kwargs)
+
+    return dispatch
+
+
+def _trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) -> Any:
+    return _seatrial_target(*args, **kwargs)
+
+
+class Patches(ExitStack):
+    """A context manager that undoes its changes in reverse order."""
+
+    def set(self, owner: Any, name: str, value: object) -> None:
+        """Set an attribute of a module or a class."""
+        if name in vars(owner):
+            self.callback(setattr, owner, name, vars(owner)[name])
+        else:
+            self.callback(delattr, owner, name)
+        setattr(owner, name, value)
+
+    def method(self, cls: Any, name: str, replacement: Replacement) -> None:
+        """Replace a method of a mutable class, if it has one of that name."""
+        if original := getattr(cls, name, None):
+            self.set(cls, name, wraps(original)(dispatcher(original, replacement)))
+
+    def function(self, module: Any, name: str, replacement: Replacement) -> None:
+        """Replace a function under all its names, if this platform has it."""
+        function = getattr(module, name, None)
+        if isinstance(function, BuiltinFunctionType):
+            self.builtin(function, replacement)
+        elif isinstance(function, FunctionType) and function.__closure__ is None:
+            self._python_function(function, replacement)
+        elif function is not None:  # for example, a mock
+            self.set(module, name, dispatcher(function, replacement))
+
+    def builtin(self, function: BuiltinFunctionType, replacement: Replacement) -> None:
+        """Make a built-in function into ``PyObject_Call`` with the replacement as its ``self``."""
+        fields = _Fields.from_address(id(function) + object.__basicsize__)
+        definition, owner, module, _, vectorcall = fields[:]
+        if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
+            raise WrongUsage("this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15")
+        target = dispatcher(_new_builtin(definition, owner, module, None), replacement)
+        known = _Definition.from_address(definition)
+        redirected = _Definition(known.name, _CALL, _VARARGS_AND_KEYWORDS, known.doc)
+
+        def restore(_keep_alive: _Definition) -> None:
+            fields[:] = definition, owner, module, fields[3], vectorcall
+            _decrement(target)
+
+        _increment(target)
+        self.callback(restore, redirected)
+        fields[:] = ctypes.addressof(redirected), id(target), module, fields[3], None
+
+    def class_methods(self, cls: type, replacements: dict[str, Replacement]) -> None:
+        """Replace class methods of a built-in type. A replacement gets the class before the arguments."""
+        for bound in gc.get_referrers(cls):  # such as the factory in field(default_factory=datetime.now)
+            if isinstance(bound, BuiltinFunctionType) and bound.__name__ in replacements:
+                self.builtin(bound, _bound_to(cls, replacements[bound.__name__]))
+        (members,) = gc.get_referents(cls.__dict__)
+        self.callback(_type_modified, cls)
+        self.callback(members.update, {name: members[name] for name in replacements})
+        for name, replacement in replacements.items():
+            members[name] = classmethod(dispatcher(members[name], replacement))
+        _type_modified(cls)
+
+    def _python_function(self, function: FunctionType, replacement: Replacement) -> None:
+        original = FunctionType(function.__code__, function.__globals__, None, function.__defaults__)
+        original.__kwdefaults__ = function.__kwdefaults__
+        self.callback(setattr, function, "__kwdefaults__", function.__kwdefaults__)
+        self.callback(setattr, function, "__code__", function.__code__)
+        keywords = {**(function.__kwdefaults__ or {}), "_seatrial_target": dispatcher(original, replacement)}
+        function.__kwdefaults__, function.__code__ = keywords, _trampoline.__code__
+
+
+def _bound_to(cls: type, replacement: Replacement) -> Replacement:
+    return lambda loop, original, *args, **kwargs: replacement(loop, original, cls, *args, **kwargs)

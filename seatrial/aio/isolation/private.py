@@ -1,0 +1,60 @@
+"""Give each program its own copy of a package that keeps its state in global variables."""
+
+import sys
+from importlib import import_module
+from types import ModuleType
+
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop
+
+Modules = dict[str, ModuleType]
+
+
+class _Package:
+    """The copies of one package. The running program's is in ``sys.modules``, for late imports and pickle."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+        self.copies: dict[HostLoop | None, Modules] = {None: {}}
+        self._owner: HostLoop | None = None
+        self._installed: list[str] = []
+
+    def switch(self, loop: HostLoop | None, *, has_imported: bool) -> None:
+        if has_imported:
+            self._installed = [name for name in [*sys.modules] if name.partition(".")[0] == self._name]
+        owner = loop if loop in self.copies else None
+        if owner is not self._owner:
+            self.copies[self._owner] = {name: sys.modules.pop(name) for name in self._installed}
+            sys.modules.update(self.copies[owner])
+            self._owner, self._installed = owner, [*self.copies[owner]]
+
+
+class PrivateImports:
+    """The private packages of one run."""
+
+    def __init__(self) -> None:
+        self._packages: dict[str, _Package] = {}
+        self._module_count = 0
+
+    def load(self, loop: HostLoop, name: str) -> ModuleType:
+        """Import a module from the program's own copy of its top-level package."""
+        top = name.partition(".")[0]
+        if top == "seatrial" or top in sys.stdlib_module_names:
+            refuse(f"asks for a private copy of {top}", "name the package of the program under test")
+        self._packages.setdefault(top, _Package(top)).copies.setdefault(loop, {})
+        self._module_count, loop.world.on_switch = 0, self.switch
+        self.switch(loop)
+        return import_module(name)
+
+    def switch(self, loop: HostLoop | None) -> None:
+        """Install a program's copies, or with None the original modules."""
+        has_imported = len(sys.modules) != self._module_count
+        for package in self._packages.values():
+            package.switch(loop, has_imported=has_imported)
+        self._module_count = len(sys.modules)
+
+    def close(self) -> None:
+        """Restore the original modules, and release the copies."""
+        self._module_count = 0
+        self.switch(None)
+        self._packages.clear()

@@ -1,0 +1,105 @@
+"""Install all patches for a series of runs, and clean up after each run."""
+
+import asyncio
+import gc
+import sys
+import warnings
+from collections.abc import AsyncGenerator, Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from shutil import rmtree
+from tempfile import TemporaryDirectory
+from threading import RLock
+from typing import Any, NamedTuple
+
+from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
+from seatrial.aio.isolation.guards import install_guards
+from seatrial.aio.isolation.names import patch_sockets
+from seatrial.aio.isolation.output import capture_output
+from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.core.errors import ModelError
+from seatrial.support.platform import memory_directory
+
+MAX_CLOSE_ATTEMPTS = 10
+"""A coroutine survives one attempt to close it for each ``finally`` block that awaits something."""
+
+_lock = RLock()
+"""The patches are process-wide, so tests in several threads take turns."""
+
+
+class Sandbox(NamedTuple):
+    """What runs need while the patches are installed. `directory` is emptied after each run."""
+
+    directory: Path
+
+
+class Stalled(BaseException):
+    """Interrupts a callback that never returns, such as one that keeps reading a closed stream."""
+
+
+@contextmanager
+def sandbox() -> Iterator[Sandbox]:
+    """Install the patches, and undo all of them afterwards."""
+    if current.loop is not None:
+        refuse("starts another simulation", "give it a test of its own")
+    with _lock, TemporaryDirectory(prefix="seatrial-", dir=memory_directory()) as root, Patches() as patches:
+        for install in (patch_clocks, patch_randomness, install_guards, patch_sockets, capture_output):
+            install(patches)
+        yield Sandbox(Path(root).resolve())
+
+
+def _finalize_generator(generator: AsyncGenerator[Any, Any]) -> None:
+    if current.loop is not None and not current.loop.is_closed():
+        current.loop.create_task(generator.aclose())
+
+
+def _on_unraisable(unraisable: Any) -> None:
+    if current.loop is not None:
+        error = unraisable.exc_value
+        context = {"message": f"exception in a finalizer: {error!r}"}
+        current.loop.world.on_error(
+            current.loop, {"exception": error} if isinstance(error, AssertionError) else context
+        )
+
+
+@contextmanager
+def isolated_run(directory: Path) -> Iterator[None]:
+    """Make a run independent of earlier ones, and remove its files afterwards."""
+    with Patches() as patches:
+        patches.callback(_empty, directory)
+        patches.callback(asyncio._set_running_loop, asyncio._get_running_loop())  # noqa: SLF001
+        patches.callback(setattr, current, "loop", None)
+        patches.callback(sys.set_asyncgen_hooks, *sys.get_asyncgen_hooks())
+        sys.set_asyncgen_hooks(None, _finalize_generator)
+        patches.set(sys, "unraisablehook", _on_unraisable)
+        reset_shared_state(patches, str(directory))
+        if gc.isenabled():  # the collector would run finalizers at moments that depend on earlier runs
+            patches.callback(gc.enable)
+            gc.disable()
+        yield
+
+
+def dispose(loops: list[HostLoop]) -> None:
+    """Close the coroutines of a finished run. Their ``finally`` blocks run now, and change no verdict."""
+    with warnings.catch_warnings(action="ignore"):
+        for loop, coroutines in [(loop, loop.dispose()) for loop in loops]:
+            loop.enter()
+            for coroutine in coroutines:
+                for _ in range(MAX_CLOSE_ATTEMPTS):
+                    with suppress(Exception, ModelError, Stalled, SystemExit, asyncio.CancelledError):
+                        coroutine.close()
+                        break
+
+
+def collect_garbage(loop: HostLoop) -> None:
+    """Run the finalizers of a finished run while the guards still apply. Its objects are all young."""
+    with warnings.catch_warnings(action="ignore"):
+        current.loop = loop
+        gc.collect(0)
+
+
+def _empty(directory: Path) -> None:
+    for entry in directory.iterdir():
+        rmtree(entry) if entry.is_dir() and not entry.is_symlink() else entry.unlink()

@@ -1,0 +1,5 @@
+"""The simulated operating system: virtual time, machines with event loops, sockets and a network.
+
+Nothing here reads a real clock or unseeded randomness. Each link and each start of a program has its own
+random generator, so that removing one fault from a plan disturbs as little else as possible.
+"""

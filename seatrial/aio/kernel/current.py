@@ -1,0 +1,61 @@
+"""Which host's code is running, and how to refuse something that it does."""
+
+import sys
+import threading
+from collections.abc import Iterable
+from inspect import currentframe
+from traceback import walk_stack
+from types import FrameType
+from typing import TYPE_CHECKING, NoReturn
+
+from seatrial.core.errors import ModelError
+from seatrial.registry.modules import is_installed
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.loop import HostLoop
+
+Frames = Iterable[tuple[FrameType, int]]
+"""Frames with their line numbers, the innermost first."""
+
+
+class _Current(threading.local):
+    loop: "HostLoop | None" = None
+
+
+current = _Current()
+"""``current.loop`` is the event loop of the host that this thread is running, or None."""
+
+
+def is_own(frame: FrameType) -> bool:
+    """Return whether a frame belongs to the simulator."""
+    return str(frame.f_globals.get("__name__")).startswith("seatrial.aio.")
+
+
+def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
+    """Return the frames of the program under test, without the standard library and the code around a run."""
+    found = []
+    for frame, line in frames:
+        if is_own(frame) and frame.f_code.co_name == "run_until":
+            break
+        package = str(frame.f_globals.get("__name__")).partition(".")[0]
+        if not is_own(frame) and (package not in sys.stdlib_module_names or package == "__main__"):
+            found.append((frame, line))
+    return found
+
+
+def locate(frames: Frames) -> str:
+    """Name the innermost line of the program and, if that is in a library, the user's line that led there."""
+    lines = [(frame.f_code.co_filename, line) for frame, line in program_frames(frames)]
+    own = [(file, line) for file, line in lines if not is_installed(file)]
+    return ", called from ".join(f"{file}:{line}" for file, line in dict.fromkeys([*lines[:1], *own[:1]]))
+
+
+def refuse(action: str, remedy: str) -> NoReturn:
+    """End the run with a usage error, even if the program catches the exception that this raises."""
+    loop = current.loop
+    place = locate(walk_stack(currentframe()))
+    subject = "a host that has stopped" if loop is None else loop.machine.name
+    message = f"{place}{': ' if place else ''}{subject} {action}; {remedy}"
+    if loop is not None:
+        loop.world.refuse(message)
+    raise ModelError(message)

@@ -1,0 +1,359 @@
+"""asyncio's own selector event loop, driven by virtual time and polling simulated sockets.
+
+This module uses private attributes of `BaseEventLoop` that have been stable since Python 3.4. The
+differential tests compare it with an unmodified loop on each supported version.
+"""
+
+import asyncio
+from asyncio import BaseEventLoop, Future, Handle, TimerHandle
+from asyncio.selector_events import BaseSelectorEventLoop
+from collections import deque
+from collections.abc import Callable, Coroutine, Iterator
+from contextvars import Context
+from heapq import heappop
+from math import inf
+from threading import get_ident
+from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from weakref import ref
+
+from seatrial.aio.kernel.current import current, refuse
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.machine import Machine
+    from seatrial.aio.kernel.sockets import Socket
+
+T = TypeVar("T")
+
+ITERATION = 50e-6
+"""The virtual seconds that one iteration takes, so that time passes even if a loop is never idle."""
+
+FIRST_DESCRIPTOR = 2**30
+"""Above any real file descriptor, so that passing one to the operating system fails."""
+
+TLS = "uses TLS, which is not simulated", "configure plain TCP for the test"
+
+
+class Task(asyncio.Task[Any]):
+    """A task whose hash does not depend on its address, so that sets of tasks have a reproducible order."""
+
+    __slots__ = ("_hash",)
+
+    def __init__(self, coroutine: Any, loop: "HostLoop", options: dict[str, Any]) -> None:
+        self._hash = loop.scheduling.getrandbits(30)
+        super().__init__(coroutine, loop=loop, **options)
+
+    def __hash__(self) -> int:
+        return self._hash
+
+
+class _NoSelector:
+    """The loop polls its sockets itself, just before each iteration."""
+
+    def select(self, _timeout: float | None) -> None:
+        pass
+
+
+class HostLoop(BaseSelectorEventLoop):
+    """The event loop of one program, from its start until it crashes or the run ends.
+
+    Attributes:
+        random: The program's state of the `random` module.
+        entropy: The source of ``os.urandom``, and of the seeds of other generators.
+        scheduling: The simulator's randomness for this loop.
+        sockets: The open sockets, by descriptor.
+        changed: The sockets that may be ready.
+        last_reading: The last time that the program read from a clock.
+        app: What the test has stored in ``host.app``.
+        main: The task that boots the program, and may go on to run it.
+    """
+
+    # These are not in asyncio's type stubs.
+    _ready: deque[Handle]
+    _scheduled: list[TimerHandle]
+    _timer_cancelled_count: int
+    _transports: dict[int, Any]
+    _run_once: Callable[[], None]
+
+    def __init__(self, machine: "Machine", name: str) -> None:
+        super().__init__(_NoSelector())  # type: ignore[arg-type]
+        self.machine, self.world, self.is_alive = machine, machine.world, True
+        self.random, self.scheduling = self.world.random(name), self.world.random(f"{name}/scheduling")
+        self.entropy = self.world.random(f"{name}/entropy")
+        self.pid = 5_000_000 + self.scheduling.randrange(1_000_000)  # above any real one
+        self.sockets: dict[int, Socket] = {}
+        self.changed: dict[Socket, None] = {}
+        self.last_reading, self.last_descriptor = 0.0, FIRST_DESCRIPTOR
+        self.app: Any = None
+        self.main: asyncio.Task[None] | None = None
+        self.is_booted = False
+        self._alarm, self._busy_until = inf, 0.0
+        self._tasks: list[ref[Task]] = []
+        self._prune_at = 64
+        self._last_jobs: dict[object, Future[Any]] = {}
+        self._thread_id, self._debug = get_ident(), False
+        self.world.loops.append(self)
+
+    # Running
+
+    def time(self) -> float:
+        """Return the machine's monotonic clock."""
+        machine = self.machine
+        return self.world.now * machine.rate + machine.offset
+
+    def enter(self) -> None:
+        """Attribute the code that runs next to this program."""
+        current.loop, self.world.running = self, self.machine.name
+        asyncio._set_running_loop(self)  # noqa: SLF001  # documented for event loops
+        if self.world.on_switch is not None:
+            self.world.on_switch(self)
+
+    def call_as_host(self, function: Callable[[], T]) -> T:
+        """Call a function as this program, from the code of another or from outside."""
+        previous, running = current.loop, asyncio._get_running_loop()  # noqa: SLF001
+        self.enter()
+        try:
+            return function()
+        finally:
+            if isinstance(running, HostLoop):
+                running.enter()
+            current.loop = previous
+            if self._ready or self._scheduled:
+                self.wake()
+
+    def wake(self) -> None:
+        """Run as soon as the current event has been handled."""
+        self._set_alarm(max(self.world.now, self._busy_until))
+
+    def pause_until(self, time: float) -> None:
+        """Run nothing until then. The machine still receives data."""
+        self._busy_until = max(self._busy_until, time)
+
+    def abandon(self) -> None:
+        """Never run again."""
+        self.is_alive, self._busy_until, self._alarm = False, inf, inf
+        self.world.loops.remove(self)
+
+    def run(self) -> None:
+        """Iterate until the loop is idle, or another event comes first. Call it only from an event."""
+        world, ready, machine = self.world, self._ready, self.machine
+        if world.now < self._busy_until:
+            self._set_alarm(self._busy_until)
+            return
+        has_run = False
+        while True:
+            if self.changed:
+                self._poll()
+            if not ready and (timer := self._next_timer()) > world.now * machine.rate + machine.offset:
+                self._set_alarm((timer - machine.offset) / machine.rate + 1e-9)
+                break
+            if not has_run:
+                has_run = True
+                self.enter()
+            try:
+                self._run_once()
+            except SystemExit as error:
+                world.on_exit(self, error)
+            world.iterations += 1
+            if world.after_iteration is not None:
+                world.after_iteration()
+            end = world.now + ITERATION
+            if end >= world.events[0][0] or world.is_stopped or not self.is_alive:
+                self.pause_until(end)
+                self._set_alarm(self._busy_until)
+                break
+            world.now = end
+        if has_run:
+            current.loop = None
+            for other in world.loops:  # a test may call one host's objects from another host
+                if other._ready and other is not self:  # noqa: SLF001
+                    other.wake()
+
+    def _set_alarm(self, time: float) -> None:
+        if time < self._alarm:
+            self._alarm = time
+            self.world.at(time, self._on_alarm, time)
+
+    def _on_alarm(self, time: float) -> None:
+        if time == self._alarm:
+            self._alarm = inf
+            self.run()
+
+    def _next_timer(self) -> float:
+        timers: list[Any] = self._scheduled
+        while timers and timers[0]._cancelled:  # noqa: SLF001  # as the next iteration would
+            self._timer_cancelled_count -= 1
+            heappop(timers)._scheduled = False  # noqa: SLF001
+        return timers[0]._when if timers else inf  # type: ignore[no-any-return]  # noqa: SLF001
+
+    # Sockets
+
+    def _poll(self) -> None:
+        """Queue the callbacks of the sockets that are ready. Like ``select``, this is level-triggered."""
+        candidates, self.changed = self.changed, {}
+        for sock in candidates:
+            if sock.reader is not None and sock.is_readable():
+                self._ready.append(sock.reader)
+                self.changed[sock] = None
+            if sock.writer is not None and sock.is_writable():
+                self._ready.append(sock.writer)
+                self.changed[sock] = None
+
+    def _watched(self, descriptor: Any) -> "Socket":
+        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        if sock is None:
+            refuse(
+                "watches a file descriptor that is not one of its simulated sockets",
+                "use asyncio's streams, or replace the library that owns it with a fake",
+            )
+        self.changed[sock] = None
+        return sock
+
+    def _add_reader(self, descriptor: Any, callback: Callable[..., object], *arguments: Any) -> Handle:
+        sock = self._watched(descriptor)
+        if sock.reader is not None:
+            sock.reader.cancel()
+        sock.reader = handle = Handle(callback, arguments, self)
+        return handle
+
+    def _add_writer(self, descriptor: Any, callback: Callable[..., object], *arguments: Any) -> Handle:
+        sock = self._watched(descriptor)
+        if sock.writer is not None:
+            sock.writer.cancel()
+        sock.writer = handle = Handle(callback, arguments, self)
+        return handle
+
+    def _remove_reader(self, descriptor: Any) -> bool:
+        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        if sock is None or sock.reader is None:
+            return False
+        sock.reader.cancel()
+        sock.reader = None
+        return True
+
+    def _remove_writer(self, descriptor: Any) -> bool:
+        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        if sock is None or sock.writer is None:
+            return False
+        sock.writer.cancel()
+        sock.writer = None
+        return True
+
+    def _do_nothing(self, *_: object) -> None:
+        pass
+
+    # There is no other thread to wake the loop, no signal is ever sent, and an abandoned loop is not closed.
+    _make_self_pipe = _write_to_self = _process_events = __del__ = _do_nothing
+    add_signal_handler = remove_signal_handler = _do_nothing  # type: ignore[assignment]
+
+    # The base class makes sendfile fall back to ordinary writes.
+    _sendfile_native = BaseEventLoop._sendfile_native  # type: ignore[attr-defined]  # noqa: SLF001
+
+    # Tasks and threads
+
+    def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":  # type: ignore[override]
+        """Create a task, and remember it for `failed_tasks` without keeping it alive."""
+        if self.get_task_factory() is None and not self.is_closed():
+            task = Task(coro, self, options)
+        else:
+            task = super().create_task(coro, **options)  # type: ignore[assignment]
+        self._tasks.append(ref(task))
+        if len(self._tasks) > self._prune_at:
+            self._tasks = [reference for reference in self._tasks if reference() is not None]
+            self._prune_at = 64 + 2 * len(self._tasks)
+        return task
+
+    def failed_tasks(self) -> Iterator["asyncio.Task[Any]"]:
+        """Yield the tasks whose exception nobody has retrieved. asyncio only reports one that is released."""
+        tasks = (reference() for reference in self._tasks)
+        return (task for task in tasks if task is not None and task._log_traceback)  # noqa: SLF001
+
+    def run_in_executor(  # type: ignore[override]
+        self, executor: object, func: Callable[..., Any], *args: Any
+    ) -> Future[Any]:
+        """Call a function a little later, in one piece, and deliver its result later still."""
+        future = self.create_future()
+
+        def finish(method: Callable[[Any], None], value: object) -> None:
+            if not future.done():
+                method(value)
+
+        def work() -> None:
+            if future.cancelled():
+                return
+            outcome: tuple[Callable[[Any], None], object]
+            asyncio._set_running_loop(None)  # noqa: SLF001  # as in another thread
+            try:
+                outcome = future.set_result, func(*args)
+            except Exception as error:  # noqa: BLE001  # the future raises it
+                outcome = future.set_exception, error
+            finally:
+                asyncio._set_running_loop(self)  # noqa: SLF001
+            self.call_later(1e-4 + 2e-3 * self.scheduling.random(), finish, *outcome)
+
+        def submit(_: object = None) -> None:
+            self.call_later(1e-4 * self.scheduling.random(), work, context=Context())
+
+        previous = None
+        if getattr(executor, "_max_workers", None) == 1:  # programs rely on the order of its jobs
+            previous, self._last_jobs[executor] = self._last_jobs.get(executor), future
+        if previous is None or previous.done():
+            submit()
+        else:
+            previous.add_done_callback(submit)
+        return future
+
+    def call_exception_handler(self, context: dict[str, Any]) -> None:
+        """Report an uncaught exception to the test, and to the program's own handler if it has one."""
+        self.world.on_error(self, context)
+        if self.get_exception_handler() is not None and not self.is_closed():
+            super().call_exception_handler(context)
+
+    def stop(self) -> None:
+        """End the program after this iteration, as the return from ``run_forever`` would."""
+        self.call_soon(_exit)
+
+    def set_debug(self, enabled: bool) -> None:  # noqa: FBT001  # asyncio's signature
+        """Stay out of debug mode, whose log lines would differ between runs."""
+
+    # Refusals
+
+    def create_connection(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:  # type: ignore[override]
+        """Open a connection, unless it uses TLS."""
+        if options.get("ssl"):
+            refuse(*TLS)
+        return super().create_connection(*args, **options)
+
+    def create_server(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:  # type: ignore[override]
+        """Start a server, unless it uses TLS."""
+        if options.get("ssl"):
+            refuse(*TLS)
+        return super().create_server(*args, **options)
+
+    def _refuse_nesting(self, *_: object) -> NoReturn:
+        refuse("runs the event loop, which is already running", "await the coroutine in boot instead")
+
+    def _refuse_process(self, *_: object, **__: object) -> NoReturn:
+        refuse("starts a subprocess or uses a pipe", "replace that part with a fake for the test")
+
+    def _refuse_unix_socket(self, *_: object, **__: object) -> NoReturn:
+        refuse("uses a Unix socket, which is not simulated", "configure TCP for the test")
+
+    run_forever = run_until_complete = _refuse_nesting
+    subprocess_exec = subprocess_shell = connect_read_pipe = connect_write_pipe = _refuse_process
+    create_unix_connection = create_unix_server = _refuse_unix_socket
+
+    # The end of a run
+
+    def dispose(self) -> list[Any]:
+        """Close the loop without running a callback. Return the coroutines of its unfinished tasks."""
+        coroutines = [task.get_coro() for task in asyncio.all_tasks(self)]
+        self._closed, self.app, self.main = True, None, None
+        for transport in [*self._transports.values()]:
+            transport._sock, transport._closing = None, True  # noqa: SLF001  # or its finalizer would warn
+        for collection in (self._ready, self._scheduled, self.sockets, self.changed, self._last_jobs):
+            collection.clear()
+        return coroutines
+
+
+def _exit() -> NoReturn:
+    raise SystemExit("the program stopped its event loop")

@@ -1,0 +1,94 @@
+"""The machines' names and addresses, and the links between them."""
+
+from pathlib import Path
+from random import Random
+from zlib import crc32
+
+from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.world import World
+
+SUBNET = "127.77.0."
+"""Loopback addresses, so that native code that bypasses the simulation still cannot reach another computer."""
+
+MIN_LATENCY, MAX_LATENCY, LOCAL_LATENCY = 2e-4, 3e-3, 5e-5
+
+PREVIEW = 200
+"""The bytes of a message that a timeline keeps."""
+
+
+class Link:
+    """One direction between two machines, with the faults that are in force.
+
+    Attributes:
+        loss: The probability that a packet is lost.
+        duplicate: The probability that a datagram arrives twice.
+        delay: The most seconds that a packet is delayed.
+        split: The probability that a write to a stream arrives in pieces.
+    """
+
+    __slots__ = ("delay", "destination", "duplicate", "is_cut", "loss", "random", "source", "split")
+
+    def __init__(self, source: Machine, destination: Machine, random: Random) -> None:
+        self.source, self.destination, self.random = source, destination, random
+        self.repair()
+
+    def repair(self) -> None:
+        """Remove all faults."""
+        self.is_cut = False
+        self.loss = self.duplicate = self.delay = self.split = 0.0
+
+    def latency(self) -> float:
+        """Draw the seconds that a packet takes."""
+        if self.source is self.destination:
+            return LOCAL_LATENCY
+        return MIN_LATENCY + (MAX_LATENCY - MIN_LATENCY + self.delay) * self.random.random()
+
+    def drops(self) -> bool:
+        """Draw whether a packet fails to arrive."""
+        return (
+            self.is_cut or self.destination.is_silent or (self.loss > 0 and self.random.random() < self.loss)
+        )
+
+
+class Network:
+    """All machines of a run.
+
+    Attributes:
+        messages: How many messages have passed from one machine to another.
+    """
+
+    def __init__(self, world: World, names: list[str], directory: Path) -> None:
+        self.world, self.messages = world, 0
+        self.machines = {
+            name: Machine(self, name, f"{SUBNET}{number}", directory / name)
+            for number, name in enumerate(names, start=1)
+        }
+        self.by_address = {machine.address: machine for machine in self.machines.values()}
+        self.links = {
+            (source, destination): Link(
+                source, destination, world.random(f"{source.name}>{destination.name}")
+            )
+            for source in self.machines.values()
+            for destination in self.machines.values()
+        }
+
+    def resolve(self, name: str) -> str | None:
+        """Return the address of a name, or None."""
+        name = name.lower().removesuffix(".")
+        if name == "localhost":
+            return "127.0.0.1"
+        return next(
+            (machine.address for known, machine in self.machines.items() if known.lower() == name), None
+        )
+
+    def note_arrival(self, link: Link, data: bytes, sent: float) -> None:
+        """Count a message, and add it to the timeline."""
+        self.messages += link.source is not link.destination
+        if self.world.timeline is not None:
+            self.world.note("message", link.destination.name, preview(data), link.source.name, sent)
+
+
+def preview(data: bytes) -> str:
+    """Write the beginning of a message as text. The checksum lets two runs be compared."""
+    text = data[:PREVIEW].decode("latin-1").encode("unicode_escape").decode()
+    return text if len(data) <= PREVIEW else f"{text}… ({len(data):,} bytes, CRC {crc32(data):08x})"

@@ -1,0 +1,256 @@
+"""What simulated TCP and UDP sockets have in common: addresses, options and descriptors. IPv4 only."""
+
+import errno
+import os
+import socket
+from asyncio import Handle
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
+
+from seatrial.aio.kernel.current import refuse
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.loop import HostLoop
+    from seatrial.aio.kernel.machine import Machine
+
+Address = tuple[str, int]
+
+ANY = "0.0.0.0"  # noqa: S104  # simulated
+
+BUFFER = 2**20
+"""The bytes that a connection holds between the sender and the reading program."""
+
+_SHARING = {getattr(socket, "SO_REUSEPORT", socket.SO_REUSEADDR)}
+
+
+def os_error(number: int) -> OSError:
+    """Return the exception that a system call would raise."""
+    return OSError(number, os.strerror(number))
+
+
+def is_ipv4(text: str) -> bool:
+    """Return whether a text is a dotted address."""
+    parts = text.split(".")
+    return len(parts) == 4 and all(part.isascii() and part.isdigit() and int(part) < 256 for part in parts)
+
+
+def resolve(machine: "Machine", name: str) -> str:
+    """Return the IPv4 address of a name. Raises `socket.gaierror` like a real resolver."""
+    if name in machine.network.by_address or is_ipv4(name):
+        return name
+    special = {"": ANY, "<broadcast>": "255.255.255.255"}
+    address = special.get(name) or machine.network.resolve(name)
+    if address is None:
+        raise socket.gaierror(socket.EAI_NONAME, f"Name or service not known: {name} is no simulated host")
+    return address
+
+
+def _unsupported(name: str) -> Callable[..., NoReturn]:
+    def method(*_: object, **__: object) -> NoReturn:
+        refuse(f"calls {name} on a socket, which is not simulated", "use asyncio's streams or transports")
+
+    return method
+
+
+class Socket:
+    """The part of `socket.socket` that asyncio and the libraries around it use.
+
+    Attributes:
+        reader: The callback for when it is readable.
+        writer: The callback for when it is writable.
+        error: The number of an error that the program has not seen yet, or 0.
+    """
+
+    type: ClassVar[socket.SocketKind]
+    family = socket.AF_INET
+
+    def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
+        self.loop, self.machine, self.proto = loop, loop.machine, proto
+        loop.last_descriptor = self.descriptor = loop.last_descriptor + 1
+        loop.sockets[self.descriptor] = self
+        self.local: Address | None = None
+        self.remote: Address | None = None
+        self.reader: Handle | None = None
+        self.writer: Handle | None = None
+        self.timeout: float | None = None
+        self.options: dict[tuple[int, int], Any] = {}
+        self.error, self.is_closed, self.is_bound = 0, False, False
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> Any:
+        return socket.socket  # for isinstance
+
+    def __repr__(self) -> str:
+        return f"<simulated socket, laddr={self.local}, raddr={self.remote}>"
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def is_readable(self) -> bool:
+        """Return whether a read or an accept would not block."""
+        raise NotImplementedError
+
+    def is_writable(self) -> bool:
+        """Return whether a write would not block."""
+        return True
+
+    def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Any]:
+        raise NotImplementedError
+
+    def recv(self, size: int, flags: int = 0) -> bytes:
+        return self.recvfrom(size, flags)[0]
+
+    def recvfrom_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> tuple[int, Any]:
+        with memoryview(buffer) as view, view.cast("B") as target:
+            data, source = self.recvfrom(nbytes or len(target), flags)
+            target[: len(data)] = data
+        return len(data), source
+
+    def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
+        return self.recvfrom_into(buffer, nbytes, flags)[0]
+
+    def fileno(self) -> int:
+        return -1 if self.is_closed else self.descriptor
+
+    def setblocking(self, flag: bool) -> None:  # noqa: FBT001  # the socket's signature
+        self.timeout = None if flag else 0.0
+
+    def getblocking(self) -> bool:
+        return self.timeout != 0
+
+    def settimeout(self, value: float | None) -> None:
+        self.timeout = value
+
+    def gettimeout(self) -> float | None:
+        return self.timeout
+
+    def set_inheritable(self, _inheritable: bool) -> None:  # noqa: FBT001  # the socket's signature
+        """Do nothing, because there are no child processes."""
+
+    def get_inheritable(self) -> bool:
+        return False
+
+    def setsockopt(self, level: int, option: int, value: Any, *_: object) -> None:
+        if self.is_closed:
+            raise os_error(errno.EBADF)
+        self.options[level, option] = value
+
+    def getsockopt(self, level: int, option: int, *_: object) -> Any:
+        if level == socket.SOL_SOCKET:
+            if option == socket.SO_ERROR:
+                error, self.error = self.error, 0
+                return error
+            defaults = {socket.SO_TYPE: self.type, socket.SO_SNDBUF: BUFFER, socket.SO_RCVBUF: BUFFER}
+            return self.options.get((level, option), defaults.get(option, 0))
+        return self.options.get((level, option), 0)
+
+    def getsockname(self) -> Address:
+        if self.is_closed:
+            raise os_error(errno.EBADF)
+        return self.local or (ANY, 0)
+
+    def getpeername(self) -> Address:
+        if self.is_closed or self.remote is None:
+            raise os_error(errno.EBADF if self.is_closed else errno.ENOTCONN)
+        return self.remote
+
+    def bind(self, address: Any) -> None:
+        if self.is_closed or self.local is not None:
+            raise os_error(errno.EBADF if self.is_closed else errno.EINVAL)
+        host, port = self.parse(address)
+        if not self.can_bind(host):
+            raise os_error(errno.EADDRNOTAVAIL)
+        port = port or self.machine.free_port(self.type)
+        for other in self.machine.ports.get((self.type, port), ()):
+            if (host == ANY or other.listens_on(host)) and not (self.is_shared() and other.is_shared()):
+                raise os_error(errno.EADDRINUSE)
+        self.machine.ports.setdefault((self.type, port), []).append(self)
+        self.local, self.is_bound = (host, port), True
+
+    def close(self) -> None:
+        self.vanish()
+
+    def vanish(self) -> None:
+        """Release the socket's port and descriptor, without telling a peer."""
+        if self.is_closed:
+            return
+        self.is_closed, self.reader, self.writer = True, None, None
+        self.loop.sockets.pop(self.descriptor, None)
+        if self.is_bound and self.local is not None:
+            key = self.type, self.local[1]
+            self.machine.ports[key].remove(self)
+            if not self.machine.ports[key]:
+                del self.machine.ports[key]
+
+    def parse(self, address: Any) -> Address:
+        """Validate an address, and resolve its name."""
+        match address:
+            case (str(host), int(port)) if isinstance(address, tuple):
+                if not 0 <= port < 65536:
+                    raise OverflowError("port must be 0-65535.")
+                return resolve(self.machine, host), port
+        raise TypeError(f"AF_INET address must be a pair (host, port), not {address!r}")
+
+    def can_bind(self, host: str) -> bool:
+        """Return whether an address belongs to this machine."""
+        return self.machine_at(host) is self.machine
+
+    def machine_at(self, host: str) -> "Machine | None":
+        """Return the machine that an address means here."""
+        machine = self.machine.network.by_address.get(host)
+        is_local = machine is None and (host == ANY or host.startswith("127.0."))
+        return self.machine if is_local else machine
+
+    def route(self, host: str) -> "Machine":
+        """Return the machine at an address, or refuse an address outside the simulation."""
+        machine = self.machine_at(host)
+        if machine is None:
+            hosts = ", ".join(
+                f"{other.name} is {other.address}" for other in self.machine.network.machines.values()
+            )
+            refuse(
+                f"contacts {host}, which is outside the simulation",
+                f"use host.address or host.name ({hosts}), and run a fake of any other service on a host",
+            )
+        return machine
+
+    def source_address(self, destination: str) -> str:
+        """Return the address from which this socket reaches another."""
+        if self.local is not None and self.local[0] != ANY:
+            return self.local[0]
+        return "127.0.0.1" if destination == ANY or destination.startswith("127.0.") else self.machine.address
+
+    def listens_on(self, host: str) -> bool:
+        """Return whether it is bound to an address, or to all."""
+        return self.local is not None and self.local[0] in {host, ANY}
+
+    def is_shared(self) -> bool:
+        """Return whether another socket may be bound to the same port."""
+        return any(self.options.get((socket.SOL_SOCKET, option)) for option in _SHARING)
+
+    def take_error(self) -> OSError:
+        """Return the pending error, which is reported only once."""
+        error, self.error = self.error, 0
+        return os_error(error)
+
+    def would_block(self) -> OSError:
+        """Return the error of a call that cannot complete yet, or refuse it if it would stop the thread."""
+        if self.timeout != 0:
+            refuse(
+                "waits on a blocking socket, which would stop every host",
+                "use asyncio's streams, or a client library for asyncio",
+            )
+        return BlockingIOError(errno.EAGAIN, "Resource temporarily unavailable")
+
+    def notify(self) -> None:
+        """Let the program react to something that has arrived. Call it only from an event, as its last act."""
+        if self.reader is not None or self.writer is not None:
+            self.loop.changed[self] = None
+            self.loop.run()
+
+    dup, detach, makefile = _unsupported("dup"), _unsupported("detach"), _unsupported("makefile")
+    recvmsg, recvmsg_into = _unsupported("recvmsg"), _unsupported("recvmsg_into")
+    sendfile = _unsupported("sendfile")

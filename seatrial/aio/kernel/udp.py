@@ -1,0 +1,131 @@
+"""UDP. Datagrams may be lost, duplicated and reordered."""
+
+import errno
+import socket
+from collections import deque
+from typing import TYPE_CHECKING, Any
+
+from seatrial.aio.kernel.network import SUBNET, Link, preview
+from seatrial.aio.kernel.sockets import ANY, Address, Socket, os_error
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.loop import HostLoop
+
+MAX_DATAGRAM = 65507
+
+MAX_QUEUED = 256
+"""The datagrams that wait for a program, about as many as Linux keeps by default. Others are dropped."""
+
+BROADCAST = frozenset({"255.255.255.255", f"{SUBNET}255"})
+
+
+def _is_multicast(host: str) -> bool:
+    return 224 <= int(host.partition(".")[0]) < 240
+
+
+class UdpSocket(Socket):
+    """A datagram socket."""
+
+    type = socket.SOCK_DGRAM
+
+    def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
+        super().__init__(loop, proto)
+        self._inbox: deque[tuple[bytes, Address]] = deque()
+        self._groups: set[str] = set()
+
+    def is_readable(self) -> bool:
+        return bool(self._inbox or self.error)
+
+    def can_bind(self, host: str) -> bool:
+        return super().can_bind(host) or host in BROADCAST or _is_multicast(host)
+
+    def is_shared(self) -> bool:
+        return super().is_shared() or bool(self.options.get((socket.SOL_SOCKET, socket.SO_REUSEADDR)))
+
+    def setsockopt(self, level: int, option: int, value: Any, *_: object) -> None:
+        super().setsockopt(level, option, value)
+        if level == socket.IPPROTO_IP and option == socket.IP_ADD_MEMBERSHIP:
+            self._groups.add(socket.inet_ntoa(value[:4]))
+        elif level == socket.IPPROTO_IP and option == socket.IP_DROP_MEMBERSHIP:
+            self._groups.discard(socket.inet_ntoa(value[:4]))
+
+    def connect(self, address: Any) -> None:
+        """Set the peer. It may be outside the simulation: programs do that to learn their own address."""
+        self.remote = self.parse(address)
+        if self.local is None:
+            self.bind((ANY, 0))
+        self.local = self.source_address(self.remote[0]), self.getsockname()[1]
+
+    def send(self, data: Any, _flags: int = 0) -> int:
+        if self.remote is None:
+            raise os_error(errno.EDESTADDRREQ)
+        return self.sendto(data, self.remote)
+
+    def sendto(self, data: Any, *flags_and_address: Any) -> int:
+        if self.is_closed or self.error:
+            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+        network, payload = self.machine.network, data if type(data) is bytes else bytes(memoryview(data))
+        host, port = self.parse(flags_and_address[-1])
+        if len(payload) > MAX_DATAGRAM:
+            raise os_error(errno.EMSGSIZE)
+        if host in BROADCAST and not self.options.get((socket.SOL_SOCKET, socket.SO_BROADCAST)):
+            raise os_error(errno.EACCES)
+        is_for_all = host not in network.by_address and (host in BROADCAST or _is_multicast(host))
+        targets = network.machines.values() if is_for_all else (self.route(host),)
+        if self.local is None:
+            self.bind((ANY, 0))
+        source, world = (self.source_address(host), self.getsockname()[1]), network.world
+        for target in targets:
+            link = network.links[self.machine, target]
+            if link.drops():
+                if world.timeline is not None:
+                    world.note("lost", target.name, preview(payload), self.machine.name, world.now)
+                continue
+            for _ in range(2 if link.duplicate and link.random.random() < link.duplicate else 1):
+                world.at(
+                    world.now + link.latency(), self._arrive, link, payload, source, (host, port), world.now
+                )
+        return len(payload)
+
+    def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Address]:
+        if self.is_closed or self.error:
+            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+        if not self._inbox:
+            raise self.would_block()
+        data, source = self._inbox[0] if flags & socket.MSG_PEEK else self._inbox.popleft()
+        return data[:size], source
+
+    def deliver(self, data: bytes, source: Address) -> None:
+        """Queue a datagram for the program."""
+        if len(self._inbox) < MAX_QUEUED:
+            self._inbox.append((data, source))
+            self.notify()
+
+    def accepts(self, host: str, source: Address) -> bool:
+        """Return whether a datagram for an address of this machine goes to this socket."""
+        if self.remote not in {None, source}:
+            return False
+        is_unicast = host == self.machine.address or not _is_multicast(host)
+        return self.listens_on(host) and (is_unicast or host in self._groups)
+
+    def _arrive(self, link: Link, data: bytes, source: Address, destination: Address, sent: float) -> None:
+        host, port = destination
+        machine = link.destination
+        bound: list[Any] = machine.ports.get((self.type, port), [])
+        receivers = [sock for sock in bound if sock.accepts(host, source)]
+        is_unicast = self.machine_at(host) is not None
+        if receivers:
+            machine.network.note_arrival(link, data, sent)
+            for receiver in receivers[-1:] if is_unicast else receivers:
+                receiver.deliver(data, source)
+        elif is_unicast:
+            if machine.world.timeline is not None:
+                text = f"{preview(data)} (nothing listens on UDP port {port})"
+                machine.world.note("lost", machine.name, text, self.machine.name, sent)
+            back = machine.network.links[machine, self.machine]
+            if self.remote == destination and not machine.is_silent and not back.drops():
+                machine.world.at(machine.world.now + back.latency(), self._on_unreachable)
+
+    def _on_unreachable(self) -> None:
+        self.error = errno.ECONNREFUSED
+        self.notify()

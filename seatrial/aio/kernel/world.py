@@ -1,0 +1,96 @@
+"""Virtual time: a queue of future events, and the record of those that have happened."""
+
+from collections.abc import Callable
+from heapq import heappop, heappush
+from itertools import count
+from random import Random
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.loop import HostLoop
+
+EventKind = Literal[
+    "fault", "repair", "down", "up", "call", "outcome", "message", "lost", "log", "check", "failure"
+]
+
+
+class Event(NamedTuple):
+    """An entry of a timeline. A message is entered when it arrives at `host`, or when it is lost."""
+
+    time: float
+    kind: EventKind
+    host: str
+    text: str
+    source: str | None = None
+    sent: float | None = None
+
+
+class World:
+    """The state that all machines of one run share. Times are in seconds since its start.
+
+    Attributes:
+        events: A heap of times, serial numbers, functions and their arguments.
+        loops: The event loops of the programs that are running.
+        timeline: What has happened, or None if the run is not recorded.
+        after_iteration: Called after each iteration of any event loop.
+        on_switch: Called before the code of a host runs.
+        on_error: Called with a loop and the context that asyncio gives to exception handlers.
+        on_exit: Called if a program ends its own process.
+        running: The name of the machine that ran last.
+        refusal: Why the program cannot be simulated.
+    """
+
+    def __init__(self, seed: int, log_level: int, *, is_recorded: bool) -> None:
+        self.seed, self.log_level, self.now, self.iterations = seed, log_level, 0.0, 0
+        self.events: list[tuple[float, int, Callable[..., object], tuple[Any, ...]]] = []
+        self.loops: list[HostLoop] = []
+        self.timeline: list[Event] | None = [] if is_recorded else None
+        self.after_iteration: Callable[[], object] | None = None
+        self.on_switch: Callable[[HostLoop], object] | None = None
+        self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
+        self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
+        self.running, self.is_stopped = "", False
+        self.refusal: str | None = None
+        self._serial = count()
+
+    def random(self, purpose: str) -> Random:
+        """Return a generator that depends only on the seed and on `purpose`."""
+        return Random(f"{self.seed}/{purpose}")  # noqa: S311  # it must be reproducible
+
+    def at(self, time: float, function: Callable[..., object], *arguments: Any) -> None:
+        """Schedule a call. Calls for the same time keep their order."""
+        heappush(self.events, (time, next(self._serial), function, arguments))
+
+    def run_until(self, end: float) -> None:
+        """Execute events until the time `end`, or until the run is stopped."""
+        events, marker = self.events, object
+        self.at(end, marker)  # a host relies on there being a next event
+        while not self.is_stopped:
+            time, _, function, arguments = heappop(events)
+            if time > self.now:  # noqa: PLR1730  # faster than max
+                self.now = time
+            if function is marker:
+                return
+            function(*arguments)
+
+    def note(
+        self, kind: EventKind, host: str, text: str, source: str | None = None, sent: float | None = None
+    ) -> None:
+        """Add to the timeline, if there is one."""
+        if self.timeline is not None and not self.is_stopped:
+            times = round(self.now, 6), None if sent is None else round(sent, 6)
+            self.timeline.append(Event(times[0], kind, host, text, source, times[1]))
+
+    def refuse(self, message: str) -> None:
+        """Stop the run with a usage error, unless it has ended."""
+        if not self.is_stopped:
+            self.refusal, self.is_stopped = message, True
+
+    def close(self) -> None:
+        """Release everything that refers to the program or the test."""
+        self.events.clear()
+        self.after_iteration, self.on_switch, self.on_error, self.on_exit = None, None, _ignore, _ignore
+
+
+def _ignore(*_: object) -> None:
+    pass

@@ -1,0 +1,147 @@
+"""Run client operations, record their outcomes, and check the history."""
+
+import asyncio
+from collections import Counter
+from collections.abc import Callable
+from contextvars import Context, ContextVar
+from inspect import signature
+from typing import Any
+
+from seatrial.aio.api import Host, Rejected
+from seatrial.aio.definition import Definition, Operation
+from seatrial.aio.failure import first_unexpected
+from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.network import Network
+from seatrial.aio.plan import CLIENT
+from seatrial.checker.recorded.check import check_history
+from seatrial.checker.recorded.history import RecordedHistory
+from seatrial.checker.recorded.report import HistoryReport, brief
+from seatrial.core.errors import CheckFailed
+
+MAX_STATES = 100_000
+"""The effort to check one history. It is not a time, so that every machine reaches the same verdict."""
+
+_IS_NESTED = ContextVar("in an operation", default=False)
+
+Ending = tuple[Any, BaseException | None]
+"""The result of an operation, or its exception."""
+
+
+class Operations:
+    """The operations of one run.
+
+    Attributes:
+        counts: The calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
+        errors: For each operation, its last expected exception.
+    """
+
+    def __init__(
+        self,
+        definition: Definition,
+        test: object,
+        network: Network,
+        on_error: Callable[[str, BaseException], None],
+    ) -> None:
+        self._definition, self._test, self._network, self._on_error = definition, test, network, on_error
+        self._history = None if definition.specification is None else RecordedHistory()
+        self._tasks: set[asyncio.Task[Ending]] = set()
+        self._calls = 0
+        self.counts = Counter[tuple[str, str]]()
+        self.errors: dict[str, str] = {}
+
+    def start(
+        self, operation: Operation, host: Host, arguments: dict[str, Any]
+    ) -> "asyncio.Task[Ending] | None":
+        """Start an operation on its machine, unless that is down."""
+        loop = self._network.machines[CLIENT if operation.is_remote else host.name].loop
+        if loop is None or not (operation.is_remote or host.is_up):
+            return None
+        task = loop.create_task(self._perform(loop, operation, host, arguments), context=Context())
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        loop.wake()
+        return task
+
+    async def call(self, operation: Operation, host: Host, /, *args: Any, **kwargs: Any) -> Any:
+        """Run an operation for a check that awaits it. One that another operation awaits is part of that."""
+        if _IS_NESTED.get():
+            return await operation.function(self._test, host, *args, **kwargs)
+        if not isinstance(host, Host):
+            raise TypeError(f"{operation.name} takes a host first, such as self.cluster[0]")
+        bound = signature(operation.function).bind(self._test, host, *args, **kwargs)
+        task = self.start(operation, host, dict([*bound.arguments.items()][2:]))
+        if task is None:
+            raise ConnectionRefusedError(f"{host.name} is down")
+        waiter = asyncio.get_running_loop().create_future()
+        task.add_done_callback(lambda _: waiter.done() or waiter.set_result(None))
+        await waiter
+        result, error = task.result()
+        if error is not None:
+            raise error
+        return result
+
+    async def _perform(
+        self, loop: HostLoop, operation: Operation, host: Host, arguments: dict[str, Any]
+    ) -> Ending:
+        name, history, world, machine = operation.name, self._history, loop.world, loop.machine.name
+        self._calls += 1
+        self.counts[name, "started"] += 1
+        client = f"#{self._calls}"
+        if history is not None or world.timeline is not None:
+            values = operation.values_of(arguments)
+            if history is not None:
+                history.call(client, name, *values)
+            if world.timeline is not None:
+                target = f" on {host.name}" if operation.is_remote else ""
+                text = brief(f"{name}({', '.join(map(repr, values))})")
+                world.note("call", machine, f"{client} {text}{target}")
+        _IS_NESTED.set(True)
+        try:
+            result = await operation.function(self._test, host, **arguments)
+        except (GeneratorExit, KeyboardInterrupt, SystemExit):
+            raise
+        except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
+            self._on_exception(machine, client, name, error)
+            return None, error
+        self.counts[name, "succeeded"] += 1
+        if history is not None:
+            history.returns(client, result)
+        if world.timeline is not None:
+            world.note(
+                "outcome", machine, f"{client} returns{'' if result is None else f' {brief(repr(result))}'}"
+            )
+        return result, None
+
+    def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:
+        world, text = self._network.world, brief(describe_exception(error))
+        if isinstance(error, Rejected):
+            self.counts[name, "rejected"] += 1
+            world.note("outcome", machine, f"{client} has no effect: {text}")
+            if self._history is not None:
+                self._history.fails(client)
+        elif (
+            unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
+        ) is None:
+            world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
+            if self._history is not None:
+                self._history.times_out(client)
+        else:
+            self._on_error(f"the operation {name}", unexpected)
+        self.errors[name] = text
+
+    def check_history(self) -> HistoryReport | None:
+        """Return the verdict on the history, if the test has a specification."""
+        if self._history is None:
+            return None
+        specification, key = self._definition.specification, self._definition.history_key
+        try:
+            return check_history(
+                self._history, specification, key=key, time_limit=None, max_states=MAX_STATES
+            )
+        except CheckFailed as failed:
+            return failed.report  # type: ignore[no-any-return]
+
+    def close(self) -> None:
+        """Release the program's objects."""
+        self._tasks.clear()

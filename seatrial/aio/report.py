@@ -1,0 +1,92 @@
+"""Report a failing run to pytest: shrink it, run it twice, save it, and say how to replay it."""
+
+import sys
+from os.path import relpath
+from pathlib import Path
+from shlex import quote
+
+from attrs import evolve
+
+from seatrial.aio.definition import Definition
+from seatrial.aio.isolation.sandbox import Sandbox
+from seatrial.aio.plan import Plan
+from seatrial.aio.reproduction import first_divergence, own_hash_seed, run_with_hash_seed, shrink
+from seatrial.aio.run import STALLED, Result, run_plan
+from seatrial.aio.saved import SavedFailure
+from seatrial.aio.timeline import render_timeline
+from seatrial.core.errors import WrongUsage
+from seatrial.support.atomic import write_atomically
+
+HASH_SEEDS = 12
+"""How many hash seeds are tried for a replay."""
+
+CAUSES = (
+    "Usual causes are global state that outlives a run (reset it in before_run, or use host.import_private), "
+    "a set of objects that are hashed by their address, and native code with its own clock or randomness."
+)
+
+
+def report_failure(box: Sandbox, definition: Definition, plan: Plan, found: Result) -> str:
+    """Return the message of the failed test."""
+    failure, cls = found.failure, type(definition.test)
+    assert failure is not None
+    for chosen in (shrink(box, definition, plan, failure), plan):
+        runs = [run_plan(box, definition, chosen, is_recorded=True) for _ in range(2)]
+        if failed := [run for run in runs if failure.is_like(run.failure)]:
+            break
+    python = f"{sys.version_info.major}.{sys.version_info.minor}"
+    saved = SavedFailure(
+        f"{cls.__module__}:{cls.__qualname__}", definition.hosts, own_hash_seed(), python, chosen, failure, ()
+    )
+    notes = []
+    divergence = first_divergence(runs[0].events, runs[1].events, ("first run", "second run"))
+    if failed:
+        saved = evolve(saved, failure=failed[0].failure).with_events(failed[0].events)
+    if divergence or len(failed) < 2:
+        outcome = ("neither failed", "one failed", "both failed, but they differ")[len(failed)]
+        notes += [
+            f"The program is not deterministic: the plan was run twice more, and {outcome}.",
+            divergence,
+            CAUSES,
+        ]
+    can_replay = "<locals>" not in saved.test and not vars(definition.test)
+    if not can_replay:
+        notes.append(
+            "Only pytest can repeat it. For a file that replays, use a top-level class that needs no fixture."
+        )
+    elif failed:
+        saved, problem = _pin_hash_seed(cls, saved)
+        notes.append(problem)
+    notes.append(_save(saved, Path(definition.test.traces), cls if can_replay else None))
+    return "\n\n".join([render_timeline(saved), "\n".join(filter(None, notes))])
+
+
+def _pin_hash_seed(cls: type, saved: SavedFailure) -> tuple[SavedFailure, str | None]:
+    """Return the failure as a new process reproduces it, or else the reason why none does."""
+    own = [] if saved.hash_seed is None else [saved.hash_seed]
+    for hash_seed in own or range(1 if saved.failure.title == STALLED else HASH_SEEDS):
+        try:
+            test, plan, result = run_with_hash_seed(cls, saved.plan, hash_seed, saved.failure)
+        except WrongUsage as error:
+            return saved, f"It may not replay outside pytest: {error}"
+        saved = evolve(saved, test=test)
+        if saved.failure.is_like(result.failure):
+            pinned = evolve(saved, hash_seed=hash_seed, plan=plan).with_events(result.events)
+            # pytest explains a failed assertion, which another process does not.
+            return pinned if pinned.events == saved.events else evolve(pinned, failure=result.failure), None
+    remedy = "it may need a fixture" if own else "run pytest with PYTHONHASHSEED=0 for a file that replays"
+    return saved, f"A new process did not reproduce it; {remedy}."
+
+
+def _save(saved: SavedFailure, directory: Path, cls: type | None) -> str:
+    path = directory / f"{saved.id}.json"
+    try:
+        directory.mkdir(parents=True, exist_ok=True)
+        write_atomically(path, saved.serialize().encode())
+    except OSError as error:
+        return f"It could not be saved in {directory}: {error.strerror}; set traces to a writable directory."
+    lines = [f"To see every event: seatrial show {quote(path.as_posix())} --verbose"]
+    if file := cls and getattr(sys.modules.get(cls.__module__), "__file__", None):
+        module = Path(relpath(file) if Path(file).is_relative_to(Path.cwd()) else file).as_posix()
+        lines.append(f"To replay it: seatrial replay {quote(path.as_posix())} --import {quote(module)}")
+    return "\n".join(lines)

@@ -1,0 +1,333 @@
+"""Execute one plan: boot the hosts, inject the faults, run the operations, and check the results."""
+
+import asyncio
+import re
+import sys
+from ast import literal_eval
+from collections import Counter
+from collections.abc import Callable
+from contextvars import Context
+from copy import copy, deepcopy
+from functools import partial
+from inspect import isawaitable
+from threading import get_ident
+from time import process_time
+from traceback import walk_stack
+from typing import Any
+
+from attrs import Factory, define
+
+from seatrial.aio.api import Host
+from seatrial.aio.definition import Check, Definition
+from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpected
+from seatrial.aio.faults import FaultInjector
+from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.isolation.private import PrivateImports
+from seatrial.aio.isolation.sandbox import Sandbox, Stalled, collect_garbage, dispose, isolated_run
+from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.network import Network
+from seatrial.aio.kernel.world import Event, World
+from seatrial.aio.operations import Operations
+from seatrial.aio.plan import CLIENT, Call, Plan
+from seatrial.checker.recorded.report import brief
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.support.platform import call_with_watchdog
+
+BOOT_SPREAD = 0.01
+"""The hosts first start within this many seconds of each other."""
+
+RESTART_SECONDS = 1.0
+"""How long a supervisor takes to restart a program that has exited."""
+
+STALLED = "a host never yields to its event loop"
+
+_VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
+"""The addresses of objects and the numbers of tasks, which differ between equal runs."""
+
+
+@define
+class Result:
+    """What a run has shown.
+
+    Attributes:
+        events: The timeline, if it was recorded.
+        counts: How often each thing happened, by subject and outcome.
+        errors: The last expected exception of each operation, and under ``""`` of the hosts.
+    """
+
+    failure: Failure | None = None
+    events: list[Event] = Factory(list)
+    seconds: float = 0.0
+    iterations: int = 0
+    counts: Counter[tuple[str, str]] = Factory(Counter)
+    errors: dict[str, str] = Factory(dict)
+
+
+def run_plan(sandbox: Sandbox, definition: Definition, plan: Plan, *, is_recorded: bool = False) -> Result:
+    """Execute a plan.
+
+    Raises:
+        WrongUsage: The program does something that is not simulated, or the test is invalid.
+    """
+    with isolated_run(sandbox.directory):
+        run = _Run(sandbox, definition, plan, is_recorded=is_recorded)
+        observer, result = run.observer, run.result
+        try:
+            run.execute()
+        finally:
+            del run
+            collect_garbage(observer)
+    if observer.world.refusal is not None:
+        raise WrongUsage(observer.world.refusal)
+    return result
+
+
+class _Run:
+    def __init__(self, sandbox: Sandbox, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
+        self._definition, self._plan, self._directory, self.result = (
+            definition,
+            plan,
+            sandbox.directory,
+            Result(),
+        )
+        world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
+        network = self._network = Network(world, [*definition.hosts, CLIENT], sandbox.directory)
+        self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot)
+        self._hosts = {
+            name: Host(network.machines[name], index, self._imports)
+            for index, name in enumerate(definition.hosts)
+        }
+        for host in self._hosts.values():
+            host.peers = tuple(other for other in self._hosts.values() if other is not host)
+        self._test = _fresh_copy(definition.test)
+        self._operations = Operations(definition, self._test, network, self._fail_with)
+        self._test.cluster = tuple(self._hosts.values())
+        for name, operation in definition.operations.items():
+            setattr(self._test, name, partial(self._operations.call, operation))
+        self.observer = network.machines[CLIENT].start()
+        world.on_error, world.on_exit = self._on_error, self._on_exit
+        world.after_iteration = self._check_invariants if definition.invariants else None
+        self._evaluated: set[str] = set()
+        self._boot_errors: dict[str, str] = {}
+        self._thread, self._progress = get_ident(), (-1, process_time())
+
+    def execute(self) -> None:
+        try:
+            self._watched(self._simulate)
+            current.loop = None
+            if not self._world.is_stopped:
+                self._check_history()
+            self._summarize()
+        finally:
+            self._world.is_stopped = True
+            machines = self._network.machines.values()
+            loops = [
+                loop for machine in machines for loop in (*machine.earlier, machine.loop) if loop is not None
+            ]
+            try:
+                self._watched(partial(dispose, loops))
+            finally:
+                self._imports.close()
+                self._operations.close()
+                vars(self._test).clear()
+                self._world.close()
+
+    def _simulate(self) -> None:
+        world, random = self._world, self._world.random("boot")
+        self.observer.call_as_host(self._test.before_run)
+        for name in self._hosts:
+            self._boot(self._network.machines[name], delay=BOOT_SPREAD * random.random())
+        for step in self._plan.steps:
+            world.at(step.at, self._start_call if isinstance(step, Call) else self._faults.inject, step)
+        world.run_until(self._plan.end + self._definition.recovery_seconds)
+        self._report_failed_tasks()
+        for host in self._hosts.values():
+            if not host.is_up:
+                reason = self._boot_errors.get(host.name, "boot has neither returned nor set host.app")
+                self._fail(Failure(round(world.now, 6), host.name, "a host is not up after recovery", reason))
+        for check in self._definition.recovery_checks:
+            for name in self._hosts if check.takes_host else (CLIENT,):
+                self._check_recovery(check, name)
+        self._report_failed_tasks()
+
+    # Steps
+
+    def _boot(self, machine: Machine, delay: float = 0.0) -> None:
+        async def boot() -> None:
+            try:
+                app = await self._test.boot(host)
+            except (GeneratorExit, KeyboardInterrupt):
+                raise
+            except BaseException as error:  # noqa: BLE001  # the program ends, whatever the reason
+                self._on_exit(loop, error)
+            else:
+                host.app = host.app if app is None else app
+
+        loop, host = machine.start(), self._hosts[machine.name]
+        loop.main = loop.create_task(boot(), context=Context())
+        loop.pause_until(self._world.now + delay)
+        loop.wake()
+
+    def _start_call(self, call: Call) -> None:
+        arguments = {name: literal_eval(text) for name, text in call.arguments.items()}
+        self._operations.start(self._definition.operations[call.operation], self._hosts[call.host], arguments)
+
+    # Checks
+
+    def _check_invariants(self) -> None:
+        loop, test, current.loop = current.loop, self._test, self.observer
+        assert loop is not None
+        for check in self._definition.invariants:
+            try:
+                if not check.preconditions or all(condition(test) for condition in check.preconditions):
+                    self._evaluated.add(check.name)
+                    if (verdict := check.function(test)) is not None:
+                        self._judge(check, verdict)
+            except KeyboardInterrupt:
+                raise
+            except BaseException as error:  # noqa: BLE001  # also pytest.fail
+                self._fail(
+                    failure_from(
+                        self._world.now, loop.machine.name, f"the invariant {check.name} is violated", error
+                    )
+                )
+        current.loop = loop
+
+    def _check_recovery(self, check: Check, name: str) -> None:
+        world, loop, title = (
+            self._world,
+            self._network.machines[name].loop,
+            f"{check.name} fails after recovery",
+        )
+
+        async def evaluate() -> None:
+            try:
+                verdict = check.function(self._test, *([self._hosts[name]] if check.takes_host else []))
+                self._judge(check, await verdict if isawaitable(verdict) else verdict)
+            except (GeneratorExit, KeyboardInterrupt):
+                raise
+            except BaseException as error:  # noqa: BLE001  # also pytest.fail
+                self._fail(failure_from(world.now, name, title, error))
+
+        if world.is_stopped or loop is None:
+            return
+        world.note("check", name, f"after recovery: {check.name}")
+        task, seconds = loop.create_task(evaluate(), context=Context()), self._definition.recovery_seconds
+        loop.wake()
+        deadline, stride = world.now + seconds, 1e-3
+        while not task.done() and not world.is_stopped and world.now < deadline:
+            world.run_until(min(deadline, world.now + stride))
+            stride *= 2
+        if not task.done():
+            self._fail(Failure(round(world.now, 6), name, title, f"it has not finished after {seconds:g} s"))
+
+    def _judge(self, check: Check, verdict: object) -> None:
+        if verdict is False:
+            raise AssertionError("it returned False")
+        if verdict is not None and verdict is not True:
+            self._world.refuse(f"{check.name} returned {brief(repr(verdict))}; use assert, or return a bool")
+
+    def _check_history(self) -> None:
+        report = self._operations.check_history()
+        if report is not None:
+            self.result.counts["history", report.verdict] += 1
+            if report.verdict == "violated":
+                message = report.message.removeprefix("VIOLATED: ")
+                self._fail(
+                    Failure(round(self._world.now, 6), CLIENT, "the history is not linearizable", message)
+                )
+
+    # Exceptions
+
+    def _on_error(self, loop: HostLoop, context: dict[str, Any]) -> None:
+        error = context.get("exception")
+        if self._world.is_stopped:
+            return
+        if not isinstance(error, BaseException):
+            self._world.note("log", loop.machine.name, f"ERROR {context.get('message')}")
+        elif (
+            unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
+        ) is None:
+            self.result.counts["", "tolerated"] += 1
+            self.result.errors[""] = text = brief(describe_exception(error))
+            self._world.note("log", loop.machine.name, f"ERROR uncaught {text}")
+        else:
+            self._fail_with("a task or callback", unexpected, loop.machine.name)
+
+    def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
+        machine = loop.machine
+        unexpected = first_unexpected(error, self._definition.tolerates)
+        if unexpected is not None or machine.name == CLIENT:
+            self._fail_with("the program" if loop.is_booted else "boot", unexpected or error, machine.name)
+        elif loop.is_alive and not self._world.is_stopped:
+            self._boot_errors[machine.name] = text = f"the program exits with {describe_exception(error)}"
+            self._on_error(loop, {"exception": error})
+            self._faults.crash(machine, brief(text), RESTART_SECONDS)
+
+    def _report_failed_tasks(self) -> None:
+        for loop in self._world.loops:
+            for task in [*loop.failed_tasks()]:
+                self._on_error(loop, {"exception": task.exception()})
+
+    def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
+        name = host or (CLIENT if current.loop is None else current.loop.machine.name)
+        if isinstance(error, WrongUsage | ModelError):
+            self._world.refuse(str(error))
+        self._fail(failure_from(self._world.now, name, f"{subject} raises {type(error).__name__}", error))
+
+    def _fail(self, failure: Failure) -> None:
+        if not self._world.is_stopped:
+            self._world.note("failure", failure.host, failure.title)
+            self.result.failure, self._world.is_stopped = failure, True
+
+    def _watched(self, function: Callable[[], None]) -> None:
+        try:
+            call_with_watchdog(function, self._is_stalled, Stalled)
+        except (Stalled, ModelError):
+            if not self._world.is_stopped:
+                raise
+
+    def _is_stalled(self) -> bool:
+        """Decide, in another thread, whether one iteration has used too much CPU time."""
+        world, now, limit = self._world, process_time(), self._definition.stall_seconds
+        if world.iterations != self._progress[0]:
+            self._progress = world.iterations, now
+        elif now - self._progress[1] > limit:
+            self._progress = world.iterations, now
+            frames = [*walk_stack(sys._current_frames()[self._thread])]  # noqa: SLF001  # documented
+            message = f"one callback has used {limit:g} CPU seconds; if it needs more, raise stall_seconds"
+            self._fail(failure_at(world.now, world.running, STALLED, message, frames))
+            return True
+        return False
+
+    def _summarize(self) -> None:
+        result, world = self.result, self._world
+        result.seconds, result.iterations = world.now, world.iterations
+        result.counts += self._operations.counts
+        result.counts.update((name, "evaluated") for name in self._evaluated)
+        result.counts["", "messages"] += self._network.messages
+        result.errors |= self._operations.errors
+        for event in world.timeline or ():
+            text = event.text.replace(str(self._directory), "<disks>")
+            result.events.append(
+                event._replace(text=text if event.kind == "message" else _VARIABLE.sub("…", text))
+            )
+
+
+def _fresh_copy(test: Any) -> Any:
+    """Copy a test for one run, with its own copies of the lists, sets and dicts that its class defines."""
+    fresh = copy(test)
+    for name in dir(type(test)):
+        value = getattr(type(test), name, None)
+        if (
+            isinstance(value, list | set | dict)
+            and not name.startswith(("__", "pytest"))
+            and name not in vars(test)
+        ):
+            try:
+                setattr(fresh, name, deepcopy(value))
+            except TypeError:  # it contains a module, for example
+                setattr(fresh, name, copy(value))
+    return fresh

@@ -1,0 +1,147 @@
+"""Read and write the file of a failed run. See ``docs/reference/formats.md``."""
+
+import json
+from ast import literal_eval
+from collections.abc import Iterator, Sequence
+from math import isfinite
+from pathlib import Path
+
+from attrs import asdict, evolve, frozen
+
+from seatrial.aio.failure import Failure
+from seatrial.aio.kernel.world import Event
+from seatrial.aio.plan import CLIENT, FAULTS, Plan
+from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_id
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.support.printable import printable_json
+
+FORMAT_VERSION = 1
+
+MAX_EVENTS = 20_000
+"""A file has this many of the last events. Of earlier ones, it leaves out the messages and log lines."""
+
+TRAFFIC = frozenset({"message", "lost", "log"})
+
+
+@frozen
+class SavedFailure:
+    """A plan that fails, with the timeline that it gave.
+
+    Attributes:
+        test: The ``module:Class`` of the test.
+        hash_seed: The ``PYTHONHASHSEED`` that reproduces it, or None if none is known to.
+        python: The version that recorded it, such as ``3.13``.
+        omitted: How many early messages and log lines are missing from `events`.
+    """
+
+    test: str
+    hosts: tuple[str, ...]
+    hash_seed: int | None
+    python: str
+    plan: Plan
+    failure: Failure
+    events: tuple[Event, ...]
+    omitted: int = 0
+
+    @property
+    def id(self) -> str:
+        """The hash of all that determines the run, apart from the code."""
+        setting = {"hosts": self.hosts, "hash_seed": self.hash_seed}
+        return trace_id(self.test, setting, None, [asdict(self.plan)])
+
+    def with_events(self, events: Sequence[Event]) -> "SavedFailure":
+        """Return a copy with as much of a timeline as a file holds."""
+        kept = bounded(events)
+        return evolve(self, events=kept, omitted=len(events) - len(kept))
+
+    def as_json(self) -> Json:
+        """Return the content of its file."""
+        content = asdict(evolve(self, events=()))
+        events = [[*event] for event in self.events]
+        return {
+            "format": ASYNCIO_FORMAT,
+            "format_version": FORMAT_VERSION,
+            "id": self.id,
+            **content,
+            "events": events,
+        }
+
+    def serialize(self) -> str:
+        """Return the text of its file, with a line for each event."""
+        head = printable_json({**self.as_json(), "events": []}, indent=1)
+        events = ",\n  ".join(printable_json(event) for event in self.events)
+        before, _, after = head.rpartition('"events": []')
+        return f'{before}"events": [\n  {events}\n ]{after}\n'
+
+
+def bounded(events: Sequence[Event]) -> tuple[Event, ...]:
+    """Return the events that a file keeps."""
+    return (*(event for event in events[:-MAX_EVENTS] if event.kind not in TRAFFIC), *events[-MAX_EVENTS:])
+
+
+def structure_failure(content: Json, path: Path | str) -> SavedFailure:
+    """Convert the JSON of a file, and verify its id. This runs no code. Raises WrongUsage if it is damaged."""
+    import cattrs  # noqa: PLC0415  # slow to import
+
+    fields = {key: value for key, value in content.items() if key not in {"format", "format_version", "id"}}
+    version = content.get("format_version")
+    if type(version) is int and version > FORMAT_VERSION:
+        raise WrongUsage(
+            f"{path} has format {version}, but this release reads only {FORMAT_VERSION}; upgrade seatrial"
+        )
+    try:
+        saved = strict_converter().structure(fields, SavedFailure)
+        problem = next(_problems(saved, content), None)
+    except cattrs.BaseValidationError as error:
+        problem = cattrs.transform_error(error)[0]
+    except UnicodeEncodeError:
+        problem = "it contains an unpaired Unicode surrogate"
+    if problem is not None:
+        raise WrongUsage(f"{path} is damaged: {problem}; run the test again to record it")
+    return saved
+
+
+def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
+    plan, machines = saved.plan, {*saved.hosts, CLIENT}
+    if content.get("format_version") != FORMAT_VERSION:
+        yield f"format_version must be {FORMAT_VERSION}"
+    if saved.id != content.get("id"):
+        yield f"its id is {content.get('id')}, but its test, hosts and plan hash to {saved.id}"
+    if saved.hash_seed is not None and not 0 <= saved.hash_seed < 2**32:
+        yield "hash_seed is out of range"
+    for fault in plan.faults:
+        ends = machines if fault.kind == "cut" else {*saved.hosts}
+        is_valid = (
+            fault.kind in FAULTS
+            and fault.hosts
+            and ends >= {*fault.hosts}
+            and (fault.amount or fault.kind != "drift")
+        )
+        if not is_valid or not _are_times(fault.at, fault.seconds, fault.amount):
+            yield f"the fault {json.dumps(asdict(fault))} is invalid"
+    for call in plan.calls:
+        if (
+            call.host not in saved.hosts
+            or not _are_times(call.at)
+            or not all(map(_is_literal, call.arguments.values()))
+        ):
+            yield f"the call {json.dumps(asdict(call))} is invalid"
+    for number, event in enumerate(saved.events, start=1):
+        is_message = event.kind in {"message", "lost"}
+        if {event.host, event.source if is_message else CLIENT} - machines or not _are_times(
+            event.time, event.sent or 0
+        ):
+            yield f"event {number} names an unknown host or an invalid time"
+
+
+def _are_times(*numbers: float) -> bool:
+    return all(isfinite(number) and number >= 0 for number in numbers)
+
+
+def _is_literal(text: str) -> bool:
+    try:
+        literal_eval(text)
+    except (ValueError, TypeError, SyntaxError, RecursionError, MemoryError):
+        return False
+    return True

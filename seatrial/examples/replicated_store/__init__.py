@@ -1,0 +1,1 @@
+"""An asyncio service and its test, which ``seatrial new NAME --like asyncio`` copies."""

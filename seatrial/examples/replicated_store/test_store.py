@@ -1,0 +1,48 @@
+"""Run the store on three simulated hosts, with crashes, pauses and network faults."""
+
+from hypothesis.stateful import invariant
+
+from seatrial import FuzzAsyncio, after_recovery, operation
+from seatrial.examples.replicated_store.store import Replica
+
+
+class Dictionary:
+    """What the store must look like to its clients: a single dictionary."""
+
+    values = {}
+
+    def put(self, key, value):
+        self.values[key] = value
+
+    def get(self, key):
+        return self.values.get(key)
+
+
+class TestStore(FuzzAsyncio):
+    hosts = 3
+    specification = Dictionary
+
+    async def boot(self, host):
+        replica = Replica(host.address, [member.address for member in self.cluster], host.disk)
+        await replica.start()
+        host.app = replica
+
+    @operation(key=["x", "y"])
+    async def put(self, host, key, value):  # each call gets a new value
+        await host.app.put(key, value)
+
+    @operation(key=["x", "y"])
+    async def get(self, host, key):
+        return await host.app.get(key)
+
+    @invariant()
+    def a_version_has_one_value(self):
+        values = {}
+        for host in self.live:
+            for key, (version, value) in host.app.entries.items():
+                assert values.setdefault((key, *version), value) == value
+
+    @after_recovery
+    async def every_host_answers(self, host):
+        await self.get(host, "x")
+        await self.get(host, "y")
