@@ -2,8 +2,8 @@
 
     build/libraries/bin/python benchmarks/asyncio_speed.py [--prototype DIRECTORY]
 
-`make libraries` creates that Python. With `--prototype`, the simulator that preceded `seatrial.aio` runs the same
-faults and operations, in turns with seatrial. It has its own harnesses, and replaces asyncio's transports.
+`make libraries` creates that Python. With `--prototype`, the simulator that preceded `seatrial.aio` runs the
+same faults and operations, in turns with seatrial. It has its own harnesses, and simplified transports.
 """
 
 import argparse
@@ -11,11 +11,13 @@ import gc
 import logging
 import sys
 import tracemalloc
+from collections.abc import Iterable
 from importlib import import_module
 from pathlib import Path
 from statistics import median
 from time import process_time
 
+from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Fault, Plan, draw_plan
@@ -30,7 +32,7 @@ PROGRAMS = {
     "the template": ("seatrial.examples.replicated_store.test_store:TestStore", None),
 }
 
-PLANS, ROUNDS = 15, 7
+PLANS, ROUNDS = 15, 5
 
 
 def load(reference: str) -> type:
@@ -64,52 +66,62 @@ def convert(plan) -> Plan:  # noqa: ANN001  # the prototype's plan
     return Plan(plan.seed).with_steps(steps)
 
 
-def own_speed(cls: type, plans: list[Plan]) -> float:
-    definition = define(cls())
-    with sandbox() as box:
+def time_own(definition: Definition, plan: Plan) -> tuple[float, float]:
+    """Return the simulated and the CPU seconds of a run. A test installs the patches only once."""
+    with sandbox() as directory:
         start = process_time()
-        seconds = sum(run_plan(box, definition, plan).seconds for plan in plans)
+        seconds = run_plan(directory, definition, plan).seconds
         gc.collect(1)
-        return seconds / (process_time() - start)
+        return seconds, process_time() - start
 
 
-def prototype_speed(cls: type) -> float:
-    logging.disable(logging.CRITICAL)
+def time_prototype(cls: type, seed: int) -> tuple[float, float]:
     start = process_time()
-    seconds = sum(cls(cls.random_plan(seed)).run().now for seed in range(PLANS))
+    seconds = cls(cls.random_plan(seed)).run().now
     gc.collect(1)
-    return seconds / (process_time() - start)
+    return seconds, process_time() - start
+
+
+def speed(timings: Iterable[tuple[float, float]]) -> float:
+    simulated, used = map(sum, zip(*timings, strict=True))
+    return simulated / used
 
 
 def compare(*, has_prototype: bool) -> None:
     print("| Simulated seconds per CPU second | seatrial | prototype | ratio (range) |\n|---|---|---|---|")
+    logging.disable(logging.CRITICAL)  # for the prototype
     for name, (own, other) in PROGRAMS.items():
-        cls, definition = load(own), define(load(own)())
+        definition = define(load(own)())
         if other is None or not has_prototype:
             plans = [draw_plan(definition, seed, definition.values) for seed in range(PLANS)]
-            print(f"| {name} | {median(own_speed(cls, plans) for _ in range(ROUNDS)):.0f} | | |")
+            speeds = [speed(time_own(definition, plan) for plan in plans) for _ in range(ROUNDS)]
+            print(f"| {name} | {median(speeds):.0f} | | |")
             continue
-        plans = [convert(load(other).random_plan(seed)) for seed in range(PLANS)]
-        pairs = [(own_speed(cls, plans), prototype_speed(load(other))) for _ in range(ROUNDS + 1)][1:]
-        ratios = [ours / theirs for ours, theirs in pairs]
-        ours, theirs = map(median, zip(*pairs, strict=True))
-        print(
-            f"| {name} | {ours:.0f} | {theirs:.0f} | {median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) |"
-        )
+        cls, rounds = load(other), []
+        for _ in range(ROUNDS + 1):  # the first one warms up
+            pairs = [
+                (time_own(definition, convert(cls.random_plan(seed))), time_prototype(cls, seed))
+                for seed in range(PLANS)
+            ]
+            rounds.append([*map(speed, zip(*pairs, strict=True))])
+        ratios = sorted(ours / theirs for ours, theirs in rounds[1:])
+        ours, theirs = map(median, zip(*rounds[1:], strict=True))
+        spread = f"{median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f})"
+        print(f"| {name} | {ours:.0f} | {theirs:.0f} | {spread} |")
 
 
 def cost(cls: type, seconds: int) -> tuple[float, float, float]:
     """Return the simulated seconds, CPU seconds and mean peak of allocated bytes of three plans."""
     definition = define(type(cls.__name__, (cls,), {"seconds": seconds})())
     plans, peaks = [draw_plan(definition, seed, definition.values) for seed in (1, 2, 3)], []
-    with sandbox() as box:
-        run_plan(box, definition, Plan(0))
+    with sandbox() as directory:
+        run_plan(directory, definition, Plan(0))
         start = process_time()
-        simulated = sum(run_plan(box, definition, plan).seconds for plan in plans)
+        simulated = sum(run_plan(directory, definition, plan).seconds for plan in plans)
         used = process_time() - start
         for plan in plans:
             tracemalloc.start()
-            run_plan(box, definition, plan)
+            run_plan(directory, definition, plan)
             peaks.append(tracemalloc.get_traced_memory()[1])
             tracemalloc.stop()
     return simulated, used, sum(peaks) / len(peaks)
@@ -117,7 +129,8 @@ def cost(cls: type, seconds: int) -> tuple[float, float, float]:
 
 def growth() -> None:
     print(
-        "\n| From `seconds` = 40 to 400 | Simulated time | CPU time | Peak memory | MiB at 400 |\n|---|---|---|---|---|"
+        "\n| From `seconds` = 40 to 400 | Simulated time | CPU time | Peak memory | MiB at 400 |"
+        "\n|---|---|---|---|---|"
     )
     for name, (own, _) in PROGRAMS.items():
         short, long = cost(load(own), 40), cost(load(own), 400)

@@ -18,6 +18,14 @@ GROUPS = {
     "Scenarios and properties": ("scenario", "Scenario", "InFlight"),
     "Linearizability": ("History", "linearizable", "RecordedHistory", "check_history", "HistoryReport"),
     "Checking and fuzzing": ("check", "Report", "replay", "Fuzz"),
+    "Fuzzing asyncio programs": (
+        "FuzzAsyncio",
+        "Host",
+        "operation",
+        "client_operation",
+        "Rejected",
+        "after_recovery",
+    ),
     "Scripted runs": ("Cluster",),
     "Auditing a cluster": ("audit_cluster", "AuditReport"),
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
@@ -32,6 +40,8 @@ METHODS = {
         *("view", "in_flight", "steps", "crash", "restart", "partition", "heal", "deliver", "drop", "settle"),
         *("enabled", "take", "copy", "phase", "trace", "save"),
     ),
+    "FuzzAsyncio": ("live", "now", "before_run"),
+    "Host": ("app", "is_up", "disk", "import_private", "call"),
     "Report": ("verdict", "exit_code", "property_statuses", "as_json"),
     "AuditReport": ("verdict", "cases", "trace", "assert_survives", "as_json"),
 }

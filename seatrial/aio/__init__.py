@@ -7,6 +7,6 @@ asyncio's own event loop, transports and servers run as they are. Only the opera
   would leave the simulation.
 
 On top of these, `definition` reads a user's `FuzzAsyncio` class, `plan` draws faults and operations from a
-seed, and `run` executes one plan. `fuzz` lets Hypothesis choose the seeds. When a run fails, `reproduction`
-shrinks and repeats it, `saved` stores it, and `timeline` and `figure` show it.
+seed, and `run` executes one plan. `fuzz` lets Hypothesis choose the seeds. When a run fails, `report` shrinks
+and repeats it, `worker` finds its hash seed, `saved` stores it, and `timeline` and `figure` show it.
 """

@@ -1,6 +1,7 @@
 """What the runs of a test have covered, and whether that is enough for it to pass."""
 
 from collections import Counter
+from collections.abc import Iterator
 
 from seatrial.aio.definition import MESSAGE, Definition
 from seatrial.aio.plan import Plan
@@ -31,37 +32,36 @@ class Coverage:
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the runs may have passed only because nothing happened."""
         __tracebackhide__ = True
-        if problem := self._vacuity():
+        if problem := next(self._problems(), None):
             raise CheckFailed(f"vacuous: {problem}")
 
-    def _vacuity(self) -> str | None:
+    def _problems(self) -> Iterator[str]:
         definition, counts = self._definition, self._counts
         if not definition.operations:
-            return "no operation succeeded, because there is none; add a method with @operation that uses the program"
+            yield "no operation succeeded, because there is none; add a method with @operation"
         idle = [name for name in definition.operations if not counts[name, "succeeded"]]
         if len(idle) == len(definition.operations):
-            return f"no operation succeeded in {plural(self.runs, 'run')}; {self._why(idle[0])}"
+            yield f"no operation succeeded in {plural(self.runs, 'run')}; {self._why(idle[0])}"
         for name in idle:
             if name not in definition.never and definition.weight(name):
-                return (
+                yield (
                     f"{name} never succeeded; {self._why(name)}. If that is intended, set never = [{name!r}]"
                 )
         for check in definition.invariants:
             if not counts[check.name, "evaluated"] and check.name not in definition.never:
-                return (
+                yield (
                     f"no run evaluated {check.name}; weaken its precondition, or set never = [{check.name!r}]"
                 )
         if len(definition.linked) > 1 and not counts["", "messages"] and MESSAGE not in definition.never:
-            return (
+            yield (
                 "no message passed between two machines, so no network fault had an effect; give the program "
                 f"host.address and those of host.peers instead of localhost, or set never = [{MESSAGE!r}]"
             )
         if counts["history", "incomplete"] > MAX_UNDECIDED * self.runs:
-            return (
+            yield (
                 f"{counts['history', 'incomplete']} of {self.runs} histories were too hard to check; set "
                 "history_key, or lower seconds or operations_per_second"
             )
-        return None
 
     def _why(self, name: str) -> str:
         if name in self._errors:

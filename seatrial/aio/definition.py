@@ -97,7 +97,7 @@ class Definition:
     """
 
     def __init__(self, test: Any, settings: Collection[str]) -> None:
-        self.test, self.name = test, type(test).__name__
+        self.test, self.name, self.settings = test, type(test).__name__, settings
         self.operations: dict[str, Operation] = {}
         self.invariants: list[Check] = []
         self.recovery_checks: list[Check] = []
@@ -244,8 +244,9 @@ class Definition:
         ignored, used = ignored_methods(self.test, entry_points)
         if ignored:
             raise WrongUsage(
-                f"FuzzAsyncio would ignore {', '.join(ignored)} in {self.name}; mark a check with @invariant() "
-                "or @after_recovery, and an operation with @operation. Move a helper out of the class"
+                f"FuzzAsyncio would ignore {', '.join(ignored)} in {self.name}; mark a check with "
+                "@invariant() or @after_recovery, and an operation with @operation. If it is a helper, "
+                "move it out of the class"
             )
         for name, _ in _members(self.test):
             similar = (

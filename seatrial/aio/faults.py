@@ -59,10 +59,13 @@ class FaultInjector:
             ]
             self._network.machines[changed.hosts[0]].set_clock_rate(rates[-1] if rates else 1.0)
         elif changed.kind != "pause":
-            for link in self._network.links.values():
-                link.repair()
-                for fault in self._active if link.source is not link.destination else ():
-                    _degrade(link, fault)
+            for (source, destination), link in self._network.links.items():
+                if source is not destination and (
+                    source.name in changed.hosts or destination.name in changed.hosts
+                ):
+                    link.repair()
+                    for fault in self._active:
+                        _degrade(link, fault)
 
     def _describe(self, fault: Fault) -> str:
         others = [name for name in self._network.machines if name not in {*fault.hosts, CLIENT}]

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from seatrial.aio.api import Host
 from seatrial.aio.coverage import Coverage
 from seatrial.aio.definition import Definition, literal
-from seatrial.aio.isolation.sandbox import Sandbox, sandbox
+from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.kernel.current import current
 from seatrial.aio.plan import FAULTS, Plan, draw_plan
 from seatrial.aio.report import report_failure
@@ -22,13 +22,13 @@ from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.support.clock import clock
 from seatrial.testing.examples import OutOfTime, example_settings
-from seatrial.testing.time_budget import TIME_BUDGET
+from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8
 """The values that one run takes from a strategy."""
 
 
-class FuzzAsyncio:
+class FuzzAsyncio(FuzzTest):
     """Base class for a pytest test that runs an asyncio program on simulated hosts, with random faults.
 
     Subclass it under a name that pytest collects, and define ``async def boot(self, host)``, which starts
@@ -144,16 +144,16 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
     __tracebackhide__ = True
     coverage = Coverage(definition)
     try:
-        with sandbox() as box:
-            if found := _search(box, definition, coverage, seconds):
-                raise CheckFailed(report_failure(box, definition, *found))
+        with sandbox() as directory:
+            if found := _search(directory, definition, coverage, seconds):
+                raise CheckFailed(report_failure(directory, definition, *found))
     finally:
         type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
     coverage.assert_not_vacuous()
 
 
 def _search(
-    box: Sandbox, definition: Definition, coverage: Coverage, seconds: float | None
+    directory: Path, definition: Definition, coverage: Coverage, seconds: float | None
 ) -> tuple[Plan, Result] | None:
     """Run the plans whose seeds Hypothesis chooses, and return the first that fails."""
     cls, deadline = type(definition.test), inf if seconds is None else clock.now() + seconds
@@ -165,7 +165,7 @@ def _search(
             try:
                 values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
                 plan = draw_plan(definition, number, {**definition.values, **values})
-                result = run_plan(box, definition, plan)
+                result = run_plan(directory, definition, plan)
             except WrongUsage as error:
                 endings.append(error)
             else:

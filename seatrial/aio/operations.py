@@ -74,7 +74,7 @@ class Operations:
         if task is None:
             raise ConnectionRefusedError(f"{host.name} is down")
         waiter = asyncio.get_running_loop().create_future()
-        task.add_done_callback(lambda _: waiter.done() or waiter.set_result(None))
+        task.add_done_callback(lambda _: None if waiter.done() else waiter.set_result(None))
         await waiter
         result, error = task.result()
         if error is not None:

@@ -4,10 +4,9 @@ import sys
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import FuzzAsyncio, define
-from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.reproduction import own_hash_seed, run_with_hash_seed
-from seatrial.aio.run import Result, run_plan
+from seatrial.aio.run import Result
 from seatrial.aio.saved import SavedFailure
+from seatrial.aio.worker import own_hash_seed, run_recorded, run_with_hash_seed
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage
 
@@ -42,7 +41,5 @@ def replay_failure(saved: SavedFailure, source: str) -> Result:
             parameters = ", ".join(["self", "host", *call.arguments])
             raise WrongUsage(f"{source} needs the operation {call.operation}({parameters}); was it changed?")
     if saved.hash_seed is not None and saved.hash_seed != own_hash_seed():
-        return run_with_hash_seed(type(definition.test), saved.plan, saved.hash_seed).result
-    with sandbox() as box:
-        run_plan(box, definition, saved.plan.with_steps(()))  # does the imports, as in `worker`
-        return run_plan(box, definition, saved.plan, is_recorded=True)
+        return run_with_hash_seed(definition, saved.plan, saved.hash_seed).result
+    return run_recorded(definition, saved.plan)[1]

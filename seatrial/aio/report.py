@@ -8,12 +8,12 @@ from shlex import quote
 from attrs import evolve
 
 from seatrial.aio.definition import Definition
-from seatrial.aio.isolation.sandbox import Sandbox
 from seatrial.aio.plan import Plan
-from seatrial.aio.reproduction import first_divergence, own_hash_seed, run_with_hash_seed, shrink
 from seatrial.aio.run import STALLED, Result, run_plan
 from seatrial.aio.saved import SavedFailure
-from seatrial.aio.timeline import render_timeline
+from seatrial.aio.shrink import shrink
+from seatrial.aio.timeline import first_divergence, render_timeline
+from seatrial.aio.worker import own_hash_seed, run_with_hash_seed
 from seatrial.core.errors import WrongUsage
 from seatrial.support.atomic import write_atomically
 
@@ -26,12 +26,12 @@ CAUSES = (
 )
 
 
-def report_failure(box: Sandbox, definition: Definition, plan: Plan, found: Result) -> str:
+def report_failure(disks: Path, definition: Definition, plan: Plan, found: Result) -> str:
     """Return the message of the failed test."""
     failure, cls = found.failure, type(definition.test)
     assert failure is not None
-    for chosen in (shrink(box, definition, plan, failure), plan):
-        runs = [run_plan(box, definition, chosen, is_recorded=True) for _ in range(2)]
+    for chosen in (shrink(disks, definition, plan, failure), plan):
+        runs = [run_plan(disks, definition, chosen, is_recorded=True) for _ in range(2)]
         if failed := [run for run in runs if failure.is_like(run.failure)]:
             break
     python = f"{sys.version_info.major}.{sys.version_info.minor}"
@@ -41,7 +41,7 @@ def report_failure(box: Sandbox, definition: Definition, plan: Plan, found: Resu
     notes = []
     divergence = first_divergence(runs[0].events, runs[1].events, ("first run", "second run"))
     if failed:
-        saved = evolve(saved, failure=failed[0].failure).with_events(failed[0].events)
+        saved = evolve(saved, failure=failed[0].failure or failure).with_events(failed[0].events)
     if divergence or len(failed) < 2:
         outcome = ("neither failed", "one failed", "both failed, but they differ")[len(failed)]
         notes += [
@@ -55,22 +55,22 @@ def report_failure(box: Sandbox, definition: Definition, plan: Plan, found: Resu
             "Only pytest can repeat it. For a file that replays, use a top-level class that needs no fixture."
         )
     elif failed:
-        saved, problem = _pin_hash_seed(cls, saved)
+        saved, problem = _pin_hash_seed(definition, saved)
         notes.append(problem)
     notes.append(_save(saved, Path(definition.test.traces), cls if can_replay else None))
     return "\n\n".join([render_timeline(saved), "\n".join(filter(None, notes))])
 
 
-def _pin_hash_seed(cls: type, saved: SavedFailure) -> tuple[SavedFailure, str | None]:
+def _pin_hash_seed(definition: Definition, saved: SavedFailure) -> tuple[SavedFailure, str | None]:
     """Return the failure as a new process reproduces it, or else the reason why none does."""
     own = [] if saved.hash_seed is None else [saved.hash_seed]
     for hash_seed in own or range(1 if saved.failure.title == STALLED else HASH_SEEDS):
         try:
-            test, plan, result = run_with_hash_seed(cls, saved.plan, hash_seed, saved.failure)
+            test, plan, result = run_with_hash_seed(definition, saved.plan, hash_seed, saved.failure)
         except WrongUsage as error:
             return saved, f"It may not replay outside pytest: {error}"
         saved = evolve(saved, test=test)
-        if saved.failure.is_like(result.failure):
+        if result.failure is not None and saved.failure.is_like(result.failure):
             pinned = evolve(saved, hash_seed=hash_seed, plan=plan).with_events(result.events)
             # pytest explains a failed assertion, which another process does not.
             return pinned if pinned.events == saved.events else evolve(pinned, failure=result.failure), None

@@ -10,6 +10,7 @@ from contextvars import Context
 from copy import copy, deepcopy
 from functools import partial
 from inspect import isawaitable
+from pathlib import Path
 from threading import get_ident
 from time import process_time
 from traceback import walk_stack
@@ -23,7 +24,7 @@ from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpe
 from seatrial.aio.faults import FaultInjector
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
-from seatrial.aio.isolation.sandbox import Sandbox, Stalled, collect_garbage, dispose, isolated_run
+from seatrial.aio.isolation.sandbox import Stalled, collect_garbage, dispose, isolated_run
 from seatrial.aio.kernel.current import current
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
@@ -65,14 +66,14 @@ class Result:
     errors: dict[str, str] = Factory(dict)
 
 
-def run_plan(sandbox: Sandbox, definition: Definition, plan: Plan, *, is_recorded: bool = False) -> Result:
+def run_plan(directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool = False) -> Result:
     """Execute a plan.
 
     Raises:
         WrongUsage: The program does something that is not simulated, or the test is invalid.
     """
-    with isolated_run(sandbox.directory):
-        run = _Run(sandbox, definition, plan, is_recorded=is_recorded)
+    with isolated_run(directory):
+        run = _Run(directory, definition, plan, is_recorded=is_recorded)
         observer, result = run.observer, run.result
         try:
             run.execute()
@@ -85,15 +86,15 @@ def run_plan(sandbox: Sandbox, definition: Definition, plan: Plan, *, is_recorde
 
 
 class _Run:
-    def __init__(self, sandbox: Sandbox, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
+    def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
         self._definition, self._plan, self._directory, self.result = (
             definition,
             plan,
-            sandbox.directory,
+            directory,
             Result(),
         )
         world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
-        network = self._network = Network(world, [*definition.hosts, CLIENT], sandbox.directory)
+        network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
         self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot)
         self._hosts = {
             name: Host(network.machines[name], index, self._imports)
@@ -171,7 +172,10 @@ class _Run:
         loop.wake()
 
     def _start_call(self, call: Call) -> None:
-        arguments = {name: literal_eval(text) for name, text in call.arguments.items()}
+        arguments = {
+            name: int(text) if text.isdecimal() else literal_eval(text)
+            for name, text in call.arguments.items()
+        }
         self._operations.start(self._definition.operations[call.operation], self._hosts[call.host], arguments)
 
     # Checks

@@ -81,7 +81,7 @@ def bounded(events: Sequence[Event]) -> tuple[Event, ...]:
 
 
 def structure_failure(content: Json, path: Path | str) -> SavedFailure:
-    """Convert the JSON of a file, and verify its id. This runs no code. Raises WrongUsage if it is damaged."""
+    """Convert the JSON of a file, and verify its id. Raises WrongUsage if it is damaged."""
     import cattrs  # noqa: PLC0415  # slow to import
 
     fields = {key: value for key, value in content.items() if key not in {"format", "format_version", "id"}}

@@ -1,7 +1,9 @@
 """Show a saved failure as text: the faults, operations, messages and log lines, in order."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 from textwrap import indent
 
 from seatrial.aio.kernel.world import Event
@@ -13,11 +15,14 @@ from seatrial.support.text import plural
 WIDTH = 110
 """The characters of an event's text in an abridged timeline."""
 
-MAX_ROWS = 70
+MAX_ROWS = 40
 """An abridged timeline has at most this many events, unless the plan itself has more."""
 
 LATE = 0.02
 """A message that took more seconds than this is shown with the time at which it was sent."""
+
+_ESCAPE, _WORD = re.compile(r"\\x[0-9a-f]{2}|\\[nrt\\]"), re.compile(r"[a-z]{4}|[\d.]{7}")
+"""Of a binary message, an abridged timeline shows only the parts that contain words."""
 
 Rows = list[tuple[int, Event]]
 """Events with their numbers, from 1."""
@@ -50,6 +55,10 @@ def select_events(
 def event_text(event: Event, width: int | None = None) -> str:
     """Return what happened, on one line."""
     text = printable(event.text).replace("\n", r"\n")
+    if width is not None and event.source is not None and text.count(r"\x") > 2:
+        text = " ".join(
+            word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word)
+        )
     if width is not None and len(text) > width:
         text = f"{text[: width - 1]}…"
     if event.kind == "lost":
@@ -66,6 +75,19 @@ def event_place(event: Event) -> str:
 def describe_event(event: Event) -> str:
     """Return an event with its exact time."""
     return f"{event.time:.6f} s, {event_place(event)}: {event_text(event)}"
+
+
+def first_divergence(first: Sequence[Event], second: Sequence[Event], names: tuple[str, str]) -> str | None:
+    """Describe the first event at which two timelines differ."""
+    for number, pair in enumerate(zip_longest(first, second), start=1):
+        if pair[0] != pair[1]:
+            width, texts = (
+                max(map(len, names)) + 1,
+                [describe_event(event) if event else "(the run ends)" for event in pair],
+            )
+            lines = (f"  {f'{name}:':{width}} {text}" for name, text in zip(names, texts, strict=True))
+            return "\n".join([f"The first difference is event {number}:", *lines])
+    return None
 
 
 def describe_gap(events: Sequence[Event]) -> str:
@@ -88,7 +110,8 @@ def caption(saved: SavedFailure) -> str:
     """Return the id, the test and the size of the plan."""
     plan = saved.plan
     seed = "" if saved.hash_seed is None else f", PYTHONHASHSEED={saved.hash_seed}"
-    return f"{saved.id}: {saved.test}, {plural(len(plan.faults), 'fault')} and {plural(len(plan.calls), 'operation')}{seed}"
+    steps = f"{plural(len(plan.faults), 'fault')} and {plural(len(plan.calls), 'operation')}"
+    return f"{saved.id}: {saved.test}, {steps}{seed}"
 
 
 def render_timeline(
@@ -114,7 +137,7 @@ def _lines(saved: SavedFailure, rows: Rows, *, is_abridged: bool) -> Iterator[st
     if not rows:
         return
     digits, width = max(5, len(str(rows[-1][0]))), max(4, *(len(event_place(event)) for _, event in rows))
-    yield f"{'event':>{digits}}   seconds  {'host':{width}}"
+    yield f"{'event':>{digits}}   seconds  host"
     previous = 0
     for number, event in rows:
         if is_abridged and number > previous + 1:

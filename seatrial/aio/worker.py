@@ -1,15 +1,26 @@
-"""The process that `reproduction.run_with_hash_seed` starts. It replaces a request file by the answer."""
+"""Run a plan in a new process, with a given ``PYTHONHASHSEED``.
 
+The order of a set of strings depends on that seed, and a process cannot learn one that Python chose at
+random. So a failure is tried in new processes, until one with a known seed reproduces it.
+"""
+
+import os
 import pickle
+import subprocess
 import sys
+from collections.abc import Collection
+from functools import reduce
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, NamedTuple
 
 from attrs import evolve
 
+from seatrial.aio.definition import Definition
+from seatrial.aio.failure import Failure
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.replay import find_test
-from seatrial.aio.reproduction import Request, Response
-from seatrial.aio.run import run_plan
+from seatrial.aio.plan import Plan
+from seatrial.aio.run import Result, run_plan
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import load_module
 
@@ -17,29 +28,78 @@ MAX_SEEDS, MAX_ITERATIONS = 30, 100_000
 """The effort to make the same steps fail with another seed, if the order of a set has changed the run."""
 
 
-def answer(request: Request) -> Response:
-    """Run the requested plan."""
-    module = load_module(request.module, request.qualified_name)
-    test, plan, iterations = f"{module.__name__}:{request.qualified_name}", request.plan, 0
-    definition = find_test(test)
-    with sandbox() as box:
-        run_plan(box, definition, plan.with_steps(()))  # does the imports, which may log or draw numbers
+class Request(NamedTuple):
+    """A run of a test. If `wanted` is set, other seeds are tried until the plan fails like that."""
+
+    module: str
+    qualified_name: str
+    settings: Collection[str]
+    plan: Plan
+    wanted: Failure | None
+
+
+class Response(NamedTuple):
+    """A recorded run, with the ``module:Class`` that the test has when it is imported by its file."""
+
+    test: str
+    plan: Plan
+    result: Result
+
+
+def own_hash_seed() -> int | None:
+    """Return the hash seed that the environment sets for this process, if any."""
+    text = "" if sys.flags.ignore_environment else os.environ.get("PYTHONHASHSEED", "")
+    return int(text) if text.isdecimal() else None
+
+
+def run_with_hash_seed(
+    definition: Definition, plan: Plan, hash_seed: int, wanted: Failure | None = None
+) -> Response:
+    """Run a plan in a new process. Raises WrongUsage if the test cannot run there."""
+    cls = type(definition.test)
+    module = getattr(sys.modules.get(cls.__module__), "__file__", None) or cls.__module__
+    path = os.pathsep.join(entry or str(Path.cwd()) for entry in sys.path)
+    with TemporaryDirectory() as directory:
+        file = Path(directory, "exchange")
+        file.write_bytes(pickle.dumps(Request(module, cls.__qualname__, definition.settings, plan, wanted)))
+        child = subprocess.run(  # noqa: S603  # this interpreter
+            [sys.executable, "-P", "-c", f"from {__name__} import main; main()", file],
+            env={**os.environ, "PYTHONHASHSEED": str(hash_seed), "PYTHONPATH": path},
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            check=False,
+        )
+        answer = pickle.loads(file.read_bytes())  # noqa: S301  # written by this process or its child
+    if isinstance(answer, Response):
+        return answer
+    last_line = child.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+    raise WrongUsage(
+        answer if isinstance(answer, str) else f"the test cannot run outside pytest: {last_line}"
+    )
+
+
+def run_recorded(definition: Definition, plan: Plan, wanted: Failure | None = None) -> tuple[Plan, Result]:
+    """Run a plan in a process that has not run the program before."""
+    iterations = 0
+    with sandbox() as directory:
+        run_plan(directory, definition, plan)  # does the imports, which may log or draw numbers
         for attempt in range(MAX_SEEDS):
-            plan = evolve(plan, seed=request.plan.seed + attempt)
-            result = run_plan(box, definition, plan, is_recorded=True)
+            varied = evolve(plan, seed=plan.seed + attempt)
+            result = run_plan(directory, definition, varied, is_recorded=True)
             iterations += result.iterations
-            if (
-                request.wanted is None
-                or request.wanted.is_like(result.failure)
-                or iterations > MAX_ITERATIONS
-            ):
+            if wanted is None or wanted.is_like(result.failure) or iterations > MAX_ITERATIONS:
                 break
-    return Response(test, plan, result)
+    return varied, result
 
 
-if __name__ == "__main__":
+def main() -> None:
+    """Replace the request in the file that is the first argument by a response, or by an error message."""
     file = Path(sys.argv[1])
+    request: Request = pickle.loads(file.read_bytes())  # noqa: S301  # written by the parent
     try:
-        file.write_bytes(pickle.dumps(answer(pickle.loads(file.read_bytes()))))  # noqa: S301  # from the parent
+        module = load_module(request.module, request.qualified_name)
+        cls: Any = reduce(getattr, request.qualified_name.split("."), module)
+        plan, result = run_recorded(Definition(cls(), request.settings), request.plan, request.wanted)
+        file.write_bytes(pickle.dumps(Response(f"{module.__name__}:{request.qualified_name}", plan, result)))
     except WrongUsage as error:
         file.write_bytes(pickle.dumps(str(error)))

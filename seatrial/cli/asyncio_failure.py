@@ -1,20 +1,21 @@
 """``seatrial replay`` and ``seatrial show`` for the saved failure of a `FuzzAsyncio` test."""
 
 import sys
+from collections.abc import Mapping
 from pathlib import Path
 
 from attrs import asdict, evolve
 
 from seatrial.aio.saved import SavedFailure, bounded, structure_failure
-from seatrial.aio.timeline import render_timeline
+from seatrial.aio.timeline import first_divergence, render_timeline
 from seatrial.checker.search.verdict import Verdict
 from seatrial.cli.output import publish
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
 
-def read(content: Json, path: Path, unusable: dict[str, object]) -> SavedFailure:
-    """Convert the JSON of a file. Raises WrongUsage if one of the options that apply only to models is set."""
+def read(content: Json, path: Path, unusable: Mapping[str, object]) -> SavedFailure:
+    """Convert the JSON of a file. Raises WrongUsage if an option that applies only to models is set."""
     if names := [name for name, value in unusable.items() if value]:
         raise WrongUsage(f"{names[0]} does not apply to the failure of an asyncio test; remove it")
     return structure_failure(content, path)
@@ -45,16 +46,13 @@ def show_failure(
 def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Path | None) -> int:
     """Run the plan with the current code, and say whether it still fails."""
     from seatrial.aio.replay import replay_failure  # noqa: PLC0415  # it imports Hypothesis
-    from seatrial.aio.reproduction import first_divergence  # noqa: PLC0415
 
     result = replay_failure(saved, str(source))
     failure, notes = result.failure, []
     divergence = first_divergence(saved.events, bounded(result.events), ("saved", "now"))
     if failure is None:
         text = f"{saved.id}: no longer reproduces: the same faults and operations now pass."
-        notes.append(
-            "A change to the code may only have moved its timing, so fuzz again before you trust a fix."
-        )
+        notes.append("A change may only have moved the timing, so fuzz again before you trust a fix.")
     elif divergence is None:
         text = f"{saved.id}: reproduced after {failure.time:.4f} simulated seconds: {failure.title}."
     else:
@@ -63,7 +61,8 @@ def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Pa
             if failure.title == saved.failure.title
             else "fails in another way"
         )
-        text = f"{render_timeline(evolve(saved, failure=failure).with_events(result.events))}\n\n{saved.id}: {outcome}."
+        timeline = render_timeline(evolve(saved, failure=failure).with_events(result.events))
+        text = f"{timeline}\n\n{saved.id}: {outcome}."
     if divergence is not None:
         python = f"{sys.version_info.major}.{sys.version_info.minor}"
         notes += [divergence] + [f"It was recorded with Python {saved.python}."] * (saved.python != python)

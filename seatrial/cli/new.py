@@ -60,7 +60,7 @@ class _Command(click.Command):
     "--like", metavar="EXAMPLE", help="The example to copy. [default: NAME if that is one, else lease-lock]"
 )
 def new(name: str, like: str | None) -> int:
-    """Create a model or an asyncio service in NAME.py, and its tests in test_NAME.py, in the current directory."""
+    """Create a model or an asyncio service in NAME.py, and its tests in test_NAME.py."""
     if like is None:
         like = name.replace("_", "-") if name.replace("_", "-") in examples() else "lease-lock"
     if like not in {*examples(), ASYNCIO}:

@@ -140,7 +140,11 @@ def _stale_reason(replayed: Replay) -> str:
 @click.argument("trace", type=click.Path(path_type=Path))
 @trace_modules
 @trace_drivers
-@click.option("--steps", type=STEP_RANGE, help="Draw only these steps of an SVG figure, such as 3-8.")
+@click.option(
+    "--steps",
+    type=STEP_RANGE,
+    help="Only these steps of an SVG figure, or events of an asyncio test, such as 3-8.",
+)
 @click.option(
     "--summary",
     is_flag=True,
@@ -165,6 +169,8 @@ def show(
     Formats: text, json (the trace file), html (an interactive page), svg (a figure for slides and papers),
     markdown, mermaid (a sequence diagram), dot (Graphviz), itf (Informal Trace Format), shiviz (a log with
     vector clocks), pytest (a regression test). --lang applies to text, html, svg and markdown.
+
+    The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
     form = format_of(form, output)
     require_text(form, output, verbose=verbose)
@@ -174,16 +180,7 @@ def show(
         unusable = {"--summary": summary, "--lang": language not in {None, ENGLISH}, "--driver": drivers}
         saved = asyncio_failure.read(content, trace, unusable)
         return asyncio_failure.show_failure(saved, form, output, steps, verbose=verbose)
-    if summary and verbose:
-        raise WrongUsage("--verbose lists every step, and --summary only some; remove one of them")
-    if summary and steps is not None:
-        raise WrongUsage("--summary selects the steps itself; remove --steps or --summary")
-    if steps is not None and form != "svg":
-        raise WrongUsage("--steps selects the steps of a figure; add --format svg, or remove --steps")
-    if summary and form is None and output is not None:
-        form = {".md": "markdown", ".txt": "text"}.get(output.suffix.lower(), "json")
-    if summary and form not in {None, *SUMMARY_FORMATS}:
-        raise WrongUsage(f"a summary cannot be written as {form}; use --format text, markdown or svg")
+    form = _trace_format(form, output, steps, summary=summary, verbose=verbose)
     replayed, document = replay_stored(read(content, str(trace), drivers), str(trace)), None
     if summary:
         return _show_summary(replayed, form or "text", output, language or ENGLISH)
@@ -204,6 +201,23 @@ def show(
     return publish(
         replayed.trace.as_json(), text, form, output, replayed.trace, language=language, document=document
     )
+
+
+def _trace_format(
+    form: str | None, output: Path | None, steps: object, *, summary: bool, verbose: bool
+) -> str | None:
+    """Return the format for ``show``. Raises WrongUsage if its options contradict each other."""
+    if summary and verbose:
+        raise WrongUsage("--verbose lists every step, and --summary only some; remove one of them")
+    if summary and steps is not None:
+        raise WrongUsage("--summary selects the steps itself; remove --steps or --summary")
+    if steps is not None and form != "svg":
+        raise WrongUsage("--steps selects the steps of a figure; add --format svg, or remove --steps")
+    if summary and form is None and output is not None:
+        form = {".md": "markdown", ".txt": "text"}.get(output.suffix.lower(), "json")
+    if summary and form not in {None, *SUMMARY_FORMATS}:
+        raise WrongUsage(f"a summary cannot be written as {form}; use --format text, markdown or svg")
+    return form
 
 
 def _show_summary(replayed: Replay, form: str, output: Path | None, language: str) -> int:

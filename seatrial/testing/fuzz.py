@@ -37,14 +37,14 @@ from seatrial.testing.examples import OutOfTime, example_settings
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.sizes import Sizes
-from seatrial.testing.time_budget import TIME_BUDGET
+from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.testing.validation import check_spelling, check_types
 
 E = TypeVar("E", bound=BaseException)
 
 
-class Fuzz:
+class Fuzz(FuzzTest):
     """Base class for a pytest test that fuzzes a scenario with Hypothesis.
 
     Subclass it under a name that pytest collects, and set the class attributes. Methods with Hypothesis's

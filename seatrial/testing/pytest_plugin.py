@@ -8,7 +8,6 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 from __future__ import annotations
 
 import json
-import sys
 from argparse import SUPPRESS, ArgumentTypeError
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -21,7 +20,7 @@ import pytest
 
 from seatrial._compat import aliases
 from seatrial.support.printable import printable
-from seatrial.testing.time_budget import TIME_BUDGET, share
+from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
 PROPERTY = "seatrial-fuzzed"
 """The key of the statistics in test reports and JUnit files."""
@@ -93,17 +92,9 @@ def _duration(text: str) -> float:
     raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
 
 
-def _loaded_bases() -> tuple[Any, ...]:
-    """Return those of `Fuzz` and `FuzzAsyncio` that a test has imported."""
-    bases = {"seatrial.testing.fuzz": "Fuzz", "seatrial.aio.fuzz": "FuzzAsyncio"}
-    return tuple(
-        getattr(sys.modules[module], name) for module, name in bases.items() if module in sys.modules
-    )
-
-
 def _is_fuzz_test(item: pytest.Item) -> bool:
     cls = getattr(item, "cls", None)
-    is_fuzz_class = cls is not None and issubclass(cls, _loaded_bases())
+    is_fuzz_class = cls is not None and issubclass(cls, FuzzTest)
     return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
 
 
@@ -132,7 +123,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     """Attach the statistics of a `Fuzz` test to its report."""
     if call.when != "call" or not isinstance(item, pytest.Function):
         return
-    if isinstance(item.instance, _loaded_bases()) and item.instance.fuzzed is not None:
+    if isinstance(item.instance, FuzzTest) and item.instance.fuzzed is not None:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
         item.user_properties.append((PROPERTY, json.loads(json.dumps(item.instance.fuzzed))))
 

@@ -1,9 +1,16 @@
 """The time budget that ``pytest --fuzz-time`` gives to a `Fuzz` test."""
 
 from contextvars import ContextVar
+from typing import Any, ClassVar
 
 TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 """Seconds for the current test, or None to run the number of examples in the Hypothesis settings."""
+
+
+class FuzzTest:
+    """The base of `Fuzz` and `FuzzAsyncio`, by which the pytest plugin knows them without importing them."""
+
+    fuzzed: ClassVar[Any] = None
 
 
 def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:

@@ -9,10 +9,11 @@ import time
 import uuid
 from collections.abc import Callable
 from datetime import UTC, date, datetime, tzinfo
+from functools import partial
 from typing import Any
 
-from seatrial.aio.isolation.patches import Patches, Replacement
-from seatrial.aio.kernel.current import refuse
+from seatrial.aio.isolation.patches import Patches, Replacement, dispatcher
+from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import UPTIME
 
@@ -28,9 +29,10 @@ MAX_SPIN = 1.0
 _SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
 
 
-def monotonic(loop: HostLoop, *_: object) -> float:
+def monotonic(loop: HostLoop, _original: object = None) -> float:
     """Read a host's monotonic clock."""
-    now = loop.time()
+    machine = loop.machine
+    now = loop.world.now * machine.rate + machine.offset
     if now < loop.last_reading + TICK:
         if loop.last_reading > now + MAX_SPIN:
             refuse("waits for its clock without awaiting anything", "use await asyncio.sleep(…)")
@@ -39,7 +41,7 @@ def monotonic(loop: HostLoop, *_: object) -> float:
     return now
 
 
-def _wall_clock(loop: HostLoop, *_: object) -> float:
+def _wall_clock(loop: HostLoop, _original: object = None) -> float:
     return EPOCH + monotonic(loop)
 
 
@@ -62,8 +64,20 @@ def _defaults_to(read: Callable[[HostLoop], object], position: int = 0) -> Repla
     return replacement
 
 
-def _now(loop: HostLoop, _: object, cls: type[datetime], tz: tzinfo | None = None) -> datetime:
-    return cls.fromtimestamp(EPOCH + monotonic(loop), tz)
+def _virtual_now(original: Callable[..., datetime]) -> Callable[..., datetime]:
+    def now(cls: type[datetime], tz: tzinfo | None = None) -> datetime:  # too frequent for `dispatcher`
+        loop = current.loop
+        return original(cls, tz) if loop is None else cls.fromtimestamp(EPOCH + monotonic(loop), tz)
+
+    return now
+
+
+def _utcnow(_loop: HostLoop, _original: object, cls: type[datetime]) -> datetime:
+    return cls.now(UTC).replace(tzinfo=None)
+
+
+def _today(loop: HostLoop, _original: object, cls: type[date]) -> date:
+    return cls.fromtimestamp(_wall_clock(loop))
 
 
 def _sleep(_loop: HostLoop, _original: object, seconds: float) -> None:
@@ -83,9 +97,8 @@ def patch_clocks(patches: Patches) -> None:
     patches.function(time, "asctime", _defaults_to(lambda _: time.localtime()))
     patches.function(time, "strftime", _defaults_to(lambda _: time.localtime(), position=1))
     patches.function(time, "sleep", _sleep)
-    utcnow: Replacement = lambda loop, _, cls: _now(loop, _, cls, UTC).replace(tzinfo=None)  # noqa: E731
-    patches.class_methods(datetime, {"now": _now, "utcnow": utcnow})
-    patches.class_methods(date, {"today": lambda loop, _, cls: cls.fromtimestamp(_wall_clock(loop))})
+    patches.class_methods(datetime, {"now": _virtual_now, "utcnow": partial(dispatcher, replacement=_utcnow)})
+    patches.class_methods(date, {"today": partial(dispatcher, replacement=_today)})
 
 
 def _generator(loop: HostLoop, generator: Any) -> Any:

@@ -21,7 +21,7 @@ def describe_exception(error: BaseException) -> str:
     return f"{type(error).__name__}: {message}" if message else type(error).__name__
 
 
-def _log(  # noqa: PLR0917  # the signature of Logger._log
+def _log(  # the signature of Logger._log
     loop: HostLoop,
     _: object,
     _logger: object,

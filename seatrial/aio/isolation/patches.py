@@ -53,7 +53,9 @@ def dispatcher(original: Callable[..., Any], replacement: Replacement) -> Callab
 
     def dispatch(*args: Any, **kwargs: Any) -> Any:
         loop = current.loop
-        return original(*args, **kwargs) if loop is None else replacement(loop, original, *args, **kwargs)
+        if loop is None:
+            return original(*args, **kwargs)
+        return replacement(loop, original, *args, **kwargs) if kwargs else replacement(loop, original, *args)
 
     return dispatch
 
@@ -90,7 +92,7 @@ class Patches(ExitStack):
 
     def builtin(self, function: BuiltinFunctionType, replacement: Replacement) -> None:
         """Make a built-in function into ``PyObject_Call`` with the replacement as its ``self``."""
-        fields = _Fields.from_address(id(function) + object.__basicsize__)
+        fields: Any = _Fields.from_address(id(function) + object.__basicsize__)
         definition, owner, module, _, vectorcall = fields[:]
         if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
             raise WrongUsage("this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15")
@@ -106,16 +108,16 @@ class Patches(ExitStack):
         self.callback(restore, redirected)
         fields[:] = ctypes.addressof(redirected), id(target), module, fields[3], None
 
-    def class_methods(self, cls: type, replacements: dict[str, Replacement]) -> None:
-        """Replace class methods of a built-in type. A replacement gets the class before the arguments."""
-        for bound in gc.get_referrers(cls):  # such as the factory in field(default_factory=datetime.now)
-            if isinstance(bound, BuiltinFunctionType) and bound.__name__ in replacements:
-                self.builtin(bound, _bound_to(cls, replacements[bound.__name__]))
+    def class_methods(self, cls: type, replacements: dict[str, Callable[..., Any]]) -> None:
+        """Replace class methods of a built-in type. Each item makes the new function from the original."""
         (members,) = gc.get_referents(cls.__dict__)
+        functions = {name: make(members[name]) for name, make in replacements.items()}
+        for bound in gc.get_referrers(cls):  # such as the factory in field(default_factory=datetime.now)
+            if isinstance(bound, BuiltinFunctionType) and bound.__name__ in functions:
+                self.builtin(bound, _bound_to(cls, functions[bound.__name__]))
         self.callback(_type_modified, cls)
-        self.callback(members.update, {name: members[name] for name in replacements})
-        for name, replacement in replacements.items():
-            members[name] = classmethod(dispatcher(members[name], replacement))
+        self.callback(members.update, {name: members[name] for name in functions})
+        members.update({name: classmethod(function) for name, function in functions.items()})
         _type_modified(cls)
 
     def _python_function(self, function: FunctionType, replacement: Replacement) -> None:
@@ -127,5 +129,5 @@ class Patches(ExitStack):
         function.__kwdefaults__, function.__code__ = keywords, _trampoline.__code__
 
 
-def _bound_to(cls: type, replacement: Replacement) -> Replacement:
-    return lambda loop, original, *args, **kwargs: replacement(loop, original, cls, *args, **kwargs)
+def _bound_to(cls: type, function: Callable[..., Any]) -> Replacement:
+    return lambda _loop, _original, *args, **kwargs: function(cls, *args, **kwargs)

@@ -10,7 +10,7 @@ from pathlib import Path
 from shutil import rmtree
 from tempfile import TemporaryDirectory
 from threading import RLock
-from typing import Any, NamedTuple
+from typing import Any
 
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
 from seatrial.aio.isolation.guards import install_guards
@@ -29,25 +29,19 @@ _lock = RLock()
 """The patches are process-wide, so tests in several threads take turns."""
 
 
-class Sandbox(NamedTuple):
-    """What runs need while the patches are installed. `directory` is emptied after each run."""
-
-    directory: Path
-
-
 class Stalled(BaseException):
     """Interrupts a callback that never returns, such as one that keeps reading a closed stream."""
 
 
 @contextmanager
-def sandbox() -> Iterator[Sandbox]:
-    """Install the patches, and undo all of them afterwards."""
+def sandbox() -> Iterator[Path]:
+    """Install the patches, and undo all of them afterwards. Yield a directory for the hosts' disks."""
     if current.loop is not None:
         refuse("starts another simulation", "give it a test of its own")
     with _lock, TemporaryDirectory(prefix="seatrial-", dir=memory_directory()) as root, Patches() as patches:
         for install in (patch_clocks, patch_randomness, install_guards, patch_sockets, capture_output):
             install(patches)
-        yield Sandbox(Path(root).resolve())
+        yield Path(root).resolve()
 
 
 def _finalize_generator(generator: AsyncGenerator[Any, Any]) -> None:

@@ -12,11 +12,16 @@ from collections.abc import Callable, Coroutine, Iterator
 from contextvars import Context
 from heapq import heappop
 from math import inf
+from random import Random
+from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
+from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 from weakref import ref
 
 from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.executor import Executors
+from seatrial.aio.kernel.world import World
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.machine import Machine
@@ -24,11 +29,16 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-ITERATION = 50e-6
-"""The virtual seconds that one iteration takes, so that time passes even if a loop is never idle."""
+ITERATION, MAX_ITERATION = 5e-6, 1e-3
+"""The virtual seconds that an iteration takes. They grow while a loop stays busy, to make polling cheap."""
 
 FIRST_DESCRIPTOR = 2**30
 """Above any real file descriptor, so that passing one to the operating system fails."""
+
+_NOTHING = bool
+"""A function without effects, and false without an argument. It is faster than one written in Python."""
+
+_IPV4 = frozenset({AF_UNSPEC, AF_INET})
 
 TLS = "uses TLS, which is not simulated", "configure plain TCP for the test"
 
@@ -36,21 +46,11 @@ TLS = "uses TLS, which is not simulated", "configure plain TCP for the test"
 class Task(asyncio.Task[Any]):
     """A task whose hash does not depend on its address, so that sets of tasks have a reproducible order."""
 
-    __slots__ = ("_hash",)
-
-    def __init__(self, coroutine: Any, loop: "HostLoop", options: dict[str, Any]) -> None:
-        self._hash = loop.scheduling.getrandbits(30)
-        super().__init__(coroutine, loop=loop, **options)
+    __slots__ = ("seeded_hash",)
+    seeded_hash: int
 
     def __hash__(self) -> int:
-        return self._hash
-
-
-class _NoSelector:
-    """The loop polls its sockets itself, just before each iteration."""
-
-    def select(self, _timeout: float | None) -> None:
-        pass
+        return self.seeded_hash
 
 
 class HostLoop(BaseSelectorEventLoop):
@@ -71,26 +71,32 @@ class HostLoop(BaseSelectorEventLoop):
     _ready: deque[Handle]
     _scheduled: list[TimerHandle]
     _timer_cancelled_count: int
+    _task_factory: object
     _transports: dict[int, Any]
     _run_once: Callable[[], None]
 
     def __init__(self, machine: "Machine", name: str) -> None:
-        super().__init__(_NoSelector())  # type: ignore[arg-type]
-        self.machine, self.world, self.is_alive = machine, machine.world, True
-        self.random, self.scheduling = self.world.random(name), self.world.random(f"{name}/scheduling")
+        # `run` polls the sockets just before each iteration, so the selector has nothing to do.
+        super().__init__(SimpleNamespace(select=_NOTHING))  # type: ignore[arg-type]
+        self._process_events = self.get_debug = _NOTHING  # type: ignore[method-assign]
+        self.machine, self.is_alive = machine, True
+        self.world: World = machine.world
+        self.random: Random = self.world.random(name)
+        self.scheduling: Random = self.world.random(f"{name}/scheduling")
         self.entropy = self.world.random(f"{name}/entropy")
         self.pid = 5_000_000 + self.scheduling.randrange(1_000_000)  # above any real one
         self.sockets: dict[int, Socket] = {}
         self.changed: dict[Socket, None] = {}
-        self.last_reading, self.last_descriptor = 0.0, FIRST_DESCRIPTOR
+        self.last_reading = 0.0
+        self.last_descriptor: int = FIRST_DESCRIPTOR
         self.app: Any = None
         self.main: asyncio.Task[None] | None = None
         self.is_booted = False
-        self._alarm, self._busy_until = inf, 0.0
+        self._alarm, self._busy_until, self.paused_until, self._duration = inf, 0.0, 0.0, 0.0
         self._tasks: list[ref[Task]] = []
         self._prune_at = 64
-        self._last_jobs: dict[object, Future[Any]] = {}
-        self._thread_id, self._debug = get_ident(), False
+        self._executors, self._transports = Executors(self), {}
+        self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
         self.world.loops.append(self)
 
     # Running
@@ -100,16 +106,16 @@ class HostLoop(BaseSelectorEventLoop):
         machine = self.machine
         return self.world.now * machine.rate + machine.offset
 
-    def enter(self) -> None:
-        """Attribute the code that runs next to this program."""
+    def enter(self, *, has_loop: bool = True) -> None:
+        """Attribute the code that runs next to this program: to its loop's thread, or to a worker."""
         current.loop, self.world.running = self, self.machine.name
-        asyncio._set_running_loop(self)  # noqa: SLF001  # documented for event loops
+        asyncio._set_running_loop(self if has_loop else None)  # documented for event loops
         if self.world.on_switch is not None:
             self.world.on_switch(self)
 
     def call_as_host(self, function: Callable[[], T]) -> T:
         """Call a function as this program, from the code of another or from outside."""
-        previous, running = current.loop, asyncio._get_running_loop()  # noqa: SLF001
+        previous, running = current.loop, asyncio._get_running_loop()
         self.enter()
         try:
             return function()
@@ -120,20 +126,26 @@ class HostLoop(BaseSelectorEventLoop):
             if self._ready or self._scheduled:
                 self.wake()
 
+    def call_soon(self, callback: Any, *args: Any, context: Context | None = None) -> Handle:  # type: ignore[override]
+        """Queue a callback, without the checks of debug mode."""
+        handle = Handle(callback, args, self, context)
+        self._ready.append(handle)
+        return handle
+
     def wake(self) -> None:
         """Run as soon as the current event has been handled."""
         self._set_alarm(max(self.world.now, self._busy_until))
 
     def pause_until(self, time: float) -> None:
         """Run nothing until then. The machine still receives data."""
-        self._busy_until = max(self._busy_until, time)
+        self._busy_until, self.paused_until = max(self._busy_until, time), max(self.paused_until, time)
 
     def abandon(self) -> None:
         """Never run again."""
         self.is_alive, self._busy_until, self._alarm = False, inf, inf
         self.world.loops.remove(self)
 
-    def run(self) -> None:
+    def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
         """Iterate until the loop is idle, or another event comes first. Call it only from an event."""
         world, ready, machine = self.world, self._ready, self.machine
         if world.now < self._busy_until:
@@ -143,9 +155,15 @@ class HostLoop(BaseSelectorEventLoop):
         while True:
             if self.changed:
                 self._poll()
-            if not ready and (timer := self._next_timer()) > world.now * machine.rate + machine.offset:
-                self._set_alarm((timer - machine.offset) / machine.rate + 1e-9)
-                break
+            if not ready:
+                timers: list[Any] = self._scheduled
+                while timers and timers[0]._cancelled:  # as the next iteration would
+                    self._timer_cancelled_count -= 1
+                    heappop(timers)._scheduled = False
+                due = (timers[0]._when - machine.offset) / machine.rate if timers else inf
+                if due > world.now:
+                    self._duration = 0.0
+                    break
             if not has_run:
                 has_run = True
                 self.enter()
@@ -156,16 +174,20 @@ class HostLoop(BaseSelectorEventLoop):
             world.iterations += 1
             if world.after_iteration is not None:
                 world.after_iteration()
-            end = world.now + ITERATION
-            if end >= world.events[0][0] or world.is_stopped or not self.is_alive:
-                self.pause_until(end)
-                self._set_alarm(self._busy_until)
+            if self._duration < MAX_ITERATION:
+                self._duration += ITERATION
+            due = world.now + self._duration
+            if due >= world.events[0][0] or world.is_stopped or not self.is_alive:
+                due = self._busy_until = max(self._busy_until, due)
                 break
-            world.now = end
+            world.now = due
+        if due < self._alarm:
+            self._alarm = due
+            world.at(due, self._on_alarm, due)
         if has_run:
             current.loop = None
             for other in world.loops:  # a test may call one host's objects from another host
-                if other._ready and other is not self:  # noqa: SLF001
+                if other._ready and other is not self:
                     other.wake()
 
     def _set_alarm(self, time: float) -> None:
@@ -178,14 +200,13 @@ class HostLoop(BaseSelectorEventLoop):
             self._alarm = inf
             self.run()
 
-    def _next_timer(self) -> float:
-        timers: list[Any] = self._scheduled
-        while timers and timers[0]._cancelled:  # noqa: SLF001  # as the next iteration would
-            self._timer_cancelled_count -= 1
-            heappop(timers)._scheduled = False  # noqa: SLF001
-        return timers[0]._when if timers else inf  # type: ignore[no-any-return]  # noqa: SLF001
-
     # Sockets
+
+    def forget(self, descriptor: int) -> None:
+        """Release a socket that has been closed."""
+        self.sockets.pop(descriptor, None)
+        if self.is_alive:
+            self._transports.pop(descriptor, None)
 
     def _poll(self) -> None:
         """Queue the callbacks of the sockets that are ready. Like ``select``, this is level-triggered."""
@@ -198,6 +219,17 @@ class HostLoop(BaseSelectorEventLoop):
                 self._ready.append(sock.writer)
                 self.changed[sock] = None
 
+    async def _ensure_resolved(self, address: Any, **options: Any) -> Any:
+        """Skip the parsing of an address that is known to be numeric."""
+        if (
+            address[0] in self.machine.network.by_address
+            and type(address[1]) is int
+            and options.get("family", 0) in _IPV4
+        ):
+            kind = options.get("type", SOCK_STREAM)
+            return [(AF_INET, kind, IPPROTO_TCP if kind == SOCK_STREAM else IPPROTO_UDP, "", address[:2])]
+        return await super()._ensure_resolved(address, **options)  # type: ignore[misc]
+
     def _watched(self, descriptor: Any) -> "Socket":
         sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
         if sock is None:
@@ -205,13 +237,14 @@ class HostLoop(BaseSelectorEventLoop):
                 "watches a file descriptor that is not one of its simulated sockets",
                 "use asyncio's streams, or replace the library that owns it with a fake",
             )
-        self.changed[sock] = None
         return sock
 
     def _add_reader(self, descriptor: Any, callback: Callable[..., object], *arguments: Any) -> Handle:
         sock = self._watched(descriptor)
         if sock.reader is not None:
             sock.reader.cancel()
+        if sock.is_readable():
+            self.changed[sock] = None
         sock.reader = handle = Handle(callback, arguments, self)
         return handle
 
@@ -219,6 +252,8 @@ class HostLoop(BaseSelectorEventLoop):
         sock = self._watched(descriptor)
         if sock.writer is not None:
             sock.writer.cancel()
+        if sock.is_writable():
+            self.changed[sock] = None
         sock.writer = handle = Handle(callback, arguments, self)
         return handle
 
@@ -242,18 +277,20 @@ class HostLoop(BaseSelectorEventLoop):
         pass
 
     # There is no other thread to wake the loop, no signal is ever sent, and an abandoned loop is not closed.
-    _make_self_pipe = _write_to_self = _process_events = __del__ = _do_nothing
+    _make_self_pipe = _write_to_self = __del__ = _do_nothing
     add_signal_handler = remove_signal_handler = _do_nothing  # type: ignore[assignment]
 
     # The base class makes sendfile fall back to ordinary writes.
-    _sendfile_native = BaseEventLoop._sendfile_native  # type: ignore[attr-defined]  # noqa: SLF001
+    _sendfile_native = BaseEventLoop._sendfile_native  # type: ignore[attr-defined]
 
     # Tasks and threads
 
-    def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":  # type: ignore[override]
+    def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":
         """Create a task, and remember it for `failed_tasks` without keeping it alive."""
-        if self.get_task_factory() is None and not self.is_closed():
-            task = Task(coro, self, options)
+        if self._task_factory is None:
+            task = Task.__new__(Task)
+            task.seeded_hash = self.scheduling.getrandbits(30)  # the constructor already needs it
+            Task.__init__(task, coro, loop=self, **options)
         else:
             task = super().create_task(coro, **options)  # type: ignore[assignment]
         self._tasks.append(ref(task))
@@ -265,41 +302,14 @@ class HostLoop(BaseSelectorEventLoop):
     def failed_tasks(self) -> Iterator["asyncio.Task[Any]"]:
         """Yield the tasks whose exception nobody has retrieved. asyncio only reports one that is released."""
         tasks = (reference() for reference in self._tasks)
-        return (task for task in tasks if task is not None and task._log_traceback)  # noqa: SLF001
+        return (task for task in tasks if task is not None and task._log_traceback)
 
     def run_in_executor(  # type: ignore[override]
         self, executor: object, func: Callable[..., Any], *args: Any
     ) -> Future[Any]:
         """Call a function a little later, in one piece, and deliver its result later still."""
         future = self.create_future()
-
-        def finish(method: Callable[[Any], None], value: object) -> None:
-            if not future.done():
-                method(value)
-
-        def work() -> None:
-            if future.cancelled():
-                return
-            outcome: tuple[Callable[[Any], None], object]
-            asyncio._set_running_loop(None)  # noqa: SLF001  # as in another thread
-            try:
-                outcome = future.set_result, func(*args)
-            except Exception as error:  # noqa: BLE001  # the future raises it
-                outcome = future.set_exception, error
-            finally:
-                asyncio._set_running_loop(self)  # noqa: SLF001
-            self.call_later(1e-4 + 2e-3 * self.scheduling.random(), finish, *outcome)
-
-        def submit(_: object = None) -> None:
-            self.call_later(1e-4 * self.scheduling.random(), work, context=Context())
-
-        previous = None
-        if getattr(executor, "_max_workers", None) == 1:  # programs rely on the order of its jobs
-            previous, self._last_jobs[executor] = self._last_jobs.get(executor), future
-        if previous is None or previous.done():
-            submit()
-        else:
-            previous.add_done_callback(submit)
+        self._executors.submit(executor, (future, func, args))
         return future
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
@@ -317,13 +327,13 @@ class HostLoop(BaseSelectorEventLoop):
 
     # Refusals
 
-    def create_connection(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:  # type: ignore[override]
+    def create_connection(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:
         """Open a connection, unless it uses TLS."""
         if options.get("ssl"):
             refuse(*TLS)
         return super().create_connection(*args, **options)
 
-    def create_server(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:  # type: ignore[override]
+    def create_server(self, *args: Any, **options: Any) -> Coroutine[Any, Any, Any]:
         """Start a server, unless it uses TLS."""
         if options.get("ssl"):
             refuse(*TLS)
@@ -338,7 +348,7 @@ class HostLoop(BaseSelectorEventLoop):
     def _refuse_unix_socket(self, *_: object, **__: object) -> NoReturn:
         refuse("uses a Unix socket, which is not simulated", "configure TCP for the test")
 
-    run_forever = run_until_complete = _refuse_nesting
+    run_forever = run_until_complete = _refuse_nesting  # type: ignore[assignment]
     subprocess_exec = subprocess_shell = connect_read_pipe = connect_write_pipe = _refuse_process
     create_unix_connection = create_unix_server = _refuse_unix_socket
 
@@ -349,9 +359,10 @@ class HostLoop(BaseSelectorEventLoop):
         coroutines = [task.get_coro() for task in asyncio.all_tasks(self)]
         self._closed, self.app, self.main = True, None, None
         for transport in [*self._transports.values()]:
-            transport._sock, transport._closing = None, True  # noqa: SLF001  # or its finalizer would warn
-        for collection in (self._ready, self._scheduled, self.sockets, self.changed, self._last_jobs):
+            transport._sock, transport._closing = None, True  # or its finalizer would warn
+        for collection in (self._ready, self._scheduled, self.sockets, self.changed, self._transports):
             collection.clear()
+        self._executors = Executors(self)
         return coroutines
 
 

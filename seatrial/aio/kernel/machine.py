@@ -63,7 +63,7 @@ class Machine:
         for sock in [*self.loop.sockets.values()]:
             sock.vanish() if is_silent else sock.close()
         if self._has_disk:
-            # The dead program still has files open. It must neither flush into them later, nor keep its locks.
+            # The dead program still has files open. It must not flush into them later, or keep its locks.
             old = self.directory.rename(self.directory.with_name(f"{self.name}~{len(self.earlier)}"))
             copytree(old, self.directory, symlinks=True)
 

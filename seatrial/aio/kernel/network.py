@@ -8,7 +8,7 @@ from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.world import World
 
 SUBNET = "127.77.0."
-"""Loopback addresses, so that native code that bypasses the simulation still cannot reach another computer."""
+"""Loopback addresses, so that native code that bypasses the simulation cannot reach another computer."""
 
 MIN_LATENCY, MAX_LATENCY, LOCAL_LATENCY = 2e-4, 3e-3, 5e-5
 
@@ -91,4 +91,6 @@ class Network:
 def preview(data: bytes) -> str:
     """Write the beginning of a message as text. The checksum lets two runs be compared."""
     text = data[:PREVIEW].decode("latin-1").encode("unicode_escape").decode()
-    return text if len(data) <= PREVIEW else f"{text}… ({len(data):,} bytes, CRC {crc32(data):08x})"
+    if len(data) > PREVIEW:
+        return f"({len(data):,} bytes) {text}… CRC {crc32(data):08x}"
+    return f"({len(data)} bytes) {text}" if r"\x" in text else text

@@ -5,6 +5,7 @@ import os
 import socket
 from asyncio import Handle
 from collections.abc import Callable
+from operator import index
 from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
 
 from seatrial.aio.kernel.current import refuse
@@ -178,7 +179,7 @@ class Socket:
         if self.is_closed:
             return
         self.is_closed, self.reader, self.writer = True, None, None
-        self.loop.sockets.pop(self.descriptor, None)
+        self.loop.forget(self.descriptor)
         if self.is_bound and self.local is not None:
             key = self.type, self.local[1]
             self.machine.ports[key].remove(self)
@@ -187,12 +188,11 @@ class Socket:
 
     def parse(self, address: Any) -> Address:
         """Validate an address, and resolve its name."""
-        match address:
-            case (str(host), int(port)) if isinstance(address, tuple):
-                if not 0 <= port < 65536:
-                    raise OverflowError("port must be 0-65535.")
-                return resolve(self.machine, host), port
-        raise TypeError(f"AF_INET address must be a pair (host, port), not {address!r}")
+        if not isinstance(address, tuple) or len(address) != 2 or not isinstance(address[0], str):
+            raise TypeError(f"AF_INET address must be a pair (host, port), not {address!r}")
+        if not 0 <= index(address[1]) < 65536:
+            raise OverflowError("port must be 0-65535.")
+        return resolve(self.machine, address[0]), address[1]
 
     def can_bind(self, host: str) -> bool:
         """Return whether an address belongs to this machine."""
@@ -237,16 +237,20 @@ class Socket:
         return os_error(error)
 
     def would_block(self) -> OSError:
-        """Return the error of a call that cannot complete yet, or refuse it if it would stop the thread."""
+        """Return the error of a call that cannot complete yet."""
+        self.require_nonblocking()
+        return BlockingIOError(errno.EAGAIN, "Resource temporarily unavailable")
+
+    def require_nonblocking(self) -> None:
+        """Refuse a call that would wait."""
         if self.timeout != 0:
             refuse(
                 "waits on a blocking socket, which would stop every host",
                 "use asyncio's streams, or a client library for asyncio",
             )
-        return BlockingIOError(errno.EAGAIN, "Resource temporarily unavailable")
 
     def notify(self) -> None:
-        """Let the program react to something that has arrived. Call it only from an event, as its last act."""
+        """Let the program react to an arrival. Call it only at the end of an event."""
         if self.reader is not None or self.writer is not None:
             self.loop.changed[self] = None
             self.loop.run()

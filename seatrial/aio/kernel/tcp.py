@@ -1,4 +1,4 @@
-"""TCP, with the errors that Linux gives. Faults delay a connection's bytes, but never drop or reorder them."""
+"""TCP, with the errors that Linux gives. Faults delay bytes, but never drop or reorder them."""
 
 import errno
 import socket
@@ -84,14 +84,14 @@ class TcpSocket(Socket):
         if self.is_closed or self.link is not None:
             in_use = errno.EISCONN if self.is_connected else errno.EALREADY
             raise os_error(errno.EBADF if self.is_closed else in_use)
-        error, (host, port) = self.would_block(), self.parse(address)
+        self.require_nonblocking()
+        host, port = self.parse(address)
         machine, world = self.machine, self.machine.world
         self.link = machine.network.links[machine, self.route(host)]
         self.remote = "127.0.0.1" if host == ANY else host, port
         self.local = self.source_address(host), self.local[1] if self.local else machine.free_port(self.type)
         world.at(world.now + self.link.latency(), self._request, world.now)
-        error.errno = errno.EINPROGRESS
-        raise error
+        raise BlockingIOError(errno.EINPROGRESS, "Operation now in progress")
 
     def connect_ex(self, address: Any) -> int:
         try:
@@ -158,7 +158,7 @@ class TcpSocket(Socket):
             raise self.would_block()
 
     def post(self, segment: Segment) -> None:
-        """Queue a segment for the peer. What one iteration sends arrives together, unless writes are split."""
+        """Queue a segment for the peer. An iteration's writes arrive together, unless split."""
         world, link, outbox = self.machine.world, self.link, self._outbox
         assert link is not None
         if not outbox:

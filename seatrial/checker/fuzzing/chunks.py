@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 
 
 def chunks_to_remove(length: Callable[[], int]) -> Iterator[tuple[int, int]]:
-    """Yield the start and size of runs of adjacent steps, down to single steps. `length` may fall meanwhile."""
+    """Yield the start and size of adjacent steps, down to single steps. `length` may fall meanwhile."""
     size = max(1, length() // 2)
     # Large chunks are aligned and halved, for speed. The few smallest sizes are tried at every offset.
     while size:

@@ -167,7 +167,7 @@ def load(path: Path, drivers: Collection[str] = ()) -> Trace:
 
 
 def is_asyncio_failure(content: Json) -> bool:
-    """Return whether a file is the saved failure of a `FuzzAsyncio` test, rather than the trace of a model."""
+    """Return whether a file is the failure of a `FuzzAsyncio` test, rather than the trace of a model."""
     return isinstance(content, dict) and content.get("format") == ASYNCIO_FORMAT
 
 
