@@ -111,7 +111,7 @@ class Definition:
             self._positive, ("seconds", "recovery_seconds", "max_fault_seconds", "stall_seconds")
         )
         self.operations_per_second = self._positive("operations_per_second")
-        self.max_drift = self._positive("max_drift", below=1)
+        self.max_drift, self.max_skew = self._positive("max_drift", below=1), self._positive("max_skew")
         self._weights = self._read_weights(test.weights)
         impossible = {"partition": len(self.hosts) < 2, "cut": len(self.linked) < 2}
         chosen = self._names("faults", "fault", FAULTS)

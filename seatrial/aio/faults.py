@@ -51,13 +51,12 @@ class FaultInjector:
         self._apply(fault)
 
     def _apply(self, changed: Fault) -> None:
+        machine = self._network.machines[changed.hosts[0]]
+        amounts = [fault.amount for fault in self._active if (fault.kind, fault.hosts) == (changed.kind, changed.hosts)]
         if changed.kind == "drift":
-            rates = [
-                fault.amount
-                for fault in self._active
-                if (fault.kind, fault.hosts) == ("drift", changed.hosts)
-            ]
-            self._network.machines[changed.hosts[0]].set_clock_rate(rates[-1] if rates else 1.0)
+            machine.set_clock_rate(amounts[-1] if amounts else 1.0)
+        elif changed.kind == "skew":
+            machine.skew = amounts[-1] if amounts else 0.0
         elif changed.kind != "pause":
             for (source, destination), link in self._network.links.items():
                 if source is not destination and (
@@ -81,6 +80,7 @@ class FaultInjector:
             "split": f"{fault.amount:.0%} of the writes on its connections arrive in two pieces",
             "reset": "its connections break",
             "drift": f"its clock runs at {fault.amount:g} times the true rate",
+            "skew": f"its wall clock is {abs(fault.amount):g} s {'ahead' if fault.amount > 0 else 'behind'}",
         }[fault.kind]
         return f"{fault.kind}{f' for {fault.seconds:g} s' if fault.seconds else ''}: {text}"
 

@@ -44,6 +44,7 @@ class FuzzAsyncio(FuzzTest):
         weights: Per operation or fault, a factor for how likely it is.
         operations_per_second: The average rate of operations.
         max_drift: By what fraction a clock runs fast or slow during a ``drift`` fault.
+        max_skew: The most seconds by which a wall clock is wrong during a ``skew`` fault.
         specification: A class with a method for each operation, as for `check_history`. If it is set, the
             history of every run must be linearizable.
         history_key: The ``key`` function for `check_history`.
@@ -81,6 +82,7 @@ class FuzzAsyncio(FuzzTest):
     weights: ClassVar[Mapping[str, float]] = {}
     operations_per_second: ClassVar[float] = 4
     max_drift: ClassVar[float] = 0.01
+    max_skew: ClassVar[float] = 1
     specification: ClassVar[type | None] = None
     history_key: ClassVar[Callable[..., Any] | None] = None
     tolerates: ClassVar[Collection[type[BaseException]]] = ()

@@ -27,6 +27,7 @@ FAULTS = (
     "split",
     "reset",
     "drift",
+    "skew",
 )
 
 CLIENT = "client"
@@ -42,7 +43,7 @@ class Fault:
 
     Attributes:
         hosts: The hosts that it affects: one side of a partition, or the source and destination of a cut.
-        amount: A probability, the longest delay, or the rate of a clock.
+        amount: A probability, the longest delay, a clock's rate, or its error in seconds.
     """
 
     at: float
@@ -95,75 +96,96 @@ class Plan:
 def draw_plan(definition: "Definition", seed: int, values: Values) -> Plan:
     """Return the plan of a seed. That of seed 0, which Hypothesis tries first, has no faults."""
     planner = _Planner(definition, seed)
-    calls = [*planner.calls(values)]
-    return Plan(seed).with_steps(
-        sorted([*(planner.faults(calls) if seed else ()), *calls], key=lambda step: step.at)
-    )
+    slots = planner.slots()
+    faults = [*planner.faults(slots)] if seed and definition.faults else []
+    calls = planner.calls([*slots, *planner.probes(faults, len(slots) // 2)], values)
+    return Plan(seed, tuple(sorted(faults, key=lambda fault: fault.at)), tuple(calls))
+
+
+Slot = tuple[float, str]
+"""The time and the host of a call."""
 
 
 class _Planner:
     def __init__(self, definition: "Definition", seed: int) -> None:
         self._definition, self._random = definition, Random(seed)  # noqa: S311  # it must be reproducible
 
-    def calls(self, values: Values) -> Iterator[Call]:
+    def slots(self) -> list[Slot]:
+        """Draw two thirds of the calls, in bursts."""
+        definition, random, slots = self._definition, self._random, list[Slot]()
+        total = round(definition.seconds * definition.operations_per_second * random.uniform(0.2, 1.1))
+        most = random.choice((2, 4, 8))
+        while len(slots) < max(total, len(definition.operations)):
+            burst = self._burst(random.uniform(0, definition.seconds), most)
+            slots += [(time, random.choice(definition.hosts)) for time in burst]
+        return slots
+
+    def probes(self, faults: Sequence[Fault], number: int) -> Iterator[Slot]:
+        """Draw the other calls during faults and just after their repair, where they see the damage."""
+        random = self._random
+        while faults and number > 0:
+            fault = random.choice(faults)
+            burst = self._burst(fault.at + fault.seconds * random.choice((0, random.random(), 1)), 3)
+            yield from ((time, random.choice(self._definition.hosts)) for time in burst)
+            number -= len(burst)
+
+    def calls(self, slots: Sequence[Slot], values: Values) -> Iterator[Call]:
         definition, random, unique = self._definition, self._random, count(1)
         names = [name for name in definition.operations if definition.weight(name)]
-        subsets = {
-            key: random.sample(options, random.randint(1, len(options))) for key, options in values.items()
-        }
-        total = round(definition.seconds * definition.operations_per_second * random.uniform(0.3, 1.7))
-        times: list[float] = []
-        while names and len(times) < max(total, len(names)):
-            times += self._burst(random.uniform(0, definition.seconds), 4)
-        for at in sorted(times):
-            operation = definition.operations[self._weighted(names)]
+        weights = [definition.weight(name) * random.choice((1, 3)) for name in names]
+        subsets = {key: random.sample(items, random.randint(1, len(items))) for key, items in values.items()}
+        for at, host in sorted(slots) if names else ():
+            (name,) = random.choices(names, weights)
             arguments = {
-                name: random.choice(subsets[key])
-                if (key := (operation.name, name)) in subsets
-                else str(next(unique))
-                for name in operation.drawn
+                key: random.choice(subsets[name, key]) if (name, key) in subsets else str(next(unique))
+                for key in definition.operations[name].drawn
             }
-            yield Call(at, operation.name, random.choice(definition.hosts), arguments)
+            yield Call(at, name, host, arguments)
 
-    def faults(self, calls: Sequence[Call]) -> Iterator[Fault]:
+    def faults(self, slots: Sequence[Slot]) -> Iterator[Fault]:
         definition, random = self._definition, self._random
-        if not definition.faults:
-            return
-        kinds = [kind for kind in definition.faults if random.random() < 0.4] or [
-            random.choice(definition.faults)
-        ]
-        for _ in range(random.randint(1, max(3, round(definition.seconds)))):
-            is_near_call = bool(calls) and random.random() < 0.6
-            start = random.choice(calls).at if is_near_call else random.uniform(0, definition.seconds)
-            if is_near_call and random.random() < 0.4:  # the call then meets the fault
+        kinds = random.choices(
+            definition.faults, [*map(definition.weight, definition.faults)], k=random.choice((1, 2, 3, 4, 8))
+        )
+        longest = definition.max_fault_seconds / random.choice((1, 1, 4))
+        for _ in range(random.randint(1, max(3, round(1.5 * definition.seconds)))):
+            start, host = random.choice(slots)
+            if (draw := random.random()) < 0.3:
+                start = random.uniform(0, definition.seconds)
+            elif draw < 0.45:  # the call meets a fault that is already there
                 start = max(0.0, start - self._log_uniform(1e-3, 0.3))
-            for at in self._burst(start, 3):
-                yield from self._fault(self._weighted(kinds), at)
+            for index, at in enumerate(self._burst(start, 3)):
+                victim = host if index == 0 and random.random() < 0.6 else random.choice(definition.hosts)
+                seconds = round(self._log_uniform(longest / 64, longest), 4)
+                yield from self._fault(random.choice(kinds), at, victim, seconds)
 
-    def _fault(self, kind: str, at: float) -> Iterator[Fault]:
+    def _fault(self, kind: str, at: float, host: str, seconds: float) -> Iterator[Fault]:
         definition, random = self._definition, self._random
-        hosts, longest, amount = definition.hosts, definition.max_fault_seconds, 0.0
-        seconds = 0.0 if kind == "reset" else round(self._log_uniform(longest / 64, longest), 4)
-        if kind in {"partition", "cut"}:
-            ends = definition.linked if kind == "cut" else hosts
-            size = 2 if kind == "cut" else random.randint(1, len(hosts) // 2)
-            yield Fault(at, kind, tuple(random.sample(ends, size)), seconds)
-            return
+        others = [name for name in (definition.linked if kind == "cut" else definition.hosts) if name != host]
+        if kind == "partition":
+            yield Fault(at, kind, (host, *random.sample(others, random.randrange(len(definition.hosts) // 2))), seconds)
+        elif kind == "cut":
+            yield Fault(at, kind, tuple(random.sample([host, random.choice(others)], 2)), seconds)
+        else:
+            amount, is_everywhere = self._amount(kind), kind not in {"drift", "skew"} and random.random() < 0.15
+            for name in definition.hosts if is_everywhere else (host,):
+                yield Fault(at, kind, (name,), 0.0 if kind == "reset" else seconds, amount)
+
+    def _amount(self, kind: str) -> float:
+        definition, random = self._definition, self._random
         if kind in {"loss", "duplicate", "split"}:
-            amount = random.choice((0.1, 0.3, 0.6))
-        elif kind == "delay":
-            amount = round(self._log_uniform(longest / 400, longest / 4), 4)
-        elif kind == "drift":
-            amount = 1 + random.choice((-1, 1)) * definition.max_drift
-        affected = hosts if kind != "drift" and random.random() < 0.15 else (random.choice(hosts),)
-        yield from (Fault(at, kind, (host,), seconds, amount) for host in affected)
+            return random.choice((0.1, 0.3, 0.6))
+        if kind == "delay":
+            return round(definition.max_fault_seconds * self._log_uniform(1 / 400, 1 / 4), 4)
+        if kind == "drift":
+            return 1 + random.choice((-1, 1)) * definition.max_drift
+        if kind == "skew":
+            return round(random.choice((-1, 1)) * definition.max_skew * random.uniform(0.1, 1), 4)
+        return 0.0
 
     def _burst(self, start: float, most: int) -> list[float]:
         size = self._random.randint(1, most)
         return [round(start + self._log_uniform(5e-4, 0.3), 4) for _ in range(size)]
-
-    def _weighted(self, names: Sequence[str]) -> str:
-        return self._random.choices(names, [*map(self._definition.weight, names)])[0]
 
     def _log_uniform(self, low: float, high: float) -> float:
         return float(low * (high / low) ** self._random.random())

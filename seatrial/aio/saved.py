@@ -118,7 +118,7 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
             and ends >= {*fault.hosts}
             and (fault.amount or fault.kind != "drift")
         )
-        if not is_valid or not _are_times(fault.at, fault.seconds, fault.amount):
+        if not is_valid or not _are_times(fault.at, fault.seconds, abs(fault.amount) if fault.kind == "skew" else fault.amount):
             yield f"the fault {json.dumps(asdict(fault))} is invalid"
     for call in plan.calls:
         if (

@@ -20,7 +20,10 @@ from seatrial.core.errors import WrongUsage
 Replacement = Callable[..., Any]
 """Takes the running host's loop, the original function, and that function's arguments."""
 
-_VARARGS_AND_KEYWORDS = 0x0003
+_VARARGS_AND_KEYWORDS, _IMMUTABLE_TYPE = 0x0003, 1 << 8
+"""CPython's flags of a built-in function, and of a type."""
+
+_MISSING = object()
 
 
 class _Definition(ctypes.Structure):
@@ -68,15 +71,13 @@ class Patches(ExitStack):
     """A context manager that undoes its changes in reverse order."""
 
     def set(self, owner: Any, name: str, value: object) -> None:
-        """Set an attribute of a module or a class."""
-        if name in vars(owner):
-            self.callback(setattr, owner, name, vars(owner)[name])
-        else:
-            self.callback(delattr, owner, name)
-        setattr(owner, name, value)
+        """Set an attribute of a module, an object or a class, even a built-in one."""
+        previous = vars(owner).get(name, _MISSING)
+        _assign(owner, name, value)
+        self.callback(_assign, owner, name, previous)
 
     def method(self, cls: Any, name: str, replacement: Replacement) -> None:
-        """Replace a method of a mutable class, if it has one of that name."""
+        """Replace a method of a class, if it has one of that name."""
         if original := getattr(cls, name, None):
             self.set(cls, name, wraps(original)(dispatcher(original, replacement)))
 
@@ -110,15 +111,12 @@ class Patches(ExitStack):
 
     def class_methods(self, cls: type, replacements: dict[str, Callable[..., Any]]) -> None:
         """Replace class methods of a built-in type. Each item makes the new function from the original."""
-        (members,) = gc.get_referents(cls.__dict__)
-        functions = {name: make(members[name]) for name, make in replacements.items()}
+        functions = {name: make(vars(cls)[name]) for name, make in replacements.items()}
         for bound in gc.get_referrers(cls):  # such as the factory in field(default_factory=datetime.now)
             if isinstance(bound, BuiltinFunctionType) and bound.__name__ in functions:
                 self.builtin(bound, _bound_to(cls, functions[bound.__name__]))
-        self.callback(_type_modified, cls)
-        self.callback(members.update, {name: members[name] for name in functions})
-        members.update({name: classmethod(function) for name, function in functions.items()})
-        _type_modified(cls)
+        for name, function in functions.items():
+            self.set(cls, name, classmethod(function))
 
     def _python_function(self, function: FunctionType, replacement: Replacement) -> None:
         original = FunctionType(function.__code__, function.__globals__, None, function.__defaults__)
@@ -127,6 +125,19 @@ class Patches(ExitStack):
         self.callback(setattr, function, "__code__", function.__code__)
         keywords = {**(function.__kwdefaults__ or {}), "_seatrial_target": dispatcher(original, replacement)}
         function.__kwdefaults__, function.__code__ = keywords, _trampoline.__code__
+
+
+def _assign(owner: Any, name: str, value: object) -> None:
+    if isinstance(owner, type) and owner.__flags__ & _IMMUTABLE_TYPE:
+        (members,) = gc.get_referents(vars(owner))
+        previous = members.pop(name, None)  # caches refer to it until the type is marked as modified
+        members.update({} if value is _MISSING else {name: value})
+        _type_modified(owner)
+        del previous
+    elif value is _MISSING:
+        delattr(owner, name)
+    else:
+        setattr(owner, name, value)
 
 
 def _bound_to(cls: type, function: Callable[..., Any]) -> Replacement:

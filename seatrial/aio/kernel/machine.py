@@ -20,6 +20,7 @@ class Machine:
     """A simulated computer. Its monotonic clock reads ``world.now * rate + offset``.
 
     Attributes:
+        skew: The seconds by which its wall clock has been set wrong.
         loop: The event loop of its program, or of the one that ran last.
         earlier: The loops of crashed programs. Releasing one would run its ``finally`` blocks.
         ports: The sockets that are bound to each socket type and port.
@@ -28,7 +29,7 @@ class Machine:
 
     def __init__(self, network: "Network", name: str, address: str, directory: Path) -> None:
         self.network, self.world, self.name, self.address = network, network.world, name, address
-        self.rate, self.offset, self.is_silent = 1.0, UPTIME, False
+        self.rate, self.offset, self.skew, self.is_silent = 1.0, UPTIME, 0.0, False
         self.directory = directory
         self.loop: HostLoop | None = None
         self.earlier: list[HostLoop] = []
