@@ -4,6 +4,7 @@
 # make test-all      run the quick and the slow tests, as CI does
 # make lint          run ruff, import-linter and mypy
 # make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
+# make libraries     install the asyncio libraries that the deep tests fuzz, with Python 3.13
 # make conformance   compare the Kubernetes predictions with a real control plane; options go in ARGS
 # make bench         compare seatrial with other installed model checkers (over an hour)
 # make gallery       build the trace gallery in build/gallery
@@ -16,6 +17,7 @@
 # Each target creates .venv and installs what it needs.
 
 PYTHON ?= python3
+LIBRARY_PYTHON ?= 3.13
 BIN := .venv/bin
 PYTEST := $(BIN)/python -m pytest -n 2 --dist loadgroup
 
@@ -32,7 +34,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-all drivers browser lint deep conformance bench docs translations site gallery hints traces clean
+.PHONY: trial test test-slow test-all drivers browser lint deep libraries conformance bench docs translations site gallery hints traces clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -59,10 +61,17 @@ lint: $(READY)
 	$(BIN)/mypy
 	$(BIN)/mypy conformance
 
-deep: drivers .venv/extra-cluster .venv/extra-deep
+deep: drivers libraries .venv/extra-cluster
 	$(PYTEST) --fuzz-time 10m tests/search/test_fuzz.py
 	$(PYTEST) -m "not deep" --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force"
 	$(PYTEST) -m deep --durations=20
+
+# Without Python 3.13 or a package index, the tests of these libraries are skipped.
+libraries: .venv/extra-deep
+	@test -f build/libraries/ready || { \
+		$(BIN)/uv venv --quiet --clear --no-python-downloads --python $(LIBRARY_PYTHON) build/libraries && \
+		$(BIN)/uv pip install --quiet --python build/libraries --editable . -r tests/aio/libraries/requirements.txt && \
+		touch build/libraries/ready; } || echo "name a Python 3.13 with: make libraries LIBRARY_PYTHON=…" >&2
 
 conformance: $(READY)
 	$(BIN)/python -m conformance $(ARGS)

@@ -19,7 +19,7 @@ OLDEST_PYTHON = ("3.11",)
 NEWEST_PYTHON = ("3.15", "3.14")
 
 TESTS = (
-    *("core", "objects", "cli/test_cli.py", "trace/test_file.py", "trace/test_mutant.py"),
+    *("aio", "core", "objects", "cli/test_cli.py", "trace/test_file.py", "trace/test_mutant.py"),
     *(
         "search/test_backends.py",
         "search/test_kernel_cache.py",

@@ -230,7 +230,7 @@ class Definition:
             if OPERATION in marks:
                 self._read_operation(name, member, marks[OPERATION])
             if INVARIANT in marks:
-                if iscoroutinefunction(member):
+                if iscoroutinefunction(unwrap(member)):
                     raise WrongUsage(f"the invariant {name} cannot await anything; remove async")
                 self._require_parameters(name, member, [])
                 self.invariants.append(Check(name, member, marks[INVARIANT].preconditions))

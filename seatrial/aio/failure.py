@@ -59,7 +59,13 @@ def failure_from(time: float, host: str, title: str, error: BaseException) -> Fa
     message = describe_exception(error)
     if (cause := error.__cause__) is not None:
         message += f"\ncaused by {describe_exception(cause)}"
-    return failure_at(time, host, title, message.removeprefix("AssertionError: "), frames[::-1])
+    return failure_at(
+        time,
+        host,
+        title,
+        "" if message == "AssertionError" else message.removeprefix("AssertionError: "),
+        frames[::-1],
+    )
 
 
 def first_unexpected(error: BaseException, tolerated: Sequence[type[BaseException]]) -> BaseException | None:

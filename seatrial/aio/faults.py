@@ -52,7 +52,11 @@ class FaultInjector:
 
     def _apply(self, changed: Fault) -> None:
         machine = self._network.machines[changed.hosts[0]]
-        amounts = [fault.amount for fault in self._active if (fault.kind, fault.hosts) == (changed.kind, changed.hosts)]
+        amounts = [
+            fault.amount
+            for fault in self._active
+            if (fault.kind, fault.hosts) == (changed.kind, changed.hosts)
+        ]
         if changed.kind == "drift":
             machine.set_clock_rate(amounts[-1] if amounts else 1.0)
         elif changed.kind == "skew":

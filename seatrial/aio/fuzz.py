@@ -147,14 +147,14 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
     coverage = Coverage(definition)
     try:
         with sandbox() as directory:
-            if found := _search(directory, definition, coverage, seconds):
+            if found := search(directory, definition, coverage, seconds):
                 raise CheckFailed(report_failure(directory, definition, *found))
     finally:
         type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
     coverage.assert_not_vacuous()
 
 
-def _search(
+def search(
     directory: Path, definition: Definition, coverage: Coverage, seconds: float | None
 ) -> tuple[Plan, Result] | None:
     """Run the plans whose seeds Hypothesis chooses, and return the first that fails."""

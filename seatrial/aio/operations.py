@@ -1,6 +1,7 @@
 """Run client operations, record their outcomes, and check the history."""
 
 import asyncio
+import re
 from collections import Counter
 from collections.abc import Callable
 from contextvars import Context, ContextVar
@@ -23,6 +24,9 @@ MAX_STATES = 100_000
 """The effort to check one history. It is not a time, so that every machine reaches the same verdict."""
 
 _IS_NESTED = ContextVar("in an operation", default=False)
+
+_CLIENT = re.compile(r"\(client '(#\d+)', events? \d+(?: to \d+)?")
+"""How `check_history` identifies an operation. A timeline has other numbers for its events."""
 
 Ending = tuple[Any, BaseException | None]
 """The result of an operation, or its exception."""
@@ -47,6 +51,7 @@ class Operations:
         self._history = None if definition.specification is None else RecordedHistory()
         self._tasks: set[asyncio.Task[Ending]] = set()
         self._calls = 0
+        self._moments: list[tuple[float, int]] = []  # for each event of the history
         self.counts = Counter[tuple[str, str]]()
         self.errors: dict[str, str] = {}
 
@@ -92,6 +97,7 @@ class Operations:
             values = operation.values_of(arguments)
             if history is not None:
                 history.call(client, name, *values)
+                self._note_moment()
             if world.timeline is not None:
                 target = f" on {host.name}" if operation.is_remote else ""
                 text = brief(f"{name}({', '.join(map(repr, values))})")
@@ -107,6 +113,7 @@ class Operations:
         self.counts[name, "succeeded"] += 1
         if history is not None:
             history.returns(client, result)
+            self._note_moment()
         if world.timeline is not None:
             world.note(
                 "outcome", machine, f"{client} returns{'' if result is None else f' {brief(repr(result))}'}"
@@ -117,18 +124,31 @@ class Operations:
         world, text = self._network.world, brief(describe_exception(error))
         if isinstance(error, Rejected):
             self.counts[name, "rejected"] += 1
-            world.note("outcome", machine, f"{client} has no effect: {text}")
             if self._history is not None:
                 self._history.fails(client)
+                self._note_moment()
+            world.note("outcome", machine, f"{client} has no effect: {text}")
         elif (
             unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
         ) is None:
-            world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
             if self._history is not None:
                 self._history.times_out(client)
+                self._note_moment()
+            world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
         else:
             self._on_error(f"the operation {name}", unexpected)
         self.errors[name] = text
+
+    def _note_moment(self) -> None:
+        world = self._network.world
+        self._moments.append((world.now, len(world.timeline or ()) + 1))
+
+    def explain(self, report: HistoryReport) -> tuple[str, float, int]:
+        """Return the reason for a violation, its time, and the length of the timeline up to then."""
+        heading, _, reason = report.message.partition("\n")
+        key = "" if report.key is None else f"{heading.removeprefix('VIOLATED: ').replace('the', 'The', 1)}\n"
+        text = _CLIENT.sub(r"(\1", key + reason).replace(", timed out)", ", unknown outcome)")
+        return text, *self._moments[(report.event or 0) - 1]
 
     def check_history(self) -> HistoryReport | None:
         """Return the verdict on the history, if the test has a specification."""
@@ -141,7 +161,3 @@ class Operations:
             )
         except CheckFailed as failed:
             return failed.report  # type: ignore[no-any-return]
-
-    def close(self) -> None:
-        """Release the program's objects."""
-        self._tasks.clear()

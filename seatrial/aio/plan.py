@@ -163,11 +163,19 @@ class _Planner:
         definition, random = self._definition, self._random
         others = [name for name in (definition.linked if kind == "cut" else definition.hosts) if name != host]
         if kind == "partition":
-            yield Fault(at, kind, (host, *random.sample(others, random.randrange(len(definition.hosts) // 2))), seconds)
+            yield Fault(
+                at,
+                kind,
+                (host, *random.sample(others, random.randrange(len(definition.hosts) // 2))),
+                seconds,
+            )
         elif kind == "cut":
             yield Fault(at, kind, tuple(random.sample([host, random.choice(others)], 2)), seconds)
         else:
-            amount, is_everywhere = self._amount(kind), kind not in {"drift", "skew"} and random.random() < 0.15
+            amount, is_everywhere = (
+                self._amount(kind),
+                kind not in {"drift", "skew"} and random.random() < 0.15,
+            )
             for name in definition.hosts if is_everywhere else (host,):
                 yield Fault(at, kind, (name,), 0.0 if kind == "reset" else seconds, amount)
 

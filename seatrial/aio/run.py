@@ -24,7 +24,7 @@ from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpe
 from seatrial.aio.faults import FaultInjector
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
-from seatrial.aio.isolation.sandbox import Stalled, collect_garbage, dispose, isolated_run
+from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
 from seatrial.aio.kernel.current import current
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
@@ -72,22 +72,16 @@ def run_plan(directory: Path, definition: Definition, plan: Plan, *, is_recorded
     Raises:
         WrongUsage: The program does something that is not simulated, or the test is invalid.
     """
-    with isolated_run(directory):
-        run = _Run(directory, definition, plan, is_recorded=is_recorded)
-        observer, result = run.observer, run.result
-        try:
-            run.execute()
-        finally:
-            del run
-            collect_garbage(observer)
-    if observer.world.refusal is not None:
-        raise WrongUsage(observer.world.refusal)
+    with isolated_run(directory, plan.seed):
+        result, refusal = _Run(directory, definition, plan, is_recorded=is_recorded).execute()
+    if refusal is not None:
+        raise WrongUsage(refusal)
     return result
 
 
 class _Run:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
-        self._definition, self._plan, self._directory, self.result = (
+        self._definition, self._plan, self._directory, self._result = (
             definition,
             plan,
             directory,
@@ -107,17 +101,17 @@ class _Run:
         self._test.cluster = tuple(self._hosts.values())
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
-        self.observer = network.machines[CLIENT].start()
+        self._observer = network.machines[CLIENT].start()
         world.on_error, world.on_exit = self._on_error, self._on_exit
         world.after_iteration = self._check_invariants if definition.invariants else None
         self._evaluated: set[str] = set()
         self._boot_errors: dict[str, str] = {}
         self._thread, self._progress = get_ident(), (-1, process_time())
 
-    def execute(self) -> None:
+    def execute(self) -> tuple[Result, str | None]:
         try:
             self._watched(self._simulate)
-            current.loop = None
+            current.loop, self._result.seconds = None, self._world.now
             if not self._world.is_stopped:
                 self._check_history()
             self._summarize()
@@ -131,13 +125,11 @@ class _Run:
                 self._watched(partial(dispose, loops))
             finally:
                 self._imports.close()
-                self._operations.close()
-                vars(self._test).clear()
-                self._world.close()
+        return self._result, self._world.refusal
 
     def _simulate(self) -> None:
         world, random = self._world, self._world.random("boot")
-        self.observer.call_as_host(self._test.before_run)
+        self._observer.call_as_host(self._test.before_run)
         for name in self._hosts:
             self._boot(self._network.machines[name], delay=BOOT_SPREAD * random.random())
         for step in self._plan.steps:
@@ -181,7 +173,7 @@ class _Run:
     # Checks
 
     def _check_invariants(self) -> None:
-        loop, test, current.loop = current.loop, self._test, self.observer
+        loop, test, current.loop = current.loop, self._test, self._observer
         assert loop is not None
         for check in self._definition.invariants:
             try:
@@ -236,9 +228,10 @@ class _Run:
     def _check_history(self) -> None:
         report = self._operations.check_history()
         if report is not None:
-            self.result.counts["history", report.verdict] += 1
+            self._result.counts["history", report.verdict] += 1
             if report.verdict == "violated":
-                message = report.message.removeprefix("VIOLATED: ")
+                message, self._world.now, length = self._operations.explain(report)
+                del (self._world.timeline or [])[length:]  # nothing later can explain the result
                 self._fail(
                     Failure(round(self._world.now, 6), CLIENT, "the history is not linearizable", message)
                 )
@@ -254,8 +247,8 @@ class _Run:
         elif (
             unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
         ) is None:
-            self.result.counts["", "tolerated"] += 1
-            self.result.errors[""] = text = brief(describe_exception(error))
+            self._result.counts["", "tolerated"] += 1
+            self._result.errors[""] = text = brief(describe_exception(error))
             self._world.note("log", loop.machine.name, f"ERROR uncaught {text}")
         else:
             self._fail_with("a task or callback", unexpected, loop.machine.name)
@@ -284,7 +277,7 @@ class _Run:
     def _fail(self, failure: Failure) -> None:
         if not self._world.is_stopped:
             self._world.note("failure", failure.host, failure.title)
-            self.result.failure, self._world.is_stopped = failure, True
+            self._result.failure, self._world.is_stopped = failure, True
 
     def _watched(self, function: Callable[[], None]) -> None:
         try:
@@ -307,8 +300,8 @@ class _Run:
         return False
 
     def _summarize(self) -> None:
-        result, world = self.result, self._world
-        result.seconds, result.iterations = world.now, world.iterations
+        result, world = self._result, self._world
+        result.iterations = world.iterations
         result.counts += self._operations.counts
         result.counts.update((name, "evaluated") for name in self._evaluated)
         result.counts["", "messages"] += self._network.messages

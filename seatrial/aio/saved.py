@@ -3,8 +3,11 @@
 import json
 from ast import literal_eval
 from collections.abc import Iterator, Sequence
+from functools import cache
+from itertools import starmap
 from math import isfinite
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from attrs import asdict, evolve, frozen
 
@@ -15,6 +18,9 @@ from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.support.printable import printable_json
+
+if TYPE_CHECKING:
+    from cattrs import Converter
 
 FORMAT_VERSION = 1
 
@@ -91,7 +97,7 @@ def structure_failure(content: Json, path: Path | str) -> SavedFailure:
             f"{path} has format {version}, but this release reads only {FORMAT_VERSION}; upgrade seatrial"
         )
     try:
-        saved = strict_converter().structure(fields, SavedFailure)
+        saved = _converter().structure(fields, SavedFailure)
         problem = next(_problems(saved, content), None)
     except cattrs.BaseValidationError as error:
         problem = cattrs.transform_error(error)[0]
@@ -100,6 +106,22 @@ def structure_failure(content: Json, path: Path | str) -> SavedFailure:
     if problem is not None:
         raise WrongUsage(f"{path} is damaged: {problem}; run the test again to record it")
     return saved
+
+
+@cache
+def _converter() -> "Converter":
+    def number(value: Json, _: object) -> float:
+        if type(value) not in {int, float}:
+            raise ValueError
+        return float(value)
+
+    def event(value: Json, _: object) -> Event:
+        return Event(*starmap(converter.structure, zip(value, Event.__annotations__.values(), strict=True)))
+
+    converter = strict_converter()
+    converter.register_structure_hook(float, number)
+    converter.register_structure_hook(Event, event)
+    return converter
 
 
 def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
@@ -118,7 +140,9 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
             and ends >= {*fault.hosts}
             and (fault.amount or fault.kind != "drift")
         )
-        if not is_valid or not _are_times(fault.at, fault.seconds, abs(fault.amount) if fault.kind == "skew" else fault.amount):
+        if not is_valid or not _are_times(
+            fault.at, fault.seconds, abs(fault.amount) if fault.kind == "skew" else fault.amount
+        ):
             yield f"the fault {json.dumps(asdict(fault))} is invalid"
     for call in plan.calls:
         if (

@@ -67,7 +67,11 @@ def _defaults_to(read: Callable[[HostLoop], object], position: int = 0) -> Repla
 def _virtual_now(original: Callable[..., datetime]) -> Callable[..., datetime]:
     def now(cls: type[datetime], tz: tzinfo | None = None) -> datetime:  # too frequent for `dispatcher`
         loop = current.loop
-        return original(cls, tz) if loop is None else cls.fromtimestamp(EPOCH + loop.machine.skew + monotonic(loop), tz)
+        return (
+            original(cls, tz)
+            if loop is None
+            else cls.fromtimestamp(EPOCH + loop.machine.skew + monotonic(loop), tz)
+        )
 
     return now
 

@@ -60,9 +60,9 @@ GUARDS = (
         ),
     ),
     Guard(
-        "creates a pair of real sockets, or polls sockets itself",
+        "creates a pair of real sockets, or a selector",
         f"use asyncio's streams or transports, or {FAKE}",
-        ("socket:socketpair", "select:select poll", "selectors:DefaultSelector.__init__"),
+        ("socket:socketpair", "selectors:DefaultSelector.__init__"),
     ),
     Guard(
         "creates an event loop of its own",

@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import logging
 import sys
 import warnings
 from collections.abc import AsyncGenerator, Iterator
@@ -13,12 +14,16 @@ from threading import RLock
 from typing import Any
 
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
+from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
 from seatrial.aio.isolation.names import patch_sockets
 from seatrial.aio.isolation.output import capture_output
 from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.isolation.polling import patch_polling
 from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.network import Network
+from seatrial.aio.kernel.world import World
 from seatrial.core.errors import ModelError
 from seatrial.support.platform import memory_directory
 
@@ -39,8 +44,16 @@ def sandbox() -> Iterator[Path]:
     if current.loop is not None:
         refuse("starts another simulation", "give it a test of its own")
     with _lock, TemporaryDirectory(prefix="seatrial-", dir=memory_directory()) as root, Patches() as patches:
-        for install in (patch_clocks, patch_randomness, install_guards, patch_sockets, capture_output):
+        for install in (
+            patch_clocks,
+            patch_randomness,
+            install_guards,
+            patch_sockets,
+            patch_polling,
+            capture_output,
+        ):
             install(patches)
+        outside_generators.forget()
         yield Path(root).resolve()
 
 
@@ -59,27 +72,33 @@ def _on_unraisable(unraisable: Any) -> None:
 
 
 @contextmanager
-def isolated_run(directory: Path) -> Iterator[None]:
+def isolated_run(directory: Path, seed: int) -> Iterator[None]:
     """Make a run independent of earlier ones, and remove its files afterwards."""
     with Patches() as patches:
         patches.callback(_empty, directory)
         patches.callback(asyncio._set_running_loop, asyncio._get_running_loop())  # noqa: SLF001
-        patches.callback(setattr, current, "loop", None)
         patches.callback(sys.set_asyncgen_hooks, *sys.get_asyncgen_hooks())
         sys.set_asyncgen_hooks(None, _finalize_generator)
         patches.set(sys, "unraisablehook", _on_unraisable)
+        outside_generators.seed(patches, seed)
         reset_shared_state(patches, str(directory))
         if gc.isenabled():  # the collector would run finalizers at moments that depend on earlier runs
             patches.callback(gc.enable)
             gc.disable()
+        patches.callback(setattr, current, "loop", None)
+        patches.callback(_collect_garbage, directory)
         yield
 
 
 def dispose(loops: list[HostLoop]) -> None:
     """Close the coroutines of a finished run. Their ``finally`` blocks run now, and change no verdict."""
     with warnings.catch_warnings(action="ignore"):
-        for loop, coroutines in [(loop, loop.dispose()) for loop in loops]:
+        tasks = [(loop, asyncio.all_tasks(loop)) for loop in loops]
+        for loop in loops:
+            loop.close_for_good()
+        for loop, unfinished in tasks:
             loop.enter()
+            coroutines: list[Any] = [task.get_coro() for task in unfinished]
             for coroutine in coroutines:
                 for _ in range(MAX_CLOSE_ATTEMPTS):
                     with suppress(Exception, ModelError, Stalled, SystemExit, asyncio.CancelledError):
@@ -87,11 +106,16 @@ def dispose(loops: list[HostLoop]) -> None:
                         break
 
 
-def collect_garbage(loop: HostLoop) -> None:
-    """Run the finalizers of a finished run while the guards still apply. Its objects are all young."""
+def _collect_garbage(directory: Path) -> None:
+    """Run the finalizers of a finished run on a spare host, so that the guards apply."""
+    current.loop = None
+    world = World(0, logging.CRITICAL, is_recorded=False)
+    world.is_stopped = True
+    loop = Network(world, ["client"], directory).machines["client"].start()
+    loop.close_for_good()
+    loop.enter()
     with warnings.catch_warnings(action="ignore"):
-        current.loop = loop
-        gc.collect(0)
+        gc.collect(0)  # the collector was off, so all objects of the run are young
 
 
 def _empty(directory: Path) -> None:

@@ -35,7 +35,7 @@ def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
     """Return the frames of the program under test, without the standard library and the code around a run."""
     found = []
     for frame, line in frames:
-        if is_own(frame) and frame.f_code.co_name == "run_until":
+        if is_own(frame) and frame.f_code.co_name in {"run_until", "_simulate", "dispose"}:
             break
         package = str(frame.f_globals.get("__name__")).partition(".")[0]
         if not is_own(frame) and (package not in sys.stdlib_module_names or package == "__main__"):
@@ -56,6 +56,9 @@ def refuse(action: str, remedy: str) -> NoReturn:
     place = locate(walk_stack(currentframe()))
     subject = "a host that has stopped" if loop is None else loop.machine.name
     message = f"{place}{': ' if place else ''}{subject} {action}; {remedy}"
+    frames = program_frames(walk_stack(currentframe()))
+    if imports := [frame.f_globals["__name__"] for frame, _ in frames if frame.f_code.co_name == "<module>"]:
+        message += f". If only the import of {imports[-1]} does that, import it at the top of the test module"
     if loop is not None:
         loop.world.refuse(message)
     raise ModelError(message)

@@ -230,7 +230,8 @@ class HostLoop(BaseSelectorEventLoop):
             return [(AF_INET, kind, IPPROTO_TCP if kind == SOCK_STREAM else IPPROTO_UDP, "", address[:2])]
         return await super()._ensure_resolved(address, **options)  # type: ignore[misc]
 
-    def _watched(self, descriptor: Any) -> "Socket":
+    def socket_of(self, descriptor: Any) -> "Socket":
+        """Return the socket for a descriptor, or for an object that has one."""
         sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
         if sock is None:
             refuse(
@@ -239,22 +240,34 @@ class HostLoop(BaseSelectorEventLoop):
             )
         return sock
 
-    def _add_reader(self, descriptor: Any, callback: Callable[..., object], *arguments: Any) -> Handle:
-        sock = self._watched(descriptor)
+    def _add_reader(
+        self,
+        descriptor: Any,
+        callback: Callable[..., object],
+        *arguments: Any,
+        context: Context | None = None,
+    ) -> Handle:
+        sock = self.socket_of(descriptor)
         if sock.reader is not None:
             sock.reader.cancel()
         if sock.is_readable():
             self.changed[sock] = None
-        sock.reader = handle = Handle(callback, arguments, self)
+        sock.reader = handle = Handle(callback, arguments, self, context)
         return handle
 
-    def _add_writer(self, descriptor: Any, callback: Callable[..., object], *arguments: Any) -> Handle:
-        sock = self._watched(descriptor)
+    def _add_writer(
+        self,
+        descriptor: Any,
+        callback: Callable[..., object],
+        *arguments: Any,
+        context: Context | None = None,
+    ) -> Handle:
+        sock = self.socket_of(descriptor)
         if sock.writer is not None:
             sock.writer.cancel()
         if sock.is_writable():
             self.changed[sock] = None
-        sock.writer = handle = Handle(callback, arguments, self)
+        sock.writer = handle = Handle(callback, arguments, self, context)
         return handle
 
     def _remove_reader(self, descriptor: Any) -> bool:
@@ -354,16 +367,11 @@ class HostLoop(BaseSelectorEventLoop):
 
     # The end of a run
 
-    def dispose(self) -> list[Any]:
-        """Close the loop without running a callback. Return the coroutines of its unfinished tasks."""
-        coroutines = [task.get_coro() for task in asyncio.all_tasks(self)]
-        self._closed, self.app, self.main = True, None, None
-        for transport in [*self._transports.values()]:
+    def close_for_good(self) -> None:
+        """Close the loop and its transports without running a callback."""
+        self._closed = True
+        for transport in self._transports.values():
             transport._sock, transport._closing = None, True  # or its finalizer would warn
-        for collection in (self._ready, self._scheduled, self.sockets, self.changed, self._transports):
-            collection.clear()
-        self._executors = Executors(self)
-        return coroutines
 
 
 def _exit() -> NoReturn:

@@ -3,6 +3,7 @@
 import errno
 import os
 import socket
+import sys
 from asyncio import Handle
 from collections.abc import Callable
 from operator import index
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
 Address = tuple[str, int]
 
 ANY = "0.0.0.0"  # noqa: S104  # simulated
+
+LOCALHOST = "127.0.0.1"
 
 BUFFER = 2**20
 """The bytes that a connection holds between the sender and the reading program."""
@@ -139,14 +142,15 @@ class Socket:
             raise os_error(errno.EBADF)
         self.options[level, option] = value
 
-    def getsockopt(self, level: int, option: int, *_: object) -> Any:
-        if level == socket.SOL_SOCKET:
-            if option == socket.SO_ERROR:
-                error, self.error = self.error, 0
-                return error
+    def getsockopt(self, level: int, option: int, buflen: int = 0) -> Any:
+        if level == socket.SOL_SOCKET and option == socket.SO_ERROR:
+            value, self.error = self.error, 0
+        else:
             defaults = {socket.SO_TYPE: self.type, socket.SO_SNDBUF: BUFFER, socket.SO_RCVBUF: BUFFER}
-            return self.options.get((level, option), defaults.get(option, 0))
-        return self.options.get((level, option), 0)
+            value = self.options.get(
+                (level, option), defaults.get(option, 0) if level == socket.SOL_SOCKET else 0
+            )
+        return value.to_bytes(buflen, sys.byteorder) if buflen and isinstance(value, int) else value
 
     def getsockname(self) -> Address:
         if self.is_closed:
@@ -215,13 +219,15 @@ class Socket:
                 f"contacts {host}, which is outside the simulation",
                 f"use host.address or host.name ({hosts}), and run a fake of any other service on a host",
             )
+        if machine is not self.machine and self.local is not None and self.local[0] == LOCALHOST:
+            raise os_error(errno.EINVAL)  # as Linux does, because no reply could return
         return machine
 
     def source_address(self, destination: str) -> str:
         """Return the address from which this socket reaches another."""
         if self.local is not None and self.local[0] != ANY:
             return self.local[0]
-        return "127.0.0.1" if destination == ANY or destination.startswith("127.0.") else self.machine.address
+        return LOCALHOST if destination == ANY or destination.startswith("127.0.") else self.machine.address
 
     def listens_on(self, host: str) -> bool:
         """Return whether it is bound to an address, or to all."""

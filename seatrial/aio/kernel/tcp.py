@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
-from seatrial.aio.kernel.sockets import ANY, BUFFER, Address, Socket, os_error
+from seatrial.aio.kernel.sockets import ANY, BUFFER, LOCALHOST, Address, Socket, os_error
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.loop import HostLoop
@@ -88,7 +88,7 @@ class TcpSocket(Socket):
         host, port = self.parse(address)
         machine, world = self.machine, self.machine.world
         self.link = machine.network.links[machine, self.route(host)]
-        self.remote = "127.0.0.1" if host == ANY else host, port
+        self.remote = LOCALHOST if host == ANY else host, port
         self.local = self.source_address(host), self.local[1] if self.local else machine.free_port(self.type)
         world.at(world.now + self.link.latency(), self._request, world.now)
         raise BlockingIOError(errno.EINPROGRESS, "Operation now in progress")

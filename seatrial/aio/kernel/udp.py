@@ -6,10 +6,11 @@ from collections import deque
 from typing import TYPE_CHECKING, Any
 
 from seatrial.aio.kernel.network import SUBNET, Link, preview
-from seatrial.aio.kernel.sockets import ANY, Address, Socket, os_error
+from seatrial.aio.kernel.sockets import ANY, LOCALHOST, Address, Socket, os_error
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.loop import HostLoop
+    from seatrial.aio.kernel.machine import Machine
 
 MAX_DATAGRAM = 65507
 
@@ -31,7 +32,7 @@ class UdpSocket(Socket):
     def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
         super().__init__(loop, proto)
         self._inbox: deque[tuple[bytes, Address]] = deque()
-        self._groups: set[str] = set()
+        self._groups, self._remote_groups = set[str](), set[str]()  # the latter not only on loopback
 
     def is_readable(self) -> bool:
         return bool(self._inbox or self.error)
@@ -46,8 +47,11 @@ class UdpSocket(Socket):
         super().setsockopt(level, option, value)
         if level == socket.IPPROTO_IP and option == socket.IP_ADD_MEMBERSHIP:
             self._groups.add(socket.inet_ntoa(value[:4]))
+            if socket.inet_ntoa(value[4:8]) != LOCALHOST:
+                self._remote_groups.add(socket.inet_ntoa(value[:4]))
         elif level == socket.IPPROTO_IP and option == socket.IP_DROP_MEMBERSHIP:
-            self._groups.discard(socket.inet_ntoa(value[:4]))
+            for groups in (self._groups, self._remote_groups):
+                groups.discard(socket.inet_ntoa(value[:4]))
 
     def connect(self, address: Any) -> None:
         """Set the peer. It may be outside the simulation: programs do that to learn their own address."""
@@ -66,12 +70,12 @@ class UdpSocket(Socket):
             raise os_error(errno.EBADF) if self.is_closed else self.take_error()
         network, payload = self.machine.network, data if type(data) is bytes else bytes(memoryview(data))
         host, port = self.parse(flags_and_address[-1])
-        if len(payload) > MAX_DATAGRAM:
-            raise os_error(errno.EMSGSIZE)
+        if len(payload) > MAX_DATAGRAM or not port:
+            raise os_error(errno.EMSGSIZE if port else errno.EINVAL)
         if host in BROADCAST and not self.options.get((socket.SOL_SOCKET, socket.SO_BROADCAST)):
             raise os_error(errno.EACCES)
         is_for_all = host not in network.by_address and (host in BROADCAST or _is_multicast(host))
-        targets = network.machines.values() if is_for_all else (self.route(host),)
+        targets = self._neighbours(host) if is_for_all else (self.route(host),)
         if self.local is None:
             self.bind((ANY, 0))
         source, world = (self.source_address(host), self.getsockname()[1]), network.world
@@ -86,6 +90,17 @@ class UdpSocket(Socket):
                     world.now + link.latency(), self._arrive, link, payload, source, (host, port), world.now
                 )
         return len(payload)
+
+    def _neighbours(self, host: str) -> list["Machine"]:
+        """Return the machines that a broadcast or multicast reaches."""
+        interface = self.options.get((socket.IPPROTO_IP, socket.IP_MULTICAST_IF))
+        is_local = self.getsockname()[0] == LOCALHOST or interface == socket.inet_aton(LOCALHOST)
+        returns = host in BROADCAST or self.options.get((socket.IPPROTO_IP, socket.IP_MULTICAST_LOOP), 1)
+        return [
+            machine
+            for machine in self.machine.network.machines.values()
+            if (returns not in {0, b"\0", b"\0\0\0\0"} if machine is self.machine else not is_local)
+        ]
 
     def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Address]:
         if self.is_closed or self.error:
@@ -105,8 +120,10 @@ class UdpSocket(Socket):
         """Return whether a datagram for an address of this machine goes to this socket."""
         if self.remote not in {None, source}:
             return False
-        is_unicast = host == self.machine.address or not _is_multicast(host)
-        return self.listens_on(host) and (is_unicast or host in self._groups)
+        if host == self.machine.address or not _is_multicast(host):
+            return self.listens_on(host)
+        groups = self._groups if self.machine_at(source[0]) is self.machine else self._remote_groups
+        return self.listens_on(host) and host in groups
 
     def _arrive(self, link: Link, data: bytes, source: Address, destination: Address, sent: float) -> None:
         host, port = destination

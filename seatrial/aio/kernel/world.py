@@ -25,6 +25,10 @@ class Event(NamedTuple):
     sent: float | None = None
 
 
+class SeededRandom(Random):
+    """A generator of the simulator, as opposed to one of the program."""
+
+
 class World:
     """The state that all machines of one run share. Times are in seconds since its start.
 
@@ -55,7 +59,7 @@ class World:
 
     def random(self, purpose: str) -> Random:
         """Return a generator that depends only on the seed and on `purpose`."""
-        return Random(f"{self.seed}/{purpose}")  # noqa: S311  # it must be reproducible
+        return SeededRandom(f"{self.seed}/{purpose}")
 
     def at(self, time: float, function: Callable[..., object], *arguments: Any) -> None:
         """Schedule a call. Calls for the same time keep their order."""
@@ -85,11 +89,6 @@ class World:
         """Stop the run with a usage error, unless it has ended."""
         if not self.is_stopped:
             self.refusal, self.is_stopped = message, True
-
-    def close(self) -> None:
-        """Release everything that refers to the program or the test."""
-        self.events.clear()
-        self.after_iteration, self.on_switch, self.on_error, self.on_exit = None, None, _ignore, _ignore
 
 
 def _ignore(*_: object) -> None:

@@ -242,7 +242,7 @@ def structure_trace(content: Json) -> Trace:
         return cattrs.v.format_exception(error, kind).replace("expected Union", f"expected {kind}")
 
     try:
-        trace = strict_converter().structure(swap_trace_property(_with_numeric_parameters(content)), Trace)
+        trace = _trace_converter().structure(swap_trace_property(_with_numeric_parameters(content)), Trace)
         actual_id = trace_id(trace.scenario, trace.parameters, trace.mutant, trace.actions)
     except cattrs.BaseValidationError as error:
         first, *more = cattrs.transform_error(error, format_exception=format_error)
@@ -271,6 +271,10 @@ def _with_numeric_parameters(content: Json) -> Json:
 
 
 @cache
+def _trace_converter() -> "Converter":
+    return strict_converter()
+
+
 def strict_converter() -> "Converter":
     """Return a converter that coerces nothing: ``true`` is not an integer, and only a list is a tuple."""
     from cattrs import Converter  # noqa: PLC0415  # slow to import
@@ -289,7 +293,6 @@ def strict_converter() -> "Converter":
     converter = Converter(forbid_extra_keys=True)
     for scalar in (str, int, bool, str | None, int | None):
         converter.register_structure_hook(scalar, exact_type)
-    converter.register_structure_hook(float, lambda value, _: float(exact_type(value, int | float)))
     converter.register_structure_hook(Any, lambda value, _: value)
     converter.register_structure_hook_func(
         lambda kind: getattr(kind, "__origin__", None) is tuple, list_as_tuple

@@ -1,6 +1,6 @@
 """Run the same generated programs on real asyncio over loopback and on a simulated host, and compare.
 
-    python tests/aio/differential.py FIRST END
+    python tests/aio/loopback_differential.py FIRST END
 
 It needs only attrs, so that any Python can run it.
 """
@@ -13,7 +13,7 @@ from contextlib import suppress
 from functools import partial
 from random import Random
 
-from seatrial.aio.isolation.sandbox import collect_garbage, dispose, isolated_run, sandbox
+from seatrial.aio.isolation.sandbox import dispose, isolated_run, sandbox
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import World
 
@@ -22,7 +22,20 @@ LOOPBACK = "127.0.0.1"
 
 # Programs for the event loop. They log the number of the iteration in which each thing happens.
 
-SIMPLE = ("log", "yield", "soon", "due", "set", "wait", "cancel", "put", "get", "raise", "threadsafe", "later")
+SIMPLE = (
+    "log",
+    "yield",
+    "soon",
+    "due",
+    "set",
+    "wait",
+    "cancel",
+    "put",
+    "get",
+    "raise",
+    "threadsafe",
+    "later",
+)
 NESTED = ("spawn", "gather", "group", "timeout", "wait_for", "shield", "lock", "finally")
 
 
@@ -39,7 +52,11 @@ class LoopInterpreter:
     def __init__(self):
         self.loop = asyncio.get_running_loop()
         self.log, self.timers, self.tasks, self.iteration, self.serial = [], [], [], 0, 0
-        self.events, self.queue, self.lock = [asyncio.Event() for _ in range(3)], asyncio.Queue(1), asyncio.Lock()
+        self.events, self.queue, self.lock = (
+            [asyncio.Event() for _ in range(3)],
+            asyncio.Queue(1),
+            asyncio.Lock(),
+        )
         self.start = self.loop.time()
 
     def note(self, *what):
@@ -68,7 +85,7 @@ class LoopInterpreter:
             "set": self.events[number].set,
             "wait": self.events[number].wait,
             "cancel": lambda: self.tasks[-1 - number % len(self.tasks)].cancel(),
-            "put": lambda: self.queue.put(here),
+            "put": partial(self.queue.put, here),
             "get": self.queue.get,
             "raise": lambda: 1 / number,
             "log": lambda: None,
@@ -173,7 +190,9 @@ class BufferedRecorder(Recorder, asyncio.BufferedProtocol):
 
 
 def reset(transport):
-    transport.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+    transport.get_extra_info("socket").setsockopt(
+        socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
+    )
     transport.abort()
 
 
@@ -248,7 +267,9 @@ async def run_udp_program(seed, settle):
         if draw < 0.2:
             transport.close()
         elif not transport.is_closing():
-            await attempt(log, "sendto", transport.sendto, data, None if sender > 1 and draw < 0.9 else target)
+            await attempt(
+                log, "sendto", transport.sendto, data, None if sender > 1 and draw < 0.9 else target
+            )
         await settle()
         log.append(take_logs(ends))
     for end in ends:
@@ -290,7 +311,12 @@ async def run_stream_program(seed, settle):
     return [*log, logs]
 
 
-PROGRAMS = {"loop": run_loop_program, "tcp": run_tcp_program, "udp": run_udp_program, "streams": run_stream_program}
+PROGRAMS = {
+    "loop": run_loop_program,
+    "tcp": run_tcp_program,
+    "udp": run_udp_program,
+    "streams": run_stream_program,
+}
 
 
 def really(program, seed, patience):
@@ -304,14 +330,13 @@ def really(program, seed, patience):
 
 
 def simulated(directory, program, seed):
-    with isolated_run(directory):
+    with isolated_run(directory, seed):
         world = World(seed, 100, is_recorded=False)
         loop = Network(world, ["n1"], directory).machines["n1"].start()
         task = loop.create_task(program(seed, partial(asyncio.sleep, 1)))
         loop.wake()
         world.run_until(1000)
         dispose([loop])
-        collect_garbage(loop)
     assert world.refusal is None, world.refusal
     return task.result()
 
@@ -326,11 +351,13 @@ def differences(kind, seeds):
                 break
         else:
             index = next(index for index, entry in enumerate(real) if log[index : index + 1] != [entry])
-            yield f"{kind} {seed}, after {real[max(0, index - 1)]}:\n  real      {real[index]}\n  simulated {log[index]}"
+            yield f"{kind} {seed}, entry {index}:\n  real      {real[index]}\n  simulated {log[index]}"
 
 
 if __name__ == "__main__":
     seeds = range(*map(int, sys.argv[1:]))
     found = [text for kind in PROGRAMS for text in differences(kind, seeds)]
-    sys.stdout.write("\n".join([*found, f"{len(PROGRAMS) * len(seeds)} programs, {len(found)} differences\n"]))
+    sys.stdout.write(
+        "\n".join([*found, f"{len(PROGRAMS) * len(seeds)} programs, {len(found)} differences\n"])
+    )
     sys.exit(bool(found))

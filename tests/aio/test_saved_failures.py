@@ -1,0 +1,218 @@
+"""A failure is shrunk, repeated, saved, shown and replayed."""
+
+import itertools
+import json
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+from xml.etree import ElementTree as ET
+
+import pytest
+from console import ROOT, assert_usage_error, run_in_process
+from hypothesis import settings
+from simulated import booting
+
+from seatrial import CheckFailed, operation
+from seatrial.aio import saved as saved_module
+from seatrial.aio.saved import structure_failure
+
+FIXTURE = Path(__file__).with_name("failure_1.json")
+"""A failure of `PROGRAM`, in format 1."""
+
+PROGRAM = """
+import asyncio
+import logging
+
+from hypothesis import settings
+
+from seatrial import FuzzAsyncio, after_recovery, operation
+
+REPEATS = 1
+
+
+class TestGossip(FuzzAsyncio):
+    hosts, faults, seconds = 3, ["cut", "crash"], 3
+    settings = settings(derandomize=True, database=None)
+
+    async def boot(self, host):
+        class Protocol(asyncio.DatagramProtocol):
+            def datagram_received(self, data, _):
+                logging.getLogger().info("got <b>&\\x1b[31m")
+                (host.disk / data.decode()).touch()
+
+        loop = asyncio.get_running_loop()
+        host.app, _ = await loop.create_datagram_endpoint(Protocol, (host.address, 9))
+
+    @operation
+    async def spread(self, host, value):
+        for _ in range(REPEATS):
+            for name in {host.name for host in self.cluster}:  # the order depends on the hash seed
+                host.app.sendto(b"%d" % value, (name, 9))
+                await asyncio.sleep(0.01)
+
+    @after_recovery
+    def all_agree(self):
+        assert len({len([*host.disk.iterdir()]) for host in self.cluster}) == 1
+"""
+
+
+@pytest.fixture(autouse=True)
+def _working_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def python(*arguments, **environment):
+    inherited = {name: value for name, value in os.environ.items() if name != "PYTHONHASHSEED"}
+    return subprocess.run(
+        [sys.executable, "-m", *map(str, arguments)],
+        env={**inherited, "PYTHONPATH": str(ROOT), **environment},
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("environment", [{}, {"PYTHONHASHSEED": "77"}], ids=["random", "fixed"])
+def test_from_pytest_to_replay(environment):
+    Path("test_gossip.py").write_text(PROGRAM, encoding="utf-8")
+    tested = python("pytest", "-q", "-W", "error", **environment)
+    assert (1, True) == (tested.returncode, "1 fault and 1 operation, PYTHONHASHSEED=" in tested.stdout), (
+        tested.stdout
+    )
+    assert re.search(r"^TestGossip: \d+ runs, ", tested.stdout, re.MULTILINE)
+    assert not environment or "PYTHONHASHSEED=77" in tested.stdout
+    command = re.search("To replay it: (.*)", tested.stdout)[1].split()
+    for hash_seed in "123":
+        replayed = python(*command, PYTHONHASHSEED=hash_seed)
+        assert (12, True) == (replayed.returncode, ": reproduced after" in replayed.stdout), replayed.stdout
+    Path("test_gossip.py").write_text(PROGRAM.replace("== 1", "> 0"), encoding="utf-8")
+    fixed = python("seatrial", "replay", Path(command[2]).stem, *command[3:])
+    assert (0, True) == (fixed.returncode, "no longer reproduces" in fixed.stdout)
+
+
+@pytest.mark.slow
+def test_replay_names_the_first_difference():
+    Path("test_gossip.py").write_text(PROGRAM.replace("got <b>", "has <b>"), encoding="utf-8")
+    replayed = python("seatrial", "replay", FIXTURE, "--import", "test_gossip.py")
+    assert (12, True) == (replayed.returncode, "still fails, with another timeline" in replayed.stdout)
+    assert re.search(r"is event \d+:\n  saved: .*got <b>.*\n  now: +.*has <b>", replayed.stdout)
+
+
+@pytest.mark.slow
+def test_fuzz_time_is_shared_with_other_tests():
+    correct = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=1")
+    budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.25\n"
+    other = "from seatrial import Fuzz\nclass TestLock(Fuzz):\n    scenario = 'lease-lock'\n"
+    source = f"from seatrial.testing.time_budget import TIME_BUDGET\n{correct}{budget}{other}"
+    Path("test_gossip.py").write_text(source, encoding="utf-8")
+    assert "2 passed" in python("pytest", "--fuzz-time", "0.5").stdout
+
+
+def test_nondeterminism_fails_and_is_located():
+    counter = itertools.count()
+
+    async def boot(self, host):
+        print(f"run {next(counter)}")
+
+    @operation
+    async def fail(self, host):
+        raise KeyError
+
+    test = booting(
+        boot, hosts=1, fail=fail, __qualname__="<locals>.Program", settings=settings(database=None)
+    )
+    with pytest.raises(CheckFailed) as raised:
+        test().test_keeps_its_properties()
+    expected = r"not deterministic: .*\n.* is event 1:\n  first run: .* run \d+\n  second run: .* run"
+    assert re.search(expected, str(raised.value))
+    assert "0 faults and 1 operation" in str(raised.value)
+
+
+def test_a_failure_that_never_returns_is_still_a_failure():
+    counter = itertools.count()
+
+    async def boot(self, host):
+        assert next(counter) != 0
+
+    test = booting(boot, hosts=1, __qualname__="<locals>.Program", settings=settings(database=None))
+    with pytest.raises(CheckFailed, match=r"(?s)boot raises AssertionError.*neither failed"):
+        test().test_keeps_its_properties()
+
+
+def test_show_runs_no_code_and_escapes_text(capsys):
+    Path("test_gossip.py").write_text("raise SystemExit('imported')", encoding="utf-8")
+    shown = run_in_process(capsys, "show", FIXTURE)
+    assert (0, "") == (shown.code, shown.err)
+    for part in ("all_agree fails after recovery.", "> #1 spread(", r"| INFO got <b>&\x1b[31m", " → ", "! "):
+        assert part in shown.out
+    assert (
+        json.loads(FIXTURE.read_text("utf-8"))
+        == run_in_process(capsys, "show", FIXTURE, "--format", "json").json
+    )
+    assert_usage_error(run_in_process(capsys, "replay", FIXTURE), "add --import test_gossip")
+
+
+def test_figure(capsys):
+    assert 0 == run_in_process(capsys, "show", FIXTURE, "-o", "figure.svg").code
+    figure = ET.parse("figure.svg").getroot()  # noqa: S314
+    lines = [element.text for element in figure.iter("{http://www.w3.org/2000/svg}text")]
+    assert {"n1", "n2", "n3", r"INFO got <b>&\x1b[31m", "all_agree fails after recovery"} <= {*lines}
+    part = run_in_process(capsys, "show", FIXTURE, "--steps", "2-3").out
+    assert ["2", "3"] == re.findall(r"^ +(\d+) +\d+\.\d{4} ", part, re.MULTILINE)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (["show", "--summary"], "--summary does not apply"),
+        (["show", "--format", "itf"], "use text, json or svg"),
+        (["show", "--steps", "1-999"], "choose --steps within"),
+        (["replay", "--play"], "--play does not apply"),
+        (["cite"], "open it with seatrial show"),
+    ],
+)
+def test_options_for_models_are_refused(capsys, arguments, message):
+    assert_usage_error(run_in_process(capsys, arguments[0], FIXTURE, *arguments[1:]), message)
+
+
+def with_own_id(content):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(saved_module, "_problems", lambda *_: iter(()))
+        content["id"] = structure_failure(content, "").id
+
+
+DAMAGE = {
+    "hash to": lambda content: content["plan"].update(seed=5),
+    "upgrade seatrial": lambda content: content.update(format_version=2),
+    r"$.plan.seed": lambda content: content["plan"].update(seed="5"),
+    r"$.failure": lambda content: content.pop("failure"),
+    r"$.events[0]": lambda content: content["events"].insert(0, [1]),
+    "event 1 names an unknown host": lambda content: content["events"].insert(
+        0, [1, "log", "n9", "", None, None]
+    ),
+    "the fault": lambda content: (content["plan"]["faults"][0].update(at=-1), with_own_id(content)),
+    "the call": lambda content: (
+        content["plan"]["calls"][0].update(arguments={"value": "exit()"}),
+        with_own_id(content),
+    ),
+    "is not a FuzzAsyncio class": lambda content: (content.update(test="os:abort"), with_own_id(content)),
+}
+
+
+@pytest.mark.parametrize("message", DAMAGE)
+def test_a_damaged_file_is_refused(capsys, message):
+    content = json.loads(FIXTURE.read_text("utf-8"))
+    DAMAGE[message](content)
+    Path("damaged.json").write_text(json.dumps(content), encoding="utf-8")
+    assert_usage_error(run_in_process(capsys, "replay", "damaged.json"), message)
+
+
+def test_a_long_timeline_keeps_its_steps(monkeypatch):
+    saved = structure_failure(json.loads(FIXTURE.read_text("utf-8")), FIXTURE)
+    monkeypatch.setattr(saved_module, "MAX_EVENTS", 2)
+    short = saved.with_events(saved.events)
+    assert [event for event in saved.events if event.kind not in saved_module.TRAFFIC] == [*short.events]
+    assert (saved.id, len(saved.events)) == (short.id, len(short.events) + short.omitted)

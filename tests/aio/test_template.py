@@ -1,0 +1,65 @@
+"""The service of ``seatrial new NAME --like asyncio`` is correct, and its test finds planted bugs."""
+
+from pathlib import Path
+
+import pytest
+from console import run_in_process
+from hypothesis import settings
+from planted_bugs import BUGS, planted_test, sources
+
+from seatrial import CheckFailed
+from seatrial.aio.fuzz import define
+from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.plan import draw_plan
+from seatrial.aio.run import run_plan
+from seatrial.aio.shrink import shrink
+from seatrial.testing.time_budget import TIME_BUDGET
+
+
+@pytest.fixture(autouse=True)
+def _working_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def test_new_writes_the_service_and_its_test(capsys):
+    result = run_in_process(capsys, "new", "planted-store", "--like", "asyncio")
+    assert (0, True) == (result.code, result.out.endswith("run:\n  pytest test_planted_store.py\n"))
+    assert sources() == tuple(
+        Path(name).read_text("utf-8") for name in ("planted_store.py", "test_planted_store.py")
+    )
+
+
+@pytest.mark.parametrize("runs", [2, pytest.param(60, marks=pytest.mark.slow)])
+def test_the_correct_service_passes(runs):
+    test = planted_test()
+    test.settings = settings(max_examples=runs, derandomize=True, database=None)
+    test().test_keeps_its_properties()
+    assert f"linearizable histories: {runs}" in test.fuzzed
+
+
+@pytest.mark.deep
+def test_the_correct_service_survives_ten_minutes():
+    test, token = planted_test(), TIME_BUDGET.set(600)
+    try:
+        test().test_keeps_its_properties()
+    except CheckFailed as failure:
+        pytest.fail(str(failure), pytrace=False)
+    finally:
+        TIME_BUDGET.reset(token)
+    assert "never injected" not in test.fuzzed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", BUGS)
+def test_a_planted_bug_is_found_and_shrunk(bug):
+    definition = define(planted_test(bug)())
+    with sandbox() as directory:
+        plans = (draw_plan(definition, seed, definition.values) for seed in range(400))
+        plan, failure = next(
+            (plan, failure) for plan in plans if (failure := run_plan(directory, definition, plan).failure)
+        )
+        steps = shrink(directory, definition, plan, failure).steps
+        assert failure.is_like(run_plan(directory, definition, plan.with_steps(steps)).failure)
+        for index in range(len(steps)):
+            shorter = plan.with_steps(steps[:index] + steps[index + 1 :])
+            assert not failure.is_like(run_plan(directory, definition, shorter).failure)

@@ -1,0 +1,370 @@
+"""What makes a run fail, what makes a test vacuous, and which tests are refused."""
+
+import asyncio
+import logging
+import os
+import sys
+
+import pytest
+from hypothesis import seed, settings
+from hypothesis import strategies as st
+from hypothesis.database import InMemoryExampleDatabase
+from hypothesis.stateful import invariant, precondition, rule
+from simulated import booting, passing, run, texts
+
+from seatrial import CheckFailed, FuzzAsyncio, Rejected, WrongUsage, after_recovery, operation
+from seatrial.aio.fuzz import define
+from seatrial.aio.plan import FAULTS, Call, Fault, draw_plan
+from seatrial.aio.run import STALLED
+from seatrial.testing import time_budget
+
+FEW = settings(max_examples=5, derandomize=True, database=None)
+
+
+class Register:
+    value = None
+
+    def write(self, value):
+        self.value = value
+
+    def read(self):
+        return self.value
+
+
+class Local(FuzzAsyncio):
+    """One host with a register in its memory."""
+
+    hosts, settings, faults = 1, FEW, ()
+
+    async def boot(self, host):
+        return Register()
+
+    @operation
+    async def write(self, host, value):
+        host.app.write(value)
+
+    @operation
+    async def read(self, host):
+        return host.app.read()
+
+
+def variant(**members):
+    return type("Variant", (Local,), members)
+
+
+def raising(error):
+    async def method(self, host):
+        raise error
+
+    return method
+
+
+def fuzz(cls):
+    cls().test_keeps_its_properties()
+    return cls.fuzzed
+
+
+@pytest.fixture(autouse=True)
+def _working_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+WRITE, READ = Call(1, "write", "n1", {"value": "7"}), Call(3, "read", "n1", {})
+
+
+def test_a_lost_write_is_not_linearizable():
+    test = variant(specification=Register)
+    passing(test, WRITE, READ)
+    failure = run(test, WRITE, Fault(2, "crash", ("n1",), 0.5), READ).failure
+    assert "the history is not linearizable" == failure.title
+    assert (3, True) == (
+        round(failure.time),
+        failure.message.startswith("No order explains read() → None (#2)."),
+    )
+
+
+@pytest.mark.parametrize(
+    ("error", "title"),
+    [
+        (ConnectionResetError(), None),
+        (TimeoutError(), None),
+        (asyncio.CancelledError(), None),
+        (ExceptionGroup("", [ConnectionError(), LookupError()]), None),
+        (Rejected(), "the history is not linearizable"),
+        (FileNotFoundError(2, "missing"), "the operation write raises FileNotFoundError"),
+        (ExceptionGroup("", [ConnectionError(), ValueError()]), "the operation write raises ValueError"),
+    ],
+    ids=repr,
+)
+def test_the_exception_of_a_write_that_took_effect(error, title):
+    @operation
+    async def write(self, host, value):
+        host.app.write(value)
+        raise error
+
+    failure = run(variant(write=write, specification=Register, tolerates=[LookupError]), WRITE, READ).failure
+    assert title == (failure and failure.title)
+
+
+def test_a_base_class_does_not_tolerate_assertions():
+    test = variant(read=operation(raising(AssertionError())), tolerates=[Exception])
+    assert "the operation read raises AssertionError" == run(test, READ).failure.title
+
+
+def test_an_invariant_sees_a_state_that_lasts_one_iteration():
+    @operation
+    async def write(self, host, value):
+        host.app.write(value)
+        await asyncio.sleep(0)
+        host.app.write(None)
+
+    @invariant()
+    def empty(self):
+        return all(host.app.read() is None for host in self.live)
+
+    failure = run(variant(write=write, empty=empty), WRITE).failure
+    assert ("the invariant empty is violated", 1) == (failure.title, round(failure.time, 3))
+
+
+async def fail():
+    raise KeyError("lost")
+
+
+def log_assertion():
+    try:
+        raise AssertionError("in a handler")  # noqa: TRY301
+    except Exception:
+        logging.getLogger("server").exception("internal server error")
+
+
+def with_own_handler(_host):
+    asyncio.get_running_loop().set_exception_handler(lambda *_: None)
+    asyncio.get_running_loop().call_soon({}.popitem)
+
+
+HIDDEN = {
+    "released task": (lambda _: asyncio.create_task(fail()) and None, "KeyError"),
+    "retained task": (lambda host: setattr(host, "app", asyncio.create_task(fail())), "KeyError"),
+    "callback": (lambda _: asyncio.get_running_loop().call_later(1, {}.popitem), "KeyError"),
+    "own handler": (with_own_handler, "KeyError"),
+    "logged assertion": (lambda _: log_assertion(), "AssertionError"),
+    "exit": (lambda _: asyncio.get_running_loop().call_later(1, sys.exit), "SystemExit"),
+    "hard exit": (lambda _: asyncio.get_running_loop().call_later(1, os._exit, 1), "SystemExit"),
+    "stop": (lambda _: asyncio.get_running_loop().stop(), "SystemExit"),
+    "pytest.fail": (lambda _: asyncio.get_running_loop().call_soon(pytest.fail), "Failed"),
+}
+
+
+@pytest.mark.parametrize("name", HIDDEN)
+def test_an_exception_in_the_background_fails(name):
+    action, expected = HIDDEN[name]
+
+    async def boot(self, host):
+        action(host)
+
+    assert run(booting(boot, hosts=1)).failure.title.endswith(f" raises {expected}")
+
+
+def test_a_program_that_exits_is_restarted_if_that_is_tolerated():
+    async def boot(self, host):
+        if self.now < 2:
+            sys.exit(3)
+
+    assert ["restarts"] * 2 == texts(passing(booting(boot, hosts=1, tolerates=[SystemExit])), "up")
+
+
+@pytest.mark.parametrize(
+    ("boot", "reason"),
+    [
+        (lambda *_: asyncio.Event().wait(), "neither returned"),
+        (raising(ConnectionError("x")), "ConnectionError: x"),
+    ],
+)
+def test_every_host_must_be_up_after_recovery(boot, reason):
+    async def start(self, host):
+        await boot(self, host)
+
+    failure = run(booting(start)).failure
+    assert ("a host is not up after recovery", True) == (failure.title, reason in failure.message)
+
+
+def test_checks_after_recovery():
+    @after_recovery
+    async def reads(self, host):
+        assert (7, 7) == (round(self.now), await self.read(host))
+
+    @after_recovery
+    async def hangs(self):
+        await asyncio.Event().wait()
+
+    pause = Fault(1.5, "pause", ("n1",), 0.5)
+    assert 1 == passing(variant(reads=reads), WRITE, pause).counts["read", "succeeded"]
+    assert "reads fails after recovery" == run(variant(reads=reads), pause).failure.title
+    assert "it has not finished after 5 s" == run(variant(hangs=hangs)).failure.message
+
+
+@pytest.mark.slow
+def test_an_endless_loop_is_interrupted():
+    async def boot(self, host):
+        while True:
+            await asyncio.wait_for(asyncio.Event().wait(), 1) if self.now < 0 else None
+
+    failure = run(booting(boot, stall_seconds=0.2)).failure
+    assert (STALLED, True) == (failure.title, "in boot" in failure.traceback)
+
+
+def test_runs_do_not_share_the_lists_of_the_class():
+    async def boot(self, host):
+        self.booted.append(host.name)
+        assert len(self.booted) == 1
+        return Register()
+
+    assert "5 runs" in fuzz(variant(boot=boot, booted=[]))
+
+
+@invariant()
+@precondition(lambda _: False)
+def unreachable(self):
+    pass
+
+
+VACUOUS = {
+    "nothing": ({"read": None, "write": None}, "no operation succeeded, because there is none", None),
+    "all fail": (
+        {"write": None, "read": operation(raising(Rejected("busy")))},
+        "no operation .* Rejected: busy",
+        None,
+    ),
+    "one fails": ({"read": operation(raising(TimeoutError()))}, "read never succeeded", "read"),
+    "precondition": ({"unreachable": unreachable}, "no run evaluated unreachable", "unreachable"),
+    "no network": ({"hosts": 2}, "no message passed", "message"),
+}
+
+
+@pytest.mark.parametrize("name", VACUOUS)
+def test_vacuous(name):
+    members, message, excuse = VACUOUS[name]
+    with pytest.raises(CheckFailed, match=f"^vacuous: {message}"):
+        fuzz(variant(**members))
+    if excuse:
+        assert "5 runs" in fuzz(variant(**members, never=[excuse]))
+
+
+def test_undecided_histories_are_no_pass(monkeypatch):
+    monkeypatch.setattr("seatrial.aio.operations.MAX_STATES", 1)
+    with pytest.raises(CheckFailed, match="5 of 5 histories were too hard to check"):
+        fuzz(variant(specification=Register))
+
+
+def forgotten(self):
+    assert self.live
+
+
+async def generator(self, host):
+    yield
+
+
+def taking_value():
+    async def write(self, host, value):
+        pass
+
+    return write
+
+
+INVALID = {
+    "must say how a host starts": {"boot": lambda *_: None},
+    "invalid Variant.hosts": {"hosts": ["a", "a"]},
+    "invalid Variant.seconds": {"seconds": 0},
+    "invalid Variant.faults": {"faults": "crash"},
+    "no fault 'crashes'; did you mean crash": {"faults": ["crashes"]},
+    "one host cannot have a partition": {"faults": ["partition"]},
+    "no operation or fault 'wrte'": {"weights": {"wrte": 1}},
+    "invalid Variant.tolerates": {"tolerates": ["OSError"]},
+    "invalid Variant.log_level": {"log_level": "LOUD"},
+    "no setting 'specificaton'; did you mean specification": {"specificaton": Register},
+    "no setting 'max_examples'; did you mean settings": {"max_examples": 5},
+    "dict has no method for the operation write": {"specification": dict},
+    "history_key has no effect": {"history_key": len},
+    "would ignore forgotten": {"forgotten": forgotten},
+    "would ignore remove": {"remove": raising(None)},
+    r"would ignore step \(@rule\)": {"step": rule()(lambda _: None)},
+    "must be a plain method without yield": {"drain": after_recovery(generator)},
+    "cannot await anything": {"late": invariant()(raising(None))},
+    "write the operation as async def": {"read": operation(lambda _self, _host: None)},
+    "write has no parameter 'valeu'": {"write": operation(valeu=[1])(taking_value())},
+    "invalid value for write: 'abc'": {"write": operation(value="abc")(taking_value())},
+    "which cannot be saved": {"write": operation(value=st.builds(object))(taking_value())},
+    "returned 'wrong'; use assert": {"says": invariant()(lambda _: "wrong")},
+    "live hides an attribute": {"live": []},
+}
+
+
+@pytest.mark.parametrize("message", INVALID)
+def test_an_invalid_test_is_refused(message):
+    with pytest.raises(WrongUsage, match=message):
+        fuzz(variant(**INVALID[message]))
+
+
+def test_plans_use_every_fault_in_small_subsets():
+    definition = define(variant(hosts=3, faults=FAULTS, weights={"pause": 0})())
+    plans = [draw_plan(definition, number, {}) for number in range(100)]
+    kinds = [{fault.kind for fault in plan.faults} for plan in plans]
+    assert (set(), {*FAULTS} - {"pause"}) == (kinds[0], set().union(*kinds))
+    assert sum(len(used) <= 2 for used in kinds) > 30
+    assert plans[5] == draw_plan(definition, 5, {})
+    for plan in plans:
+        values = [call.arguments["value"] for call in plan.calls if call.arguments]
+        assert len(values) == len({*values})
+
+
+def recording(log, fails=lambda _: False, **members):
+    """Return a test that logs a random number of each run."""
+
+    async def boot(self, host):
+        log.append(os.urandom(8))
+        assert not fails(log[-1])
+        return Register()
+
+    return variant(boot=boot, **members)
+
+
+def test_hypothesis_chooses_the_seeds():
+    first, again, other = [], [], []
+    for log, number in (first, 1), (again, 1), (other, 2):
+        fuzz(seed(number)(recording(log, settings=settings(max_examples=4, derandomize=False))))
+    assert (4, True, False) == (len({*first}), first == again, first == other)
+
+
+def test_a_failure_is_tried_first_the_next_time():
+    options = settings(max_examples=50, derandomize=False, database=InMemoryExampleDatabase())
+    first, second = [], []
+    test = recording(first, lambda value: len(first) >= 4 and value == first[3], settings=options)
+    test.__qualname__ = "<locals>.Variant"
+    with pytest.raises(CheckFailed, match="raises AssertionError"):
+        fuzz(test)
+    test = recording(second, settings=settings(options, max_examples=2))
+    test.__qualname__ = "<locals>.Variant"
+    fuzz(test)
+    assert first[3] == second[0]
+
+
+def test_values_come_from_strategies():
+    seen = set()
+
+    @operation(value=st.tuples(st.binary(max_size=2), st.booleans()))
+    async def write(self, host, value):
+        seen.add(value)
+
+    fuzz(variant(write=write))
+    assert len(seen) > 1
+    assert {(bytes, bool)} == {tuple(map(type, value)) for value in seen}
+
+
+def test_a_time_budget_replaces_max_examples(monkeypatch):
+    log = []
+    monkeypatch.setattr("seatrial.aio.fuzz.clock", type("Clock", (), {"now": lambda: len(log)}))
+    token = time_budget.TIME_BUDGET.set(12)
+    try:
+        assert "12 runs" in fuzz(recording(log))
+    finally:
+        time_budget.TIME_BUDGET.reset(token)

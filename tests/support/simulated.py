@@ -1,0 +1,41 @@
+"""Run chosen plans on simulated hosts."""
+
+from seatrial import FuzzAsyncio
+from seatrial.aio.fuzz import define
+from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.plan import Plan
+from seatrial.aio.run import run_plan
+
+
+def run(cls, *steps, seed=1):
+    """Return the recorded result of a plan with these steps."""
+    with sandbox() as directory:
+        return run_plan(directory, define(cls()), Plan(seed).with_steps(steps), is_recorded=True)
+
+
+def booting(boot, **settings):
+    """Return a test whose hosts run ``boot(test, host)``."""
+    return type("Program", (FuzzAsyncio,), {"boot": boot, **settings})
+
+
+def passing(cls, *steps, seed=1):
+    """Like `run`, but the run must not fail."""
+    result = run(cls, *steps, seed=seed)
+    assert result.failure is None, result.failure
+    return result
+
+
+def on_one_host(function, *steps, seed=1, **settings):
+    """Return what ``await function(host)`` gives on a simulated host."""
+    results = []
+
+    async def boot(self, host):
+        results.append(await function(host))
+
+    passing(booting(boot, **{"hosts": 1, "recovery_seconds": 1000, **settings}), *steps, seed=seed)
+    return results[-1]
+
+
+def texts(result, kind):
+    """Return the texts of one kind of event."""
+    return [event.text for event in result.events if event.kind == kind]
