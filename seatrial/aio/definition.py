@@ -16,16 +16,18 @@ from inspect import (
     unwrap,
 )
 from math import inf
+from os import PathLike
 from os.path import isfile
 from typing import Any, NamedTuple
+from warnings import warn
 
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.strategies import SearchStrategy
 
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
 from seatrial.aio.plan import CLIENT, FAULTS, Values
-from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.testing.unchecked import INVARIANT, ignored_methods
+from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
+from seatrial.testing.unchecked import INVARIANT, PRECONDITIONS, ignored_methods
 
 MAX_HOSTS = 100
 
@@ -90,6 +92,7 @@ class Definition:
     Attributes:
         values: The listed values of parameters.
         strategies: The strategies of other parameters.
+        codes: The code objects of the operations and checks.
         linked: The machines whose links can be cut.
 
     Raises:
@@ -103,6 +106,7 @@ class Definition:
         self.recovery_checks: list[Check] = []
         self.values: Values = {}
         self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
+        self.codes: set[object] = set()
         self._read_methods(settings)
         self.hosts = self._read_hosts(test.hosts)
         has_client = any(operation.is_remote for operation in self.operations.values())
@@ -130,12 +134,25 @@ class Definition:
         self._check_specification()
         if not isinstance(test.settings, Settings | None):
             raise self._invalid("settings", "write settings = hypothesis.settings(…)")
-        if isfile(test.traces):  # noqa: PTH113  # never raises
-            raise self._invalid("traces", "it is a file, so choose another path for the directory")
+        if not isinstance(test.traces, str | PathLike) or isfile(test.traces):  # noqa: PTH113  # never raises
+            raise self._invalid("traces", "use the path of a directory")
+        for setting, reason in self._settings_without_effect():
+            warn(f"{setting} has no effect in {self.name}, because {reason}", ModelWarning, stacklevel=1)
 
     def weight(self, name: str) -> float:
         """Return the relative frequency of an operation or a fault."""
         return self._weights.get(name, 1)
+
+    def _settings_without_effect(self) -> Iterator[tuple[str, str]]:
+        own = vars(type(self.test))  # a base class may have them for its other subclasses
+        for kind in FAULTS:
+            if kind not in self.faults and self.weight(kind):
+                if kind in own.get("faults", ()) and own["faults"] is not FAULTS:
+                    yield f"the fault {kind}", "there is only one host"
+                elif kind in own.get("weights", ()):
+                    yield f"weights[{kind!r}]", f"{kind} is not among the faults"
+                elif f"max_{kind}" in own:
+                    yield f"max_{kind}", f"{kind} is not among the faults"
 
     def _invalid(self, name: str, remedy: str) -> WrongUsage:
         return WrongUsage(f"invalid {self.name}.{name}: {getattr(self.test, name)!r}; {remedy}")
@@ -201,6 +218,8 @@ class Definition:
         if self.history_key is not None and not callable(self.history_key):
             raise self._invalid("history_key", "use a function such as lambda method, key, *rest: key")
         for name in self.operations:
+            if iscoroutinefunction(getattr(self.specification, name, None)):
+                raise WrongUsage(f"{self.specification.__name__}.{name} must be a plain method; remove async")
             if not callable(getattr(self.specification, name, None)):
                 raise WrongUsage(
                     f"{self.specification.__name__} has no method for the operation {name}; add one, which "
@@ -227,6 +246,7 @@ class Definition:
                     "that of a setting nor start with test"
                 )
             used.append(name)
+            self.codes.add(getattr(unwrap(member), "__code__", None))
             if OPERATION in marks:
                 self._read_operation(name, member, marks[OPERATION])
             if INVARIANT in marks:
@@ -264,6 +284,8 @@ class Definition:
             raise WrongUsage(f"{self.name}.{name} must take ({', '.join(['self', *extra])})") from None
 
     def _read_operation(self, name: str, function: Callable[..., Any], mark: OperationMark) -> None:
+        if hasattr(function, PRECONDITIONS):
+            raise WrongUsage(f"the operation {name} cannot have a precondition; raise Rejected in it instead")
         parameters = [*signature(function).parameters.values()]
         is_named = all(item.kind in {item.POSITIONAL_OR_KEYWORD, item.KEYWORD_ONLY} for item in parameters)
         if (

@@ -25,7 +25,7 @@ from seatrial.render.pictures.blocks import (
 )
 from seatrial.render.svg.frame import macros, symbol
 
-SIZE = Size(lane=72, row=24, gutter=110, dot=3.5)
+SIZE = Size(lane=72, row=24, gutter=120, dot=3.5)
 """The gutter has the numbers and times of the events."""
 
 TEXT_WIDTH, TEXT_LENGTH, MAX_MESSAGE_LINES = 720, 90, 12
@@ -39,7 +39,13 @@ _STYLES = {
     "log": "quiet",
 }
 
-_MARKS = {"down": "crash", "up": "up", "fault": "ring", "call": "changes", "outcome": "changes"}
+_MARKS = {
+    "down": "crash",
+    "up": "up",
+    "fault": "ring",
+    "call": "changes",
+    "outcome": "changes",
+} | dict.fromkeys(("log", "check", "repair"), "acts")
 
 
 def failure_svg(saved: SavedFailure, span: tuple[int, int | None] | None = None) -> str:
@@ -63,7 +69,7 @@ def failure_svg(saved: SavedFailure, span: tuple[int, int | None] | None = None)
 class _Figure:
     def __init__(self, saved: SavedFailure, rows: Rows, *, has_gaps: bool) -> None:
         self._saved, self._rows = saved, rows
-        used = {name for _, event in rows for name in (event.host, event.source)}
+        used = {name for _, event in rows if event.kind != "failure" for name in (event.host, event.source)}
         names = [*saved.hosts, *([CLIENT] if CLIENT in used else [])]
         self._x = {name: SIZE.gutter + SIZE.lane * (index + 0.5) for index, name in enumerate(names)}
         self._width = SIZE.gutter + SIZE.lane * len(names)
@@ -118,14 +124,14 @@ class _Figure:
         stamps = [
             text(content, SIZE.gutter, SMALL, "quiet").at(x, y - 9)
             for y, number, event in placed
-            for x, content in ((4, str(number)), (50, f"{event.time:.4f}"))
+            for x, content in ((4, str(number)), (58, f"{event.time:.4f}"))
         ]
         names = [
             text(name, SIZE.lane, SMALL, "bold", centred=True).at(x - SIZE.lane / 2, 0)
             for name, x in self._x.items()
         ]
         heads = overlay(
-            text("event", 45, SMALL, "bold").at(4, 0), text("seconds", 70, SMALL, "bold").at(50, 0), *names
+            text("event", 45, SMALL, "bold").at(4, 0), text("seconds", 70, SMALL, "bold").at(58, 0), *names
         )
         table = overlay(
             *shades, markup(macros().lanes(diagram), self._width, self._height), *stamps, *self._labels

@@ -5,6 +5,7 @@ from contextlib import suppress
 from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar
+from zlib import crc32
 
 from hypothesis import HealthCheck, given, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
@@ -15,13 +16,13 @@ from seatrial.aio.coverage import Coverage
 from seatrial.aio.definition import Definition, literal
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.kernel.current import current
-from seatrial.aio.plan import FAULTS, Plan, draw_plan
+from seatrial.aio.plan import FAULTS, Plan, Values, draw_plan
 from seatrial.aio.report import report_failure
 from seatrial.aio.run import Result, run_plan
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.support.clock import clock
-from seatrial.testing.examples import OutOfTime, example_settings
+from seatrial.testing.examples import OutOfTime, example_settings, hypothesis_test, parameter_key
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8
@@ -111,6 +112,7 @@ class FuzzAsyncio(FuzzTest):
     def before_run(self) -> None:
         """Override this to reset global state, or to set attributes, before the hosts of each run boot."""
 
+    @hypothesis_test
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run fails."""
         __tracebackhide__ = True
@@ -119,9 +121,6 @@ class FuzzAsyncio(FuzzTest):
         except (CheckFailed, WrongUsage) as error:
             error.__notes__ = []  # Hypothesis's notes show only a seed
             raise error.with_traceback(None) from None
-
-    # Makes Hypothesis's pytest plugin report statistics for this test.
-    test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
 
 
 SETTINGS = tuple(name for name in FuzzAsyncio.__annotations__ if name != "cluster")
@@ -166,7 +165,7 @@ def search(
         if not endings:
             try:
                 values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
-                plan = draw_plan(definition, number, {**definition.values, **values})
+                plan = draw_plan(definition, _plan_seed(number, values), {**definition.values, **values})
                 result = run_plan(directory, definition, plan)
             except WrongUsage as error:
                 endings.append(error)
@@ -179,7 +178,10 @@ def search(
             raise OutOfTime
 
     # The key in Hypothesis's database, and the seed of a derandomized test.
-    run_example._hypothesis_internal_add_digest = f"{cls.__module__}.{cls.__qualname__}".encode()  # type: ignore[attr-defined]  # noqa: SLF001
+    name = f"{cls.__module__}.{cls.__qualname__}".encode() + parameter_key(
+        FuzzAsyncio.test_keeps_its_properties
+    )
+    vars(run_example)["_hypothesis_internal_add_digest"] = name
     pools = {
         key: st.lists(item, min_size=1, max_size=MAX_VALUES) for key, item in definition.strategies.items()
     }
@@ -193,3 +195,9 @@ def search(
     if endings and isinstance(endings[0], WrongUsage):
         raise endings[0]
     return next((ending for ending in endings if not isinstance(ending, WrongUsage)), None)
+
+
+def _plan_seed(number: int, values: Values) -> int:
+    """Mix the drawn values into the seed. Hypothesis often varies only them, and faults would repeat."""
+    is_simplest = number == 0 and all(len(items) == 1 for items in values.values())
+    return number if is_simplest or not values else number ^ crc32(repr([*values.values()]).encode())

@@ -4,7 +4,7 @@ import asyncio
 import re
 from collections import Counter
 from collections.abc import Callable
-from contextvars import Context, ContextVar
+from contextvars import ContextVar
 from inspect import signature
 from typing import Any
 
@@ -62,10 +62,9 @@ class Operations:
         loop = self._network.machines[CLIENT if operation.is_remote else host.name].loop
         if loop is None or not (operation.is_remote or host.is_up):
             return None
-        task = loop.create_task(self._perform(loop, operation, host, arguments), context=Context())
+        task = loop.spawn(self._perform(loop, operation, host, arguments))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
-        loop.wake()
         return task
 
     async def call(self, operation: Operation, host: Host, /, *args: Any, **kwargs: Any) -> Any:
@@ -110,14 +109,15 @@ class Operations:
         except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
             self._on_exception(machine, client, name, error)
             return None, error
+        if asyncio.iscoroutine(result):
+            result.close()
+            world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
         if history is not None:
             history.returns(client, result)
             self._note_moment()
         if world.timeline is not None:
-            world.note(
-                "outcome", machine, f"{client} returns{'' if result is None else f' {brief(repr(result))}'}"
-            )
+            world.note("outcome", machine, f"{client} returns {brief(repr(result))}")
         return result, None
 
     def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:

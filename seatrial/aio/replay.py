@@ -42,4 +42,4 @@ def replay_failure(saved: SavedFailure, source: str) -> Result:
             raise WrongUsage(f"{source} needs the operation {call.operation}({parameters}); was it changed?")
     if saved.hash_seed is not None and saved.hash_seed != own_hash_seed():
         return run_with_hash_seed(definition, saved.plan, saved.hash_seed).result
-    return run_recorded(definition, saved.plan)[1]
+    return run_recorded(definition, saved.plan).result

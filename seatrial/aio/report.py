@@ -20,6 +20,11 @@ from seatrial.support.atomic import write_atomically
 HASH_SEEDS = 12
 """How many hash seeds are tried for a replay."""
 
+LEAK = (
+    "In a new process it fails only the second time, so state may outlive a run. "
+    "Reset it in before_run, or use host.import_private."
+)
+
 CAUSES = (
     "Usual causes are global state that outlives a run (reset it in before_run, or use host.import_private), "
     "a set of objects that are hashed by their address, and native code with its own clock or randomness."
@@ -36,7 +41,7 @@ def report_failure(disks: Path, definition: Definition, plan: Plan, found: Resul
             break
     python = f"{sys.version_info.major}.{sys.version_info.minor}"
     saved = SavedFailure(
-        f"{cls.__module__}:{cls.__qualname__}", definition.hosts, own_hash_seed(), python, chosen, failure, ()
+        f"{cls.__module__}:{cls.__qualname__}", definition.hosts, None, python, chosen, failure, ()
     )
     notes = []
     divergence = first_divergence(runs[0].events, runs[1].events, ("first run", "second run"))
@@ -49,36 +54,39 @@ def report_failure(disks: Path, definition: Definition, plan: Plan, found: Resul
             divergence,
             CAUSES,
         ]
-    can_replay = "<locals>" not in saved.test and not vars(definition.test)
-    if not can_replay:
-        notes.append(
-            "Only pytest can repeat it. For a file that replays, use a top-level class that needs no fixture."
-        )
+    if "<locals>" in saved.test or cls.__module__ == "__main__" or vars(definition.test):
+        notes.append("For a file that replays, use a top-level class of a test module, without fixtures.")
     elif failed:
         saved, problem = _pin_hash_seed(definition, saved)
         notes.append(problem)
-    notes.append(_save(saved, Path(definition.test.traces), cls if can_replay else None))
+    notes.append(_save(saved, Path(definition.test.traces), cls))
     return "\n\n".join([render_timeline(saved), "\n".join(filter(None, notes))])
 
 
 def _pin_hash_seed(definition: Definition, saved: SavedFailure) -> tuple[SavedFailure, str | None]:
     """Return the failure as a new process reproduces it, or else the reason why none does."""
-    own = [] if saved.hash_seed is None else [saved.hash_seed]
+    own = [seed for seed in (own_hash_seed(),) if seed is not None]
     for hash_seed in own or range(1 if saved.failure.title == STALLED else HASH_SEEDS):
         try:
-            test, plan, result = run_with_hash_seed(definition, saved.plan, hash_seed, saved.failure)
+            plan, result, first_failure, test = run_with_hash_seed(
+                definition, saved.plan, hash_seed, saved.failure
+            )
         except WrongUsage as error:
-            return saved, f"It may not replay outside pytest: {error}"
+            return saved, f"It does not replay in a new process: {error}"
         saved = evolve(saved, test=test)
         if result.failure is not None and saved.failure.is_like(result.failure):
             pinned = evolve(saved, hash_seed=hash_seed, plan=plan).with_events(result.events)
-            # pytest explains a failed assertion, which another process does not.
-            return pinned if pinned.events == saved.events else evolve(pinned, failure=result.failure), None
-    remedy = "it may need a fixture" if own else "run pytest with PYTHONHASHSEED=0 for a file that replays"
-    return saved, f"A new process did not reproduce it; {remedy}."
+            if pinned.events != saved.events:  # else keep pytest's explanation of a failed assertion
+                pinned = evolve(pinned, failure=result.failure)
+            return pinned, LEAK if plan == saved.plan and not saved.failure.is_like(first_failure) else None
+    cause = "" if own else ", or the order of a set: then run pytest with PYTHONHASHSEED=0"
+    return (
+        saved,
+        f"It does not replay in a new process. It may depend on a fixture or on global state{cause}.",
+    )
 
 
-def _save(saved: SavedFailure, directory: Path, cls: type | None) -> str:
+def _save(saved: SavedFailure, directory: Path, cls: type) -> str:
     path = directory / f"{saved.id}.json"
     try:
         directory.mkdir(parents=True, exist_ok=True)
@@ -86,7 +94,8 @@ def _save(saved: SavedFailure, directory: Path, cls: type | None) -> str:
     except OSError as error:
         return f"It could not be saved in {directory}: {error.strerror}; set traces to a writable directory."
     lines = [f"To see every event: seatrial show {quote(path.as_posix())} --verbose"]
-    if file := cls and getattr(sys.modules.get(cls.__module__), "__file__", None):
+    file = getattr(sys.modules.get(cls.__module__), "__file__", None)
+    if file and saved.hash_seed is not None:
         module = Path(relpath(file) if Path(file).is_relative_to(Path.cwd()) else file).as_posix()
         lines.append(f"To replay it: seatrial replay {quote(path.as_posix())} --import {quote(module)}")
     return "\n".join(lines)

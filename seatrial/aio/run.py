@@ -1,12 +1,12 @@
 """Execute one plan: boot the hosts, inject the faults, run the operations, and check the results."""
 
 import asyncio
+import gc
 import re
 import sys
 from ast import literal_eval
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable
-from contextvars import Context
 from copy import copy, deepcopy
 from functools import partial
 from inspect import isawaitable
@@ -22,10 +22,10 @@ from seatrial.aio.api import Host
 from seatrial.aio.definition import Check, Definition
 from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpected
 from seatrial.aio.faults import FaultInjector
-from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.isolation.output import describe_exception, failed_assertion
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
@@ -118,9 +118,7 @@ class _Run:
         finally:
             self._world.is_stopped = True
             machines = self._network.machines.values()
-            loops = [
-                loop for machine in machines for loop in (*machine.earlier, machine.loop) if loop is not None
-            ]
+            loops = [loop for machine in machines for loop in machine.loops()]
             try:
                 self._watched(partial(dispose, loops))
             finally:
@@ -135,7 +133,7 @@ class _Run:
         for step in self._plan.steps:
             world.at(step.at, self._start_call if isinstance(step, Call) else self._faults.inject, step)
         world.run_until(self._plan.end + self._definition.recovery_seconds)
-        self._report_failed_tasks()
+        self._report_failed_futures()
         for host in self._hosts.values():
             if not host.is_up:
                 reason = self._boot_errors.get(host.name, "boot has neither returned nor set host.app")
@@ -143,7 +141,7 @@ class _Run:
         for check in self._definition.recovery_checks:
             for name in self._hosts if check.takes_host else (CLIENT,):
                 self._check_recovery(check, name)
-        self._report_failed_tasks()
+        self._report_failed_futures()
 
     # Steps
 
@@ -159,9 +157,8 @@ class _Run:
                 host.app = host.app if app is None else app
 
         loop, host = machine.start(), self._hosts[machine.name]
-        loop.main = loop.create_task(boot(), context=Context())
         loop.pause_until(self._world.now + delay)
-        loop.wake()
+        loop.main = loop.spawn(boot())
 
     def _start_call(self, call: Call) -> None:
         arguments = {
@@ -210,8 +207,7 @@ class _Run:
         if world.is_stopped or loop is None:
             return
         world.note("check", name, f"after recovery: {check.name}")
-        task, seconds = loop.create_task(evaluate(), context=Context()), self._definition.recovery_seconds
-        loop.wake()
+        task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
         deadline, stride = world.now + seconds, 1e-3
         while not task.done() and not world.is_stopped and world.now < deadline:
             world.run_until(min(deadline, world.now + stride))
@@ -240,9 +236,12 @@ class _Run:
 
     def _on_error(self, loop: HostLoop, context: dict[str, Any]) -> None:
         error = context.get("exception")
-        if self._world.is_stopped:
+        if self._world.is_stopped or (isinstance(error, SystemExit) and not loop.is_alive):
             return
-        if not isinstance(error, BaseException):
+        if "dropped by" in context:
+            if context["dropped by"] in self._definition.codes:
+                refuse("calls a coroutine function without awaiting it", "add await")
+        elif not isinstance(error, BaseException):
             self._world.note("log", loop.machine.name, f"ERROR {context.get('message')}")
         elif (
             unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
@@ -255,18 +254,29 @@ class _Run:
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         machine = loop.machine
+        if not loop.is_alive:
+            return
         unexpected = first_unexpected(error, self._definition.tolerates)
         if unexpected is not None or machine.name == CLIENT:
             self._fail_with("the program" if loop.is_booted else "boot", unexpected or error, machine.name)
-        elif loop.is_alive and not self._world.is_stopped:
+        elif not self._world.is_stopped:
             self._boot_errors[machine.name] = text = f"the program exits with {describe_exception(error)}"
             self._on_error(loop, {"exception": error})
             self._faults.crash(machine, brief(text), RESTART_SECONDS)
 
-    def _report_failed_tasks(self) -> None:
-        for loop in self._world.loops:
-            for task in [*loop.failed_tasks()]:
-                self._on_error(loop, {"exception": task.exception()})
+    def _report_failed_futures(self) -> None:
+        """Report the exceptions that nobody has retrieved. asyncio does so only when a future is released."""
+        if self._world.is_stopped:
+            return
+        objects = gc.get_objects(0)  # all objects of the run, since the collector is off
+        classes = {cls for cls in {*map(type, objects)} if issubclass(cls, asyncio.Future)}
+        for future in [item for item in objects if type(item) in classes]:
+            loop = future.get_loop() if getattr(future, "_log_traceback", False) else None
+            if isinstance(loop, HostLoop) and loop.world is self._world:
+                # Without its crash, a program might have gone on to handle an ordinary exception.
+                error = future.exception() if loop.is_alive else failed_assertion(future.exception())
+                if error is not None:
+                    self._on_error(loop, {"exception": error})
 
     def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
@@ -314,12 +324,12 @@ class _Run:
 
 
 def _fresh_copy(test: Any) -> Any:
-    """Copy a test for one run, with its own copies of the lists, sets and dicts that its class defines."""
+    """Copy a test for one run, with its own copies of the collections that its class defines."""
     fresh = copy(test)
     for name in dir(type(test)):
         value = getattr(type(test), name, None)
         if (
-            isinstance(value, list | set | dict)
+            isinstance(value, list | set | dict | deque)
             and not name.startswith(("__", "pytest"))
             and name not in vars(test)
         ):

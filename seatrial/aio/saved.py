@@ -36,7 +36,7 @@ class SavedFailure:
 
     Attributes:
         test: The ``module:Class`` of the test.
-        hash_seed: The ``PYTHONHASHSEED`` that reproduces it, or None if none is known to.
+        hash_seed: The ``PYTHONHASHSEED`` with which a new process reproduced it, or None if none did.
         python: The version that recorded it, such as ``3.13``.
         omitted: How many early messages and log lines are missing from `events`.
     """

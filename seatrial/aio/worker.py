@@ -28,6 +28,9 @@ MAX_SEEDS, MAX_ITERATIONS = 30, 100_000
 """The effort to make the same steps fail with another seed, if the order of a set has changed the run."""
 
 
+IN_WORKER = "SEATRIAL_ASYNCIO_WORKER"
+
+
 class Request(NamedTuple):
     """A run of a test. If `wanted` is set, other seeds are tried until the plan fails like that."""
 
@@ -39,11 +42,17 @@ class Request(NamedTuple):
 
 
 class Response(NamedTuple):
-    """A recorded run, with the ``module:Class`` that the test has when it is imported by its file."""
+    """A recorded run.
 
-    test: str
+    Attributes:
+        first_failure: How the plan failed when it was the first to run in the process.
+        test: The ``module:Class`` that the test has when it is imported by its file.
+    """
+
     plan: Plan
     result: Result
+    first_failure: Failure | None
+    test: str = ""
 
 
 def own_hash_seed() -> int | None:
@@ -56,6 +65,8 @@ def run_with_hash_seed(
     definition: Definition, plan: Plan, hash_seed: int, wanted: Failure | None = None
 ) -> Response:
     """Run a plan in a new process. Raises WrongUsage if the test cannot run there."""
+    if IN_WORKER in os.environ:
+        raise WrongUsage("importing the test's module runs the test")
     cls = type(definition.test)
     module = getattr(sys.modules.get(cls.__module__), "__file__", None) or cls.__module__
     path = os.pathsep.join(entry or str(Path.cwd()) for entry in sys.path)
@@ -64,7 +75,7 @@ def run_with_hash_seed(
         file.write_bytes(pickle.dumps(Request(module, cls.__qualname__, definition.settings, plan, wanted)))
         child = subprocess.run(  # noqa: S603  # this interpreter
             [sys.executable, "-P", "-c", f"from {__name__} import main; main()", file],
-            env={**os.environ, "PYTHONHASHSEED": str(hash_seed), "PYTHONPATH": path},
+            env={**os.environ, "PYTHONHASHSEED": str(hash_seed), "PYTHONPATH": path, IN_WORKER: "1"},
             stdin=subprocess.DEVNULL,
             capture_output=True,
             check=False,
@@ -78,18 +89,18 @@ def run_with_hash_seed(
     )
 
 
-def run_recorded(definition: Definition, plan: Plan, wanted: Failure | None = None) -> tuple[Plan, Result]:
+def run_recorded(definition: Definition, plan: Plan, wanted: Failure | None = None) -> Response:
     """Run a plan in a process that has not run the program before."""
     iterations = 0
     with sandbox() as directory:
-        run_plan(directory, definition, plan)  # does the imports, which may log or draw numbers
+        first = run_plan(directory, definition, plan)  # it does the imports, which may log or draw numbers
         for attempt in range(MAX_SEEDS):
             varied = evolve(plan, seed=plan.seed + attempt)
             result = run_plan(directory, definition, varied, is_recorded=True)
             iterations += result.iterations
             if wanted is None or wanted.is_like(result.failure) or iterations > MAX_ITERATIONS:
                 break
-    return varied, result
+    return Response(varied, result, first.failure)
 
 
 def main() -> None:
@@ -99,7 +110,7 @@ def main() -> None:
     try:
         module = load_module(request.module, request.qualified_name)
         cls: Any = reduce(getattr, request.qualified_name.split("."), module)
-        plan, result = run_recorded(Definition(cls(), request.settings), request.plan, request.wanted)
-        file.write_bytes(pickle.dumps(Response(f"{module.__name__}:{request.qualified_name}", plan, result)))
+        response = run_recorded(Definition(cls(), request.settings), request.plan, request.wanted)
+        file.write_bytes(pickle.dumps(response._replace(test=f"{module.__name__}:{request.qualified_name}")))
     except WrongUsage as error:
         file.write_bytes(pickle.dumps(str(error)))

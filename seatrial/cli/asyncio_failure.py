@@ -3,12 +3,14 @@
 import sys
 from collections.abc import Mapping
 from pathlib import Path
+from textwrap import indent
 
 from attrs import asdict, evolve
 
 from seatrial.aio.saved import SavedFailure, bounded, structure_failure
 from seatrial.aio.timeline import first_divergence, render_timeline
 from seatrial.checker.search.verdict import Verdict
+from seatrial.cli.exit_codes import INCOMPLETE
 from seatrial.cli.output import publish
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -50,11 +52,15 @@ def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Pa
     result = replay_failure(saved, str(source))
     failure, notes = result.failure, []
     divergence = first_divergence(saved.events, bounded(result.events), ("saved", "now"))
-    if failure is None:
+    is_undecided = saved.hash_seed is None and not saved.failure.is_like(failure)
+    if is_undecided:
+        text = f"{saved.id}: undecided: it does not reproduce, but it never has outside pytest. Run the test."
+    elif failure is None:
         text = f"{saved.id}: no longer reproduces: the same faults and operations now pass."
         notes.append("A change may only have moved the timing, so fuzz again before you trust a fix.")
     elif divergence is None:
         text = f"{saved.id}: reproduced after {failure.time:.4f} simulated seconds: {failure.title}."
+        notes += [indent(failure.message, "  ")] if failure.message else []
     else:
         outcome = (
             "still fails, with another timeline"
@@ -66,13 +72,15 @@ def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Pa
     if divergence is not None:
         python = f"{sys.version_info.major}.{sys.version_info.minor}"
         notes += [divergence] + [f"It was recorded with Python {saved.python}."] * (saved.python != python)
-        notes += ["Its hash seed is unknown, so sets may have another order."] * (saved.hash_seed is None)
     report = {
         "id": saved.id,
-        "violated": failure is not None,
+        "violated": failure is not None and not is_undecided,
+        "undetermined": is_undecided,
         "finding": None if failure is None else failure.title,
         "failure": None if failure is None else asdict(failure),
         "divergence": divergence,
     }
     publish(report, lambda _: "\n".join([text, *notes]), form, output)
+    if is_undecided:
+        return INCOMPLETE
     return 0 if failure is None else Verdict.VIOLATED.exit_code

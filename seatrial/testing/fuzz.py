@@ -33,7 +33,7 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage
-from seatrial.testing.examples import OutOfTime, example_settings
+from seatrial.testing.examples import OutOfTime, example_settings, hypothesis_test
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.sizes import Sizes
@@ -107,13 +107,11 @@ class Fuzz(FuzzTest):
         super().__init_subclass__(**kwargs)
         refuse_state_machine(cls)
 
+    @hypothesis_test
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
         _fuzz(self, TIME_BUDGET.get())
-
-    # Makes Hypothesis's pytest plugin report statistics for this test.
-    test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
 
 
 SETTINGS = tuple(Fuzz.__annotations__)

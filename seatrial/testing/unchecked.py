@@ -13,13 +13,13 @@ from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.objects.inspection.instructions import all_instructions, facts_of
 
-INVARIANT = "hypothesis_stateful_invariant"
+INVARIANT, PRECONDITIONS = "hypothesis_stateful_invariant", "hypothesis_stateful_preconditions"
 
 _DECORATORS = {
     INVARIANT: "@invariant",
     "hypothesis_stateful_rule": "@rule",
     "hypothesis_stateful_initialize_rule": "@initialize",
-    "hypothesis_stateful_preconditions": "@precondition",
+    PRECONDITIONS: "@precondition",
 }
 """Hypothesis's decorators, by the attribute that each sets on a function."""
 

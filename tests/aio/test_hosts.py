@@ -2,19 +2,22 @@
 
 import asyncio
 import contextvars
+import os
 import pickle
+import socket
 import sqlite3
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from itertools import pairwise
+from pathlib import Path
 
 import pytest
 from hypothesis.stateful import invariant
 from simulated import booting, on_one_host, passing, texts
 
-from seatrial import FuzzAsyncio, after_recovery
-from seatrial.aio.plan import Fault
+from seatrial import FuzzAsyncio, after_recovery, operation
+from seatrial.aio.plan import Call, Fault
 
 
 @pytest.mark.parametrize("kind", ["crash", "reboot"])
@@ -56,6 +59,37 @@ def test_the_disk_survives_a_crash_but_buffers_and_locks_do_not():
     passing(test, Fault(1, "crash", ("n1",), 1))
     passing(test)
     assert [None, 0, "flushed", 1, None, 0] == seen
+
+
+def test_each_host_has_its_own_working_directory():
+    start = Path.cwd()
+
+    async def boot(self, host):
+        assert start == Path.cwd()
+        os.chdir(host.disk)
+        await asyncio.sleep(0.5)
+        Path(host.name).touch()  # noqa: ASYNC240
+        assert [host.name] == [file.name for file in host.disk.iterdir()]
+
+    passing(booting(boot), Fault(1, "crash", ("n1",), 1))
+    assert start == Path.cwd()
+
+
+def test_operations_stay_inside_with_an_eager_task_factory():
+    def eager(loop, coroutine, **options):  # like asyncio.eager_task_factory, which needs Python 3.12
+        assert socket.gethostname() == "n1"
+        return asyncio.Task(coroutine, loop=loop, **options)
+
+    async def boot(self, host):
+        asyncio.get_running_loop().set_task_factory(getattr(asyncio, "eager_task_factory", eager))
+
+    @operation
+    async def name(self, host):
+        return socket.gethostname()
+
+    assert ["#1 returns 'n1'"] == texts(
+        passing(booting(boot, name=name), Call(1, "name", "n1", {})), "outcome"
+    )
 
 
 def ticks(*steps, clock):
@@ -115,8 +149,9 @@ def test_a_host_that_polls_does_not_stop_time():
 @pytest.mark.parametrize(("workers", "is_ordered"), [(1, True), (4, False)])
 def test_jobs_keep_their_order_only_with_one_worker(workers, is_ordered):
     async def submit(host):
-        loop, pool, done = asyncio.get_running_loop(), ThreadPoolExecutor(workers), []
-        await asyncio.gather(*(loop.run_in_executor(pool, done.append, number) for number in range(20)))
+        done = []
+        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(workers, "", done.append, (0,)))
+        await asyncio.gather(*(asyncio.to_thread(done.append, number) for number in range(1, 20)))
         return done
 
     done = on_one_host(submit)

@@ -8,11 +8,13 @@ import gc
 import logging
 import multiprocessing
 import os
+import pickle
 import queue
 import random
 import re
 import secrets
 import select
+import shutil
 import signal
 import socket
 import sqlite3
@@ -25,6 +27,7 @@ import time
 import uuid
 import warnings
 import weakref
+from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
@@ -61,6 +64,7 @@ WALL_CLOCKS = {
     "a default factory": lambda: Stamped().created.timestamp(),
     "a partial": lambda now=partial(datetime.now, UTC): now().timestamp(),  # noqa: B008
     "now": lambda: dt.datetime.now(tz=UTC).timestamp(),
+    "a subclass": lambda now=type("Moment", (datetime,), {}).now: now().timestamp(),  # noqa: B008
     "utcnow": lambda: datetime.utcnow().replace(tzinfo=UTC).timestamp(),  # noqa: DTZ003
     "today": lambda: datetime.today().timestamp(),  # noqa: DTZ002
     "localtime": lambda: time.mktime(time.localtime()),
@@ -89,17 +93,19 @@ def test_every_clock_is_virtual():
     ) == on_one_host(read)
 
 
-GLOBAL_GENERATOR = random.Random()
+GLOBAL_GENERATORS = random.Random(), random.Random()
 
 
 async def draw_everything(host):
     tasks = [asyncio.create_task(asyncio.sleep(0, number)) for number in range(20)]
+    jobs = [asyncio.get_running_loop().run_in_executor(None, int, number) for number in range(20)]
     done, _ = await asyncio.wait(tasks)
     return [
         *(random.random(), randint(0, 2**60), random.gauss(), random.Random().random(), os.urandom(8)),
         *(random.SystemRandom().random(), secrets.token_hex(), uuid.uuid4(), uuid.uuid1(), os.getpid()),
-        *(Path(tempfile.mkdtemp()).name, GLOBAL_GENERATOR.random()),
+        *(Path(tempfile.mkdtemp()).name, GLOBAL_GENERATORS[0].random() - GLOBAL_GENERATORS[1].random()),
         [task.result() for task in done],
+        [job.result() for job in (await asyncio.wait(jobs))[0]],
         [await item for item in asyncio.as_completed([asyncio.sleep(0, number) for number in range(20)])],
     ]
 
@@ -158,6 +164,13 @@ ESCAPES = {
     "new loop": (lambda _: asyncio.new_event_loop(), "creates an event loop of its own"),
     "nested loop": (lambda _: asyncio.get_running_loop().run_forever(), "already running"),
     "file": (lambda path: path.write_text("x"), "which is not on its disk"),
+    "directory": (lambda path: path.mkdir(), "which is not on its disk"),
+    "removal": (lambda path: shutil.rmtree(path.parent), "which is not on its disk"),
+    "process pool": (
+        lambda _: asyncio.get_running_loop().run_in_executor(object.__new__(ProcessPoolExecutor), int),
+        "starts a subprocess",
+    ),
+    "job": (lambda _: asyncio.to_thread(time.sleep, 0.01), "calls time.sleep"),
     "database": (lambda path: sqlite3.connect(path), "which is not on its disk"),
     "simulation": (lambda _: sandbox().__enter__(), "starts another simulation"),
 }
@@ -281,6 +294,16 @@ def test_a_run_leaves_nothing_for_the_garbage_collector():
 
     assert run(booting(boot), Fault(0.5, "crash", ("n1",), 0.1)).failure is not None
     assert [] == [*left]
+
+
+def test_a_patched_function_can_be_released_and_pickled():
+    clocks = [datetime.now for _ in range(1000)]
+
+    async def use(host):
+        clocks.clear()
+        return pickle.loads(pickle.dumps(time.time)), os.open in os.supports_dir_fd  # noqa: S301
+
+    assert (time.time, os.open in os.supports_dir_fd) == on_one_host(use)
 
 
 def test_other_threads_are_not_simulated():

@@ -243,7 +243,7 @@ def test_an_idle_connection_can_be_polled():
 
 class Web(FuzzAsyncio):
     hosts = 1
-    tolerates = [aiohttp.ClientError]
+    tolerates = [aiohttp.ClientConnectionError, aiohttp.ClientPayloadError]
 
     async def boot(self, host):
         async def greet(request):

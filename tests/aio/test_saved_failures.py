@@ -102,6 +102,37 @@ def test_replay_names_the_first_difference():
 
 
 @pytest.mark.slow
+def test_a_failure_that_needs_a_fixture_never_counts_as_fixed():
+    fixture = "import pytest\n@pytest.fixture(autouse=True)\ndef send():\n    globals()['REPEATS'] = 1\n"
+    Path("test_gossip.py").write_text(
+        PROGRAM.replace("REPEATS = 1", f"REPEATS = 0\n{fixture}"), encoding="utf-8"
+    )
+    output = python("pytest", PYTHONHASHSEED="1").stdout
+    assert ("It does not replay in a new process" in output, "To replay it" in output) == (True, False)
+    replayed = python("seatrial", "replay", *Path("seatrial-traces").iterdir(), "--import", "test_gossip.py")
+    assert (20, True) == (replayed.returncode, "undecided" in replayed.stdout)
+
+
+@pytest.mark.slow
+def test_state_that_outlives_a_run_is_pointed_out():
+    leak = "        RUNS.append(1)\n        assert len(RUNS) == 1\n"
+    source = PROGRAM.replace("== 1", "> 0").replace("REPEATS = 1", "REPEATS, RUNS = 1, []") + leak
+    Path("test_gossip.py").write_text(source, encoding="utf-8")
+    assert "it fails only the second time" in python("pytest").stdout
+
+
+@pytest.mark.slow
+def test_parametrized_fixtures():
+    fixture = (
+        "\n    @pytest.fixture(autouse=True, params=[1, 2])\n    def size(self, request):\n        pass\n"
+    )
+    other = f"from seatrial import Fuzz\nclass TestLock(Fuzz):\n    scenario = 'lease-lock'\n{fixture}"
+    source = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=2")
+    Path("test_gossip.py").write_text(f"import pytest\n{source}{fixture}{other}", encoding="utf-8")
+    assert "4 passed" in python("pytest").stdout
+
+
+@pytest.mark.slow
 def test_fuzz_time_is_shared_with_other_tests():
     correct = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=1")
     budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.25\n"

@@ -1,9 +1,11 @@
 """What makes a run fail, what makes a test vacuous, and which tests are refused."""
 
 import asyncio
+import gc
 import logging
 import os
 import sys
+from contextlib import suppress
 
 import pytest
 from hypothesis import seed, settings
@@ -12,7 +14,7 @@ from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition, rule
 from simulated import booting, passing, run, texts
 
-from seatrial import CheckFailed, FuzzAsyncio, Rejected, WrongUsage, after_recovery, operation
+from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, Rejected, WrongUsage, after_recovery, operation
 from seatrial.aio.fuzz import define
 from seatrial.aio.plan import FAULTS, Call, Fault, draw_plan
 from seatrial.aio.run import STALLED
@@ -137,6 +139,13 @@ def log_assertion():
         logging.getLogger("server").exception("internal server error")
 
 
+def print_assertion():
+    try:
+        raise AssertionError("in a handler")  # noqa: TRY301
+    except Exception as error:  # noqa: BLE001
+        print(error)
+
+
 def with_own_handler(_host):
     asyncio.get_running_loop().set_exception_handler(lambda *_: None)
     asyncio.get_running_loop().call_soon({}.popitem)
@@ -145,9 +154,17 @@ def with_own_handler(_host):
 HIDDEN = {
     "released task": (lambda _: asyncio.create_task(fail()) and None, "KeyError"),
     "retained task": (lambda host: setattr(host, "app", asyncio.create_task(fail())), "KeyError"),
+    "gather": (lambda _: asyncio.gather(fail(), asyncio.sleep(0)), "KeyError"),
+    "direct task": (lambda host: setattr(host, "app", asyncio.Task(fail())), "KeyError"),
+    "executor": (lambda _: asyncio.get_running_loop().run_in_executor(None, {}.popitem), "KeyError"),
+    "logged group": (
+        lambda _: logging.getLogger().error("", exc_info=ExceptionGroup("", [AssertionError()])),
+        "AssertionError",
+    ),
     "callback": (lambda _: asyncio.get_running_loop().call_later(1, {}.popitem), "KeyError"),
     "own handler": (with_own_handler, "KeyError"),
     "logged assertion": (lambda _: log_assertion(), "AssertionError"),
+    "printed assertion": (lambda _: print_assertion(), "AssertionError"),
     "exit": (lambda _: asyncio.get_running_loop().call_later(1, sys.exit), "SystemExit"),
     "hard exit": (lambda _: asyncio.get_running_loop().call_later(1, os._exit, 1), "SystemExit"),
     "stop": (lambda _: asyncio.get_running_loop().stop(), "SystemExit"),
@@ -161,8 +178,34 @@ def test_an_exception_in_the_background_fails(name):
 
     async def boot(self, host):
         action(host)
+        gc.collect()
 
-    assert run(booting(boot, hosts=1)).failure.title.endswith(f" raises {expected}")
+    assert run(booting(boot, hosts=1, log_level="CRITICAL")).failure.title.endswith(f" raises {expected}")
+
+
+@pytest.mark.parametrize(("error", "fails"), [(AssertionError, True), (KeyError, False)])
+def test_a_crash_does_not_erase_a_failed_assertion(error, fails):
+    async def boot(self, host):
+        return asyncio.create_task(raising(error)(self, host)) if self.now < 1 else None
+
+    assert fails == (run(booting(boot, hosts=1), Fault(1, "crash", ("n1",), 1)).failure is not None)
+
+
+def test_nothing_has_an_effect_after_a_hard_exit():
+    found = []
+
+    async def boot(self, host):
+        found.append({file.name: file.read_text() for file in host.disk.iterdir()})
+        if self.now < 1:
+            with suppress(BaseException), (host.disk / "log").open("w") as log:
+                try:
+                    log.write("buffered")
+                    os._exit(1)
+                finally:
+                    (host.disk / "clean").touch()
+
+    passing(booting(boot, hosts=1, tolerates=[SystemExit]))
+    assert [{}, {"log": ""}] == found
 
 
 def test_a_program_that_exits_is_restarted_if_that_is_tolerated():
@@ -264,6 +307,14 @@ async def generator(self, host):
     yield
 
 
+async def returning_coroutine(self, host):
+    return asyncio.sleep(1)
+
+
+async def forgetful(self, host):
+    self.read(host)
+
+
 def taking_value():
     async def write(self, host, value):
         pass
@@ -280,6 +331,7 @@ INVALID = {
     "one host cannot have a partition": {"faults": ["partition"]},
     "no operation or fault 'wrte'": {"weights": {"wrte": 1}},
     "invalid Variant.tolerates": {"tolerates": ["OSError"]},
+    "invalid Variant.traces": {"traces": None},
     "invalid Variant.log_level": {"log_level": "LOUD"},
     "no setting 'specificaton'; did you mean specification": {"specificaton": Register},
     "no setting 'max_examples'; did you mean settings": {"max_examples": 5},
@@ -295,6 +347,10 @@ INVALID = {
     "invalid value for write: 'abc'": {"write": operation(value="abc")(taking_value())},
     "which cannot be saved": {"write": operation(value=st.builds(object))(taking_value())},
     "returned 'wrong'; use assert": {"says": invariant()(lambda _: "wrong")},
+    "returns a coroutine that it has not awaited": {"read": operation(returning_coroutine)},
+    "calls a coroutine function without awaiting it": {"forgetful": after_recovery(forgetful)},
+    "cannot have a precondition": {"write": operation(precondition(bool)(taking_value()))},
+    "write must be a plain method": {"specification": type("Async", (Register,), {"write": raising(None)})},
     "live hides an attribute": {"live": []},
 }
 
@@ -303,6 +359,14 @@ INVALID = {
 def test_an_invalid_test_is_refused(message):
     with pytest.raises(WrongUsage, match=message):
         fuzz(variant(**INVALID[message]))
+
+
+@pytest.mark.parametrize(
+    "members", [{"weights": {"pause": 2}}, {"max_skew": 9}, {"faults": ["crash", "partition"]}], ids=str
+)
+def test_a_setting_without_effect_gets_a_warning(members):
+    with pytest.warns(ModelWarning, match="has no effect in Variant"):
+        define(variant(**members)())
 
 
 def test_plans_use_every_fault_in_small_subsets():
@@ -358,6 +422,12 @@ def test_values_come_from_strategies():
     fuzz(variant(write=write))
     assert len(seen) > 1
     assert {(bytes, bool)} == {tuple(map(type, value)) for value in seen}
+
+
+def test_strategies_do_not_make_runs_repeat():
+    log, write = [], operation(value=st.integers())(taking_value())
+    fuzz(recording(log, write=write, seconds=1, settings=settings(FEW, max_examples=40)))
+    assert len({*log}) > 35
 
 
 def test_a_time_budget_replaces_max_examples(monkeypatch):

@@ -26,7 +26,7 @@ TICK = 1e-6
 MAX_SPIN = 1.0
 """How far the readings may run ahead of the loop's clock before the program is taken to be busy-waiting."""
 
-_SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
+SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
 
 
 def monotonic(loop: HostLoop, _original: object = None) -> float:
@@ -106,7 +106,7 @@ def patch_clocks(patches: Patches) -> None:
 
 
 def _generator(loop: HostLoop, generator: Any) -> Any:
-    return loop.random if generator is _SHARED_GENERATOR else generator
+    return loop.random if generator is SHARED_GENERATOR else generator
 
 
 def _seed(loop: HostLoop, original: Callable[..., None], generator: Any, value: object = None) -> None:
@@ -131,7 +131,7 @@ def patch_randomness(patches: Patches) -> None:
     patches.builtin(random.random, lambda loop, _: loop.random.random())  # type: ignore[arg-type]
     patches.builtin(random.getrandbits, lambda loop, _, bits: loop.random.getrandbits(bits))  # type: ignore[arg-type]
     for name in ("random", "getrandbits"):  # the module's other functions are methods that call these
-        patches.set(_SHARED_GENERATOR, name, getattr(random, name))
+        patches.set(SHARED_GENERATOR, name, getattr(random, name))
     patches.method(_random.Random, "seed", _seed)
     patches.method(_random.Random, "getstate", _on_own_generator)
     patches.method(_random.Random, "setstate", _on_own_generator)
@@ -144,7 +144,7 @@ def patch_randomness(patches: Patches) -> None:
 
 def reset_shared_state(patches: Patches, temporary: str) -> None:
     """Clear what the standard library remembers from earlier runs, for the duration of one run."""
-    patches.set(_SHARED_GENERATOR, "gauss_next", None)
+    patches.set(SHARED_GENERATOR, "gauss_next", None)
     patches.set(tempfile, "_name_sequence", None)
     patches.set(tempfile, "tempdir", temporary)
     for name in ("_generate_time_safe", "_last_timestamp", "_last_timestamp_v6", "_last_timestamp_v7"):

@@ -1,6 +1,7 @@
 """Refuse whatever would leave the simulation, or make it depend on the real machine."""
 
-import builtins
+import asyncio
+import gc
 import os
 import sys
 from collections.abc import Callable, Sequence
@@ -8,15 +9,12 @@ from contextlib import suppress
 from functools import reduce
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
-from pathlib import Path
 from types import ModuleType
 from typing import Any, NamedTuple, NoReturn
-from urllib.parse import urlsplit
 
 from seatrial.aio.isolation.patches import Patches, Replacement
 from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import TLS, HostLoop
-from seatrial.support.platform import is_device
 
 FAKE = "replace that part with a fake for the test"
 
@@ -93,8 +91,6 @@ GUARDS = (
     ),
 )
 
-_WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
-
 
 def _refusing(guard: Guard) -> Replacement:
     def replacement(*_: object, **__: object) -> NoReturn:
@@ -132,37 +128,18 @@ class _LateImports:
         return spec
 
 
-def _check_write(loop: HostLoop, file: object) -> None:
-    """Refuse to change a file outside the run's directory, which hosts and later runs would share."""
-    if not isinstance(file, str | bytes | os.PathLike):
-        return
-    path = os.path.abspath(os.fsdecode(file))  # noqa: PTH100  # much faster
-    root = f"{loop.machine.directory.parent}{os.sep}"
-    if not f"{path}{os.sep}".startswith(root) and "__pycache__" not in path and not is_device(Path(path)):
-        refuse(f"writes to {path}, which is not on its disk", "configure a path under host.disk")
+def _exit(loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
+    """Kill the program first, so that nothing that runs while its stack unwinds has an effect."""
+    try:
+        raise SystemExit(status)  # noqa: TRY301  # for its traceback
+    except SystemExit as error:
+        loop.world.on_exit(loop, error)
+        raise
 
 
-def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
-    if set(mode) - set("rbt"):
-        _check_write(loop, file)
-    return original(file, mode, *args, **options)
-
-
-def _os_open(loop: HostLoop, original: Any, path: object, flags: int, *args: Any, **options: Any) -> Any:
-    if flags & _WRITING and options.get("dir_fd") is None:
-        _check_write(loop, path)
-    return original(path, flags, *args, **options)
-
-
-def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options: Any) -> Any:
-    name = os.fsdecode(database)
-    if name and ":memory:" not in name and "mode=memory" not in name and "mode=ro" not in name:
-        _check_write(loop, urlsplit(name).path if name.startswith("file:") else name)
-    return original(database, *args, **options)
-
-
-def _exit(_loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
-    raise SystemExit(status)
+def _collect(loop: HostLoop, original: Callable[..., int], *args: Any, **options: Any) -> int:
+    """Leave garbage until the run has ended, which relies on its objects being in the youngest generation."""
+    return original(*args, **options) if loop.world.is_stopped else 0
 
 
 def _ignore_handler(_loop: HostLoop, _original: object, number: int, _handler: object) -> Callable[..., Any]:
@@ -170,7 +147,7 @@ def _ignore_handler(_loop: HostLoop, _original: object, number: int, _handler: o
 
 
 def install_guards(patches: Patches) -> None:
-    """Refuse threads, processes, real sockets, other event loops, and writes to the real disk."""
+    """Refuse threads, processes, real sockets and other event loops."""
     names = {target.partition(":")[0] for guard in GUARDS for target in guard.targets}
     for name in sorted(names):
         if name.partition(".")[0] in sys.stdlib_module_names:
@@ -181,12 +158,9 @@ def install_guards(patches: Patches) -> None:
     hook = _LateImports(patches, names)
     sys.meta_path.insert(0, hook)
     patches.callback(sys.meta_path.remove, hook)
-    patches.function(builtins, "open", _open)
-    patches.function(os, "open", _os_open)
-    with suppress(ImportError):
-        patches.function(import_module("sqlite3"), "connect", _connect)
-    for name in ("fsync", "fdatasync"):  # every write survives a crash anyway
-        patches.function(os, name, lambda *_: None)
+    patches.function(asyncio, "set_event_loop", lambda *_: None)
+    patches.function(gc, "collect", _collect)
+    patches.function(gc, "enable", lambda *_: None)
     for name in ("_exit", "abort"):
         patches.function(os, name, _exit)
     patches.function(import_module("_signal"), "signal", _ignore_handler)

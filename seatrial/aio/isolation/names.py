@@ -4,6 +4,7 @@ import _socket
 import errno
 import socket
 from collections.abc import Callable
+from importlib import import_module
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches, dispatcher
@@ -13,7 +14,9 @@ from seatrial.aio.kernel.sockets import ANY, Socket, os_error, resolve
 from seatrial.aio.kernel.tcp import TcpSocket
 from seatrial.aio.kernel.udp import UdpSocket
 
-_CLASSES: dict[int, type[Socket]] = {-1: TcpSocket, TcpSocket.type: TcpSocket, UdpSocket.type: UdpSocket}
+_CLASSES: dict[int, type[Socket]] = {TcpSocket.type: TcpSocket, UdpSocket.type: UdpSocket}
+
+_NONBLOCKING, _CLOSE_ON_EXEC = (int(getattr(socket, name, 0)) for name in ("SOCK_NONBLOCK", "SOCK_CLOEXEC"))
 
 _PROTOCOLS = {socket.SOCK_STREAM: socket.IPPROTO_TCP, socket.SOCK_DGRAM: socket.IPPROTO_UDP}
 
@@ -27,11 +30,18 @@ def _new_socket(  # noqa: PLR0917  # the socket's signature
     proto: int = -1,
     fileno: object = None,
 ) -> Socket:
+    loop.require_alive()
     if family == socket.AF_INET6:
         raise os_error(errno.EAFNOSUPPORT)  # as on a machine without IPv6, which programs expect
-    if cls is not socket.socket or family not in {-1, socket.AF_INET} or type not in _CLASSES or fileno:
-        refuse("creates a real socket", "only TCP and UDP over IPv4 are simulated; configure one of those")
-    return _CLASSES[type](loop, max(proto, 0))
+    kind = socket.SOCK_STREAM if type == -1 else int(type) & ~(_NONBLOCKING | _CLOSE_ON_EXEC)
+    if cls is not socket.socket or family not in {-1, socket.AF_INET} or kind not in _CLASSES or fileno:
+        refuse(
+            "creates a real socket", "only new TCP and UDP sockets for IPv4 are simulated; use one of those"
+        )
+    sock = _CLASSES[kind](loop, max(proto, 0))
+    if type != -1 and type & _NONBLOCKING:
+        sock.settimeout(0.0)
+    return sock
 
 
 def _getaddrinfo(  # noqa: PLR0917  # the function's signature
@@ -79,6 +89,7 @@ def patch_sockets(patches: Patches) -> None:
     patches.function(_socket, "getaddrinfo", _getaddrinfo)
     patches.function(_socket, "getnameinfo", _getnameinfo)
     patches.function(_socket, "gethostname", lambda loop, _: loop.machine.name)
+    patches.function(import_module("platform"), "node", lambda loop, _: loop.machine.name)
     patches.function(_socket, "gethostbyname", lambda loop, _, name: resolve(loop.machine, name))
     patches.function(_socket, "gethostbyname_ex", _host_entry)
     patches.function(_socket, "gethostbyaddr", _host_entry)

@@ -5,10 +5,13 @@ import logging
 import sys
 import warnings
 from collections.abc import Callable
+from inspect import currentframe
 from io import StringIO
+from traceback import walk_stack
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
 
 
@@ -19,6 +22,13 @@ def describe_exception(error: BaseException) -> str:
     except Exception:  # noqa: BLE001  # the program's own __str__
         message = "<str() failed>"
     return f"{type(error).__name__}: {message}" if message else type(error).__name__
+
+
+def failed_assertion(error: BaseException | None) -> BaseException | None:
+    """Return an exception if it is a failed assertion, or the part of a group that consists of them."""
+    if isinstance(error, BaseExceptionGroup):
+        return error.subgroup(AssertionError)
+    return error if isinstance(error, AssertionError) else None
 
 
 def _log(  # the signature of Logger._log
@@ -33,9 +43,11 @@ def _log(  # the signature of Logger._log
 ) -> None:
     error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
     error = exc_info[1] if isinstance(exc_info, tuple) else error
-    if isinstance(error, AssertionError):  # servers catch and log whatever their handlers raise
-        loop.world.on_error(loop, {"exception": error})
-    if loop.world.timeline is None:
+    if (
+        assertion := failed_assertion(error)
+    ) is not None:  # servers catch and log whatever their handlers raise
+        loop.world.on_error(loop, {"exception": assertion})
+    if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     state = loop.last_reading  # formatting may read a clock, and a run that is not recorded skips it
     try:
@@ -58,18 +70,33 @@ def _print(
     if file is not None and file is not sys.stdout and file is not sys.stderr:
         original(*values, file=file, **options)
         return
+    if (assertion := failed_assertion(sys.exception())) is not None:  # as in `_log`
+        loop.world.on_error(loop, {"exception": assertion})
     buffer = StringIO()
     original(*values, file=buffer, **options)
-    loop.world.note("log", loop.machine.name, buffer.getvalue().rstrip("\n"))
+    if loop.is_alive:
+        loop.world.note("log", loop.machine.name, buffer.getvalue().rstrip("\n"))
     if sys.stdout is sys.__stdout__:  # pytest -s
         original(buffer.getvalue(), end="", file=file)
+
+
+def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any) -> None:
+    """Tell the test which function has dropped a coroutine, since a check that is not awaited cannot fail."""
+    for frame, _ in program_frames(walk_stack(currentframe()))[:1]:
+        loop.world.on_error(loop, {"dropped by": frame.f_code})
+    original(coroutine)
 
 
 def capture_output(patches: Patches) -> None:
     """Redirect logging and ``print``, and show each warning once."""
     patches.method(logging.Logger, "_log", _log)
-    patches.method(logging.Logger, "isEnabledFor", lambda loop, _, __, level: level >= loop.world.log_level)
+    patches.method(
+        logging.Logger,
+        "isEnabledFor",
+        lambda loop, _, __, level: level >= min(loop.world.log_level, logging.ERROR),
+    )
     patches.function(builtins, "print", _print)
+    patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
     shown: set[object] = set()
 
     def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:

@@ -11,7 +11,7 @@ import gc
 from collections.abc import Callable
 from contextlib import ExitStack
 from functools import wraps
-from types import BuiltinFunctionType, FunctionType
+from types import BuiltinFunctionType, FunctionType, ModuleType
 from typing import Any
 
 from seatrial.aio.kernel.current import current
@@ -63,6 +63,14 @@ def dispatcher(original: Callable[..., Any], replacement: Replacement) -> Callab
     return dispatch
 
 
+def with_subclasses(cls: type) -> list[type]:
+    """Return a class and all that derive from it."""
+    classes = [cls]
+    for known in classes:
+        classes += type.__subclasses__(known)  # a breadth-first search
+    return classes
+
+
 def _trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) -> Any:
     return _seatrial_target(*args, **kwargs)
 
@@ -98,23 +106,32 @@ class Patches(ExitStack):
         if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
             raise WrongUsage("this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15")
         target = dispatcher(_new_builtin(definition, owner, module, None), replacement)
+        if isinstance(function.__self__, ModuleType):  # pickle refers to it by name only if that stays so
+            target = type("Redirection", (ModuleType,), {"__call__": staticmethod(target)})(
+                function.__self__.__name__
+            )
         known = _Definition.from_address(definition)
         redirected = _Definition(known.name, _CALL, _VARARGS_AND_KEYWORDS, known.doc)
 
-        def restore(_keep_alive: _Definition) -> None:
+        def restore(*_keep_alive: object) -> None:
             fields[:] = definition, owner, module, fields[3], vectorcall
             _decrement(target)
 
         _increment(target)
-        self.callback(restore, redirected)
+        self.callback(restore, function, redirected)
         fields[:] = ctypes.addressof(redirected), id(target), module, fields[3], None
 
     def class_methods(self, cls: type, replacements: dict[str, Callable[..., Any]]) -> None:
         """Replace class methods of a built-in type. Each item makes the new function from the original."""
         functions = {name: make(vars(cls)[name]) for name, make in replacements.items()}
-        for bound in gc.get_referrers(cls):  # such as the factory in field(default_factory=datetime.now)
-            if isinstance(bound, BuiltinFunctionType) and bound.__name__ in functions:
-                self.builtin(bound, _bound_to(cls, functions[bound.__name__]))
+        classes = with_subclasses(cls)
+        for bound in gc.get_referrers(*classes):  # such as the factory in field(default_factory=datetime.now)
+            if (
+                isinstance(bound, BuiltinFunctionType)
+                and bound.__name__ in functions
+                and bound.__self__ in classes
+            ):
+                self.builtin(bound, _bound_to(bound.__self__, functions[bound.__name__]))
         for name, function in functions.items():
             self.set(cls, name, classmethod(function))
 
@@ -140,5 +157,5 @@ def _assign(owner: Any, name: str, value: object) -> None:
         setattr(owner, name, value)
 
 
-def _bound_to(cls: type, function: Callable[..., Any]) -> Replacement:
+def _bound_to(cls: object, function: Callable[..., Any]) -> Replacement:
     return lambda _loop, _original, *args, **kwargs: function(cls, *args, **kwargs)

@@ -42,7 +42,9 @@ class PrivateImports:
         if top == "seatrial" or top in sys.stdlib_module_names:
             refuse(f"asks for a private copy of {top}", "name the package of the program under test")
         self._packages.setdefault(top, _Package(top)).copies.setdefault(loop, {})
-        self._module_count, loop.world.on_switch = 0, self.switch
+        if self.switch not in loop.world.on_switch:
+            loop.world.on_switch.append(self.switch)
+        self._module_count = 0
         self.switch(loop)
         return import_module(name)
 

@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import logging
+import os
 import sys
 import warnings
 from collections.abc import AsyncGenerator, Iterator
@@ -14,6 +15,7 @@ from threading import RLock
 from typing import Any
 
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
+from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
 from seatrial.aio.isolation.names import patch_sockets
@@ -48,6 +50,7 @@ def sandbox() -> Iterator[Path]:
             patch_clocks,
             patch_randomness,
             install_guards,
+            guard_files,
             patch_sockets,
             patch_polling,
             capture_output,
@@ -76,6 +79,7 @@ def isolated_run(directory: Path, seed: int) -> Iterator[None]:
     """Make a run independent of earlier ones, and remove its files afterwards."""
     with Patches() as patches:
         patches.callback(_empty, directory)
+        patches.callback(os.chdir, Path.cwd())
         patches.callback(asyncio._set_running_loop, asyncio._get_running_loop())  # noqa: SLF001
         patches.callback(sys.set_asyncgen_hooks, *sys.get_asyncgen_hooks())
         sys.set_asyncgen_hooks(None, _finalize_generator)

@@ -8,7 +8,7 @@ import asyncio
 from asyncio import BaseEventLoop, Future, Handle, TimerHandle
 from asyncio.selector_events import BaseSelectorEventLoop
 from collections import deque
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine
 from contextvars import Context
 from heapq import heappop
 from math import inf
@@ -17,7 +17,6 @@ from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
-from weakref import ref
 
 from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.kernel.executor import Executors
@@ -64,6 +63,7 @@ class HostLoop(BaseSelectorEventLoop):
         changed: The sockets that may be ready.
         last_reading: The last time that the program read from a clock.
         app: What the test has stored in ``host.app``.
+        cwd: The working directory, if the program has changed it.
         main: The task that boots the program, and may go on to run it.
     """
 
@@ -72,6 +72,7 @@ class HostLoop(BaseSelectorEventLoop):
     _scheduled: list[TimerHandle]
     _timer_cancelled_count: int
     _task_factory: object
+    _default_executor: object
     _transports: dict[int, Any]
     _run_once: Callable[[], None]
 
@@ -92,9 +93,8 @@ class HostLoop(BaseSelectorEventLoop):
         self.app: Any = None
         self.main: asyncio.Task[None] | None = None
         self.is_booted = False
+        self.cwd: str | None = None
         self._alarm, self._busy_until, self.paused_until, self._duration = inf, 0.0, 0.0, 0.0
-        self._tasks: list[ref[Task]] = []
-        self._prune_at = 64
         self._executors, self._transports = Executors(self), {}
         self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
         self.world.loops.append(self)
@@ -110,8 +110,8 @@ class HostLoop(BaseSelectorEventLoop):
         """Attribute the code that runs next to this program: to its loop's thread, or to a worker."""
         current.loop, self.world.running = self, self.machine.name
         asyncio._set_running_loop(self if has_loop else None)  # documented for event loops
-        if self.world.on_switch is not None:
-            self.world.on_switch(self)
+        for switch in self.world.on_switch:
+            switch(self)
 
     def call_as_host(self, function: Callable[[], T]) -> T:
         """Call a function as this program, from the code of another or from outside."""
@@ -144,6 +144,14 @@ class HostLoop(BaseSelectorEventLoop):
         """Never run again."""
         self.is_alive, self._busy_until, self._alarm = False, inf, inf
         self.world.loops.remove(self)
+        self._remains = [
+            (sock.reader, sock.writer) for sock in self.sockets.values()
+        ]  # see `Machine.earlier`
+
+    def require_alive(self) -> None:
+        """Stop code that runs after ``os._exit``, such as a ``finally`` block, before it has an effect."""
+        if not self.is_alive:
+            raise SystemExit
 
     def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
         """Iterate until the loop is idle, or another event comes first. Call it only from an event."""
@@ -299,31 +307,27 @@ class HostLoop(BaseSelectorEventLoop):
     # Tasks and threads
 
     def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":
-        """Create a task, and remember it for `failed_tasks` without keeping it alive."""
-        if self._task_factory is None:
-            task = Task.__new__(Task)
-            task.seeded_hash = self.scheduling.getrandbits(30)  # the constructor already needs it
-            Task.__init__(task, coro, loop=self, **options)
-        else:
-            task = super().create_task(coro, **options)  # type: ignore[assignment]
-        self._tasks.append(ref(task))
-        if len(self._tasks) > self._prune_at:
-            self._tasks = [reference for reference in self._tasks if reference() is not None]
-            self._prune_at = 64 + 2 * len(self._tasks)
-        return task
+        """Create a task with a seeded hash."""
+        if self._task_factory is not None:
+            return super().create_task(coro, **options)
+        return self._new_task(coro, options)
 
-    def failed_tasks(self) -> Iterator["asyncio.Task[Any]"]:
-        """Yield the tasks whose exception nobody has retrieved. asyncio only reports one that is released."""
-        tasks = (reference() for reference in self._tasks)
-        return (task for task in tasks if task is not None and task._log_traceback)
+    def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
+        """Start a task from outside. It bypasses the program's task factory, which may run it at once."""
+        self.wake()
+        return self._new_task(coroutine, {"context": Context()})
+
+    def _new_task(self, coro: Any, options: dict[str, Any]) -> "asyncio.Task[Any]":
+        task = Task.__new__(Task)
+        task.seeded_hash = self.scheduling.getrandbits(30)  # the constructor already needs it
+        Task.__init__(task, coro, loop=self, **options)
+        return task
 
     def run_in_executor(  # type: ignore[override]
         self, executor: object, func: Callable[..., Any], *args: Any
     ) -> Future[Any]:
         """Call a function a little later, in one piece, and deliver its result later still."""
-        future = self.create_future()
-        self._executors.submit(executor, (future, func, args))
-        return future
+        return self._executors.submit(executor or self._default_executor, func, args)
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         """Report an uncaught exception to the test, and to the program's own handler if it has one."""

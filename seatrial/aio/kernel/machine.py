@@ -4,6 +4,7 @@ from pathlib import Path
 from shutil import copytree
 from typing import TYPE_CHECKING
 
+from seatrial.aio.kernel.current import current
 from seatrial.aio.kernel.loop import HostLoop
 
 if TYPE_CHECKING:
@@ -41,6 +42,10 @@ class Machine:
         """Whether a program is running."""
         return self.loop is not None and self.loop.is_alive
 
+    def loops(self) -> list[HostLoop]:
+        """Return the loops of all its programs so far."""
+        return [] if self.loop is None else [*self.earlier, self.loop]
+
     def disk(self) -> Path:
         """Return the directory for its files. It is created on first use, which few programs need."""
         if not self._has_disk:
@@ -65,8 +70,10 @@ class Machine:
             sock.vanish() if is_silent else sock.close()
         if self._has_disk:
             # The dead program still has files open. It must not flush into them later, or keep its locks.
+            program, current.loop = current.loop, None
             old = self.directory.rename(self.directory.with_name(f"{self.name}~{len(self.earlier)}"))
             copytree(old, self.directory, symlinks=True)
+            current.loop = program
 
     def set_clock_rate(self, rate: float) -> None:
         """Change the speed of the clocks, without a jump."""

@@ -1,5 +1,6 @@
 """The machines' names and addresses, and the links between them."""
 
+import os
 from pathlib import Path
 from random import Random
 from zlib import crc32
@@ -55,10 +56,11 @@ class Network:
 
     Attributes:
         messages: How many messages have passed from one machine to another.
+        root: The beginning of the path of every file on a disk.
     """
 
     def __init__(self, world: World, names: list[str], directory: Path) -> None:
-        self.world, self.messages = world, 0
+        self.world, self.messages, self.root = world, 0, f"{directory}{os.sep}"
         self.machines = {
             name: Machine(self, name, f"{SUBNET}{number}", directory / name)
             for number, name in enumerate(names, start=1)

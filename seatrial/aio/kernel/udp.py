@@ -3,6 +3,7 @@
 import errno
 import socket
 from collections import deque
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from seatrial.aio.kernel.network import SUBNET, Link, preview
@@ -90,6 +91,12 @@ class UdpSocket(Socket):
                     world.now + link.latency(), self._arrive, link, payload, source, (host, port), world.now
                 )
         return len(payload)
+
+    def sendmsg(
+        self, buffers: Iterable[Any], _ancillary: object = (), _flags: int = 0, address: Any = None
+    ) -> int:
+        data = b"".join(buffers)
+        return self.send(data) if address is None else self.sendto(data, address)
 
     def _neighbours(self, host: str) -> list["Machine"]:
         """Return the machines that a broadcast or multicast reaches."""

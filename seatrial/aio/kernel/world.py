@@ -50,7 +50,7 @@ class World:
         self.loops: list[HostLoop] = []
         self.timeline: list[Event] | None = [] if is_recorded else None
         self.after_iteration: Callable[[], object] | None = None
-        self.on_switch: Callable[[HostLoop], object] | None = None
+        self.on_switch: list[Callable[[HostLoop], object]] = []
         self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
         self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
         self.running, self.is_stopped = "", False
