@@ -91,7 +91,7 @@ class FaultInjector:
 
 def _degrade(link: Link, fault: Fault) -> None:
     ends = link.source.name, link.destination.name
-    inside = sum(end in fault.hosts for end in ends)
+    inside = (ends[0] in fault.hosts) + (ends[1] in fault.hosts)
     if fault.kind == "cut":
         link.is_cut |= ends == fault.hosts
     elif fault.kind == "partition":

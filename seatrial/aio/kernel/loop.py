@@ -10,6 +10,7 @@ from asyncio.selector_events import BaseSelectorEventLoop
 from collections import deque
 from collections.abc import Callable, Coroutine
 from contextvars import Context
+from functools import partial
 from heapq import heappop
 from math import inf
 from random import Random
@@ -80,6 +81,7 @@ class HostLoop(BaseSelectorEventLoop):
         # `run` polls the sockets just before each iteration, so the selector has nothing to do.
         super().__init__(SimpleNamespace(select=_NOTHING))  # type: ignore[arg-type]
         self._process_events = self.get_debug = _NOTHING  # type: ignore[method-assign]
+        self.create_future = partial(Future, loop=self)  # type: ignore[method-assign]  # the same, but faster
         self.machine, self.is_alive = machine, True
         self.world: World = machine.world
         self.random: Random = self.world.random(name)

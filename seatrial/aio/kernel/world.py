@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from heapq import heappop, heappush
-from itertools import count
 from random import Random
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
@@ -55,7 +54,7 @@ class World:
         self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
         self.running, self.is_stopped = "", False
         self.refusal: str | None = None
-        self._serial = count()
+        self._serial = 0
 
     def random(self, purpose: str) -> Random:
         """Return a generator that depends only on the seed and on `purpose`."""
@@ -63,7 +62,8 @@ class World:
 
     def at(self, time: float, function: Callable[..., object], *arguments: Any) -> None:
         """Schedule a call. Calls for the same time keep their order."""
-        heappush(self.events, (time, next(self._serial), function, arguments))
+        self._serial += 1
+        heappush(self.events, (time, self._serial, function, arguments))
 
     def run_until(self, end: float) -> None:
         """Execute events until the time `end`, or until the run is stopped."""
