@@ -22,6 +22,10 @@ class TestStore(FuzzAsyncio):
     hosts = 3
     specification = Dictionary
 
+    @staticmethod
+    def history_key(_method, key, *_rest):  # keys are independent, so each is checked on its own
+        return key
+
     async def boot(self, host):
         replica = Replica(host.address, [member.address for member in self.cluster], host.disk)
         await replica.start()
