@@ -18,6 +18,7 @@ from seatrial.aio.kernel.tcp import TcpSocket
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the simulated sockets imitate Linux")
 
 
+@pytest.mark.slow_except("tcp")
 @pytest.mark.parametrize("kind", PROGRAMS)
 def test_some_programs(kind):
     assert [] == [*differences(kind, range(12))]

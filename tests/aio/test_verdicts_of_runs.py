@@ -172,6 +172,7 @@ HIDDEN = {
 }
 
 
+@pytest.mark.slow_except("gather", "callback")
 @pytest.mark.parametrize("name", HIDDEN)
 def test_an_exception_in_the_background_fails(name):
     action, expected = HIDDEN[name]
@@ -284,6 +285,7 @@ VACUOUS = {
 }
 
 
+@pytest.mark.slow_except("all fail")
 @pytest.mark.parametrize("name", VACUOUS)
 def test_vacuous(name):
     members, message, excuse = VACUOUS[name]
@@ -392,6 +394,7 @@ def recording(log, fails=lambda _: False, **members):
     return variant(boot=boot, **members)
 
 
+@pytest.mark.slow
 def test_hypothesis_chooses_the_seeds():
     first, again, other = [], [], []
     for log, number in (first, 1), (again, 1), (other, 2):
@@ -399,6 +402,7 @@ def test_hypothesis_chooses_the_seeds():
     assert (4, True, False) == (len({*first}), first == again, first == other)
 
 
+@pytest.mark.slow
 def test_a_failure_is_tried_first_the_next_time():
     options = settings(max_examples=50, derandomize=False, database=InMemoryExampleDatabase())
     first, second = [], []
@@ -424,6 +428,7 @@ def test_values_come_from_strategies():
     assert {(bytes, bool)} == {tuple(map(type, value)) for value in seen}
 
 
+@pytest.mark.slow
 def test_strategies_do_not_make_runs_repeat():
     log, write = [], operation(value=st.integers())(taking_value())
     fuzz(recording(log, write=write, seconds=1, settings=settings(FEW, max_examples=40)))
