@@ -9,13 +9,21 @@ same faults and operations, in turns with seatrial. It has its own harnesses, an
 import argparse
 import gc
 import logging
+import os
 import sys
 import tracemalloc
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import ExitStack
+from functools import cache
 from importlib import import_module
+from itertools import product
+from multiprocessing import get_context
 from pathlib import Path
 from statistics import median
 from time import process_time
+
+from attrs import evolve
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import define
@@ -32,7 +40,12 @@ PROGRAMS = {
     "the template": ("seatrial.examples.replicated_store.test_store:TestStore", None),
 }
 
-PLANS, ROUNDS = 15, 5
+PLANS, ROUNDS = 15, 7
+
+STACK = ExitStack()
+
+Timing = tuple[float, float]
+"""The simulated and the CPU seconds of a run."""
 
 
 def load(reference: str) -> type:
@@ -66,82 +79,124 @@ def convert(plan) -> Plan:  # noqa: ANN001  # the prototype's plan
     return Plan(plan.seed).with_steps(steps)
 
 
-def time_own(definition: Definition, plan: Plan) -> tuple[float, float]:
-    """Return the simulated and the CPU seconds of a run. A test installs the patches only once."""
-    with sandbox() as directory:
-        start = process_time()
-        seconds = run_plan(directory, definition, plan).seconds
-        gc.collect(1)
-        return seconds, process_time() - start
+@cache
+def disks() -> Path:
+    """Install the patches once for the process, as a test does for all its runs."""
+    return STACK.enter_context(sandbox())
 
 
-def time_prototype(cls: type, seed: int) -> tuple[float, float]:
+@cache
+def definition_of(name: str) -> Definition:
+    return define(load(PROGRAMS[name][0])())
+
+
+def timed(run: Callable[[], float]) -> Timing:
     start = process_time()
-    seconds = cls(cls.random_plan(seed)).run().now
+    seconds = run()
     gc.collect(1)
     return seconds, process_time() - start
 
 
-def speed(timings: Iterable[tuple[float, float]]) -> float:
+def time_own(name: str, plan: Plan) -> Timing:
+    directory, definition = disks(), definition_of(name)
+    return timed(lambda: run_plan(directory, definition, plan).seconds)
+
+
+def time_prototype(name: str, seed: int) -> Timing:
+    logging.disable(logging.CRITICAL)
+    cls = load(PROGRAMS[name][1])
+    simulation = cls(cls.random_plan(seed))
+    return timed(lambda: simulation.run().now)
+
+
+def speed(timings: Iterable[Timing]) -> float:
     simulated, used = map(sum, zip(*timings, strict=True))
     return simulated / used
 
 
-def compare(*, has_prototype: bool) -> None:
+def race(name: str) -> tuple[float, float]:
+    """Return the speeds of seatrial and the prototype. They take turns, each in a new process."""
+    cls, context = load(PROGRAMS[name][1]), get_context("spawn")
+    with ProcessPoolExecutor(1, context) as own, ProcessPoolExecutor(1, context) as other:
+        pairs = [
+            (
+                own.submit(time_own, name, convert(cls.random_plan(seed))).result(),
+                other.submit(time_prototype, name, seed).result(),
+            )
+            for seed in (0, *range(PLANS))
+        ]
+        own.submit(restore).result()
+    ours, theirs = zip(*pairs[1:], strict=True)  # the first pair warms up
+    return speed(ours), speed(theirs)
+
+
+def restore() -> None:
+    STACK.close()
+
+
+def compare() -> None:
     print("| Simulated seconds per CPU second | seatrial | prototype | ratio (range) |\n|---|---|---|---|")
-    logging.disable(logging.CRITICAL)  # for the prototype
-    for name, (own, other) in PROGRAMS.items():
-        definition = define(load(own)())
-        if other is None or not has_prototype:
-            plans = [draw_plan(definition, seed, definition.values) for seed in range(PLANS)]
-            speeds = [speed(time_own(definition, plan) for plan in plans) for _ in range(ROUNDS)]
-            print(f"| {name} | {median(speeds):.0f} | | |")
-            continue
-        cls, rounds = load(other), []
-        for _ in range(ROUNDS + 1):  # the first one warms up
-            pairs = [
-                (time_own(definition, convert(cls.random_plan(seed))), time_prototype(cls, seed))
-                for seed in range(PLANS)
-            ]
-            rounds.append([*map(speed, zip(*pairs, strict=True))])
-        ratios = sorted(ours / theirs for ours, theirs in rounds[1:])
-        ours, theirs = map(median, zip(*rounds[1:], strict=True))
+    for name in (name for name, (_, other) in PROGRAMS.items() if other):
+        rounds = [race(name) for _ in range(ROUNDS)]
+        ratios = sorted(ours / theirs for ours, theirs in rounds)
+        ours, theirs = map(median, zip(*rounds, strict=True))
         spread = f"{median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f})"
-        print(f"| {name} | {ours:.0f} | {theirs:.0f} | {spread} |")
+        print(f"| {name} | {ours:.0f} | {theirs:.0f} | {spread} |", flush=True)
 
 
-def cost(cls: type, seconds: int) -> tuple[float, float, float]:
-    """Return the simulated seconds, CPU seconds and mean peak of allocated bytes of three plans."""
-    definition = define(type(cls.__name__, (cls,), {"seconds": seconds})())
-    plans, peaks = [draw_plan(definition, seed, definition.values) for seed in (1, 2, 3)], []
-    with sandbox() as directory:
-        run_plan(directory, definition, Plan(0))
-        start = process_time()
-        simulated = sum(run_plan(directory, definition, plan).seconds for plan in plans)
-        used = process_time() - start
-        for plan in plans:
-            tracemalloc.start()
-            run_plan(directory, definition, plan)
-            peaks.append(tracemalloc.get_traced_memory()[1])
-            tracemalloc.stop()
-    return simulated, used, sum(peaks) / len(peaks)
+def repeat(plan: Plan, period: float) -> Plan:
+    """Return a plan ten times in a row. Integer arguments stay unique."""
+    steps: list[Fault | Call] = []
+    for turn, step in product(range(10), plan.steps):
+        steps.append(evolve(step, at=step.at + turn * period))
+        if isinstance(step, Call):
+            arguments = {
+                key: str(10 * int(text) + turn) if text.isdecimal() else text
+                for key, text in step.arguments.items()
+            }
+            steps[-1] = evolve(steps[-1], arguments=arguments)
+    return plan.with_steps(steps)
+
+
+def peak_memory(name: str, plan: Plan) -> int:
+    tracemalloc.start()
+    time_own(name, plan)
+    peak = tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    return peak
 
 
 def growth() -> None:
     print(
-        "\n| From `seconds` = 40 to 400 | Simulated time | CPU time | Peak memory | MiB at 400 |"
-        "\n|---|---|---|---|---|"
+        "| Each plan ten times in a row | Simulated seconds per CPU second | Simulated time | CPU time "
+        "| Peak memory | MiB |\n|---|---|---|---|---|---|"
     )
-    for name, (own, _) in PROGRAMS.items():
-        short, long = cost(load(own), 40), cost(load(own), 400)
-        ratios = " | ".join(f"{after / before:.1f} times" for before, after in zip(short, long, strict=True))
-        print(f"| {name} | {ratios} | {long[2] / 2**20:.1f} |")
+    for name in PROGRAMS:
+        definition = definition_of(name)
+        time_own(name, Plan(0))
+        rows = []
+        for seed in range(1, 1 + ROUNDS):
+            short = draw_plan(definition, seed, definition.values)
+            long = repeat(short, short.end + definition.recovery_seconds)
+            rows.append([(*time_own(name, plan), peak_memory(name, plan)) for plan in (short, long)])
+        before, after = ([*map(sum, zip(*costs, strict=True))] for costs in zip(*rows, strict=True))
+        ratios = " | ".join(
+            f"{second / first:.1f} times" for first, second in zip(before, after, strict=True)
+        )
+        print(
+            f"| {name} | {before[0] / before[1]:.0f} | {ratios} | {after[2] / ROUNDS / 2**20:.1f} |",
+            flush=True,
+        )
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--prototype", metavar="DIRECTORY")
-    directory = parser.parse_args().prototype
-    sys.path += [directory] if directory else []
-    compare(has_prototype=directory is not None)
-    growth()
+    if hasattr(os, "sched_setaffinity"):  # the cores of a shared machine differ in speed
+        os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
+    if prototype := parser.parse_args().prototype:
+        sys.path.append(prototype)
+        compare()
+        print()
+    with STACK:
+        growth()

@@ -49,18 +49,18 @@ class Host:
     def app(self) -> Any:
         """The object that `boot` has stored here or returned. None while the host is down."""
         loop = self._machine.loop
-        return loop.app if loop is not None and loop.is_alive else None
+        return loop.process.app if loop is not None and loop.is_alive else None
 
     @app.setter
     def app(self, value: Any) -> None:
         assert self._machine.loop is not None
-        self._machine.loop.app, self._machine.loop.is_booted = value, True
+        self._machine.loop.process.app, self._machine.loop.process.is_booted = value, True
 
     @property
     def is_up(self) -> bool:
         """Whether its program is running, and `boot` has returned or set `app`. A paused host is up."""
         loop = self._machine.loop
-        return loop is not None and loop.is_alive and loop.is_booted
+        return loop is not None and loop.is_alive and loop.process.is_booted
 
     @property
     def disk(self) -> Path:

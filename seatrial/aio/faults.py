@@ -25,7 +25,7 @@ class FaultInjector:
         self._world.note("fault", machine.name, self._describe(fault))
         assert machine.loop is not None
         if fault.kind == "reset":
-            for sock in [*machine.loop.sockets.values()]:
+            for sock in [*machine.loop.process.sockets.values()]:
                 if isinstance(sock, TcpSocket):
                     sock.reset()
             return

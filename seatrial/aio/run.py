@@ -4,12 +4,13 @@ import asyncio
 import gc
 import re
 import sys
-from ast import literal_eval
+from ast import literal_eval, parse
 from collections import Counter, deque
 from collections.abc import Callable
 from copy import copy, deepcopy
-from functools import partial
+from functools import lru_cache, partial
 from inspect import isawaitable
+from itertools import compress
 from pathlib import Path
 from threading import get_ident
 from time import process_time
@@ -23,6 +24,7 @@ from seatrial.aio.definition import Check, Definition
 from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpected
 from seatrial.aio.faults import FaultInjector
 from seatrial.aio.isolation.output import describe_exception, failed_assertion
+from seatrial.aio.isolation.patches import with_subclasses
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
 from seatrial.aio.kernel.current import current, refuse
@@ -46,6 +48,9 @@ STALLED = "a host never yields to its event loop"
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""
+
+_parse = lru_cache(maxsize=1024)(partial(parse, mode="eval"))
+"""Each call gets new objects as its arguments, but their text is parsed only once."""
 
 
 @define
@@ -158,11 +163,11 @@ class _Run:
 
         loop, host = machine.start(), self._hosts[machine.name]
         loop.pause_until(self._world.now + delay)
-        loop.main = loop.spawn(boot())
+        loop.process.main = loop.spawn(boot())
 
     def _start_call(self, call: Call) -> None:
         arguments = {
-            name: int(text) if text.isdecimal() else literal_eval(text)
+            name: int(text) if text.isdecimal() else literal_eval(_parse(text))
             for name, text in call.arguments.items()
         }
         self._operations.start(self._definition.operations[call.operation], self._hosts[call.host], arguments)
@@ -258,7 +263,9 @@ class _Run:
             return
         unexpected = first_unexpected(error, self._definition.tolerates)
         if unexpected is not None or machine.name == CLIENT:
-            self._fail_with("the program" if loop.is_booted else "boot", unexpected or error, machine.name)
+            self._fail_with(
+                "the program" if loop.process.is_booted else "boot", unexpected or error, machine.name
+            )
         elif not self._world.is_stopped:
             self._boot_errors[machine.name] = text = f"the program exits with {describe_exception(error)}"
             self._on_error(loop, {"exception": error})
@@ -269,8 +276,8 @@ class _Run:
         if self._world.is_stopped:
             return
         objects = gc.get_objects(0)  # all objects of the run, since the collector is off
-        classes = {cls for cls in {*map(type, objects)} if issubclass(cls, asyncio.Future)}
-        for future in [item for item in objects if type(item) in classes]:
+        classes = {*with_subclasses(asyncio.Future)}
+        for future in compress(objects, map(classes.__contains__, map(type, objects))):
             loop = future.get_loop() if getattr(future, "_log_traceback", False) else None
             if isinstance(loop, HostLoop) and loop.world is self._world:
                 # Without its crash, a program might have gone on to handle an ordinary exception.

@@ -33,11 +33,11 @@ def monotonic(loop: HostLoop, _original: object = None) -> float:
     """Read a host's monotonic clock."""
     machine = loop.machine
     now = loop.world.now * machine.rate + machine.offset
-    if now < loop.last_reading + TICK:
-        if loop.last_reading > now + MAX_SPIN:
+    if now < loop.process.last_reading + TICK:
+        if loop.process.last_reading > now + MAX_SPIN:
             refuse("waits for its clock without awaiting anything", "use await asyncio.sleep(…)")
-        now = loop.last_reading + TICK
-    loop.last_reading = now
+        now = loop.process.last_reading + TICK
+    loop.process.last_reading = now
     return now
 
 
@@ -106,11 +106,11 @@ def patch_clocks(patches: Patches) -> None:
 
 
 def _generator(loop: HostLoop, generator: Any) -> Any:
-    return loop.random if generator is SHARED_GENERATOR else generator
+    return loop.process.random if generator is SHARED_GENERATOR else generator
 
 
 def _seed(loop: HostLoop, original: Callable[..., None], generator: Any, value: object = None) -> None:
-    original(_generator(loop, generator), loop.entropy.getrandbits(128) if value is None else value)
+    original(_generator(loop, generator), loop.process.entropy.getrandbits(128) if value is None else value)
 
 
 def _on_own_generator(loop: HostLoop, original: Callable[..., Any], generator: Any, *args: Any) -> Any:
@@ -122,22 +122,22 @@ def _as_completed(loop: HostLoop, original: Callable[..., Any], fs: Any, **optio
     if asyncio.isfuture(fs) or asyncio.iscoroutine(fs):
         return original(fs, **options)  # a TypeError
     awaitables = [*dict.fromkeys(fs)]
-    loop.scheduling.shuffle(awaitables)
+    loop.process.scheduling.shuffle(awaitables)
     return original([*map(asyncio.ensure_future, awaitables)], **options)
 
 
 def patch_randomness(patches: Patches) -> None:
     """Give each host its own state of the `random` module, and seeded entropy for everything else."""
-    patches.builtin(random.random, lambda loop, _: loop.random.random())  # type: ignore[arg-type]
-    patches.builtin(random.getrandbits, lambda loop, _, bits: loop.random.getrandbits(bits))  # type: ignore[arg-type]
+    patches.builtin(random.random, lambda loop, _: loop.process.random.random())  # type: ignore[arg-type]
+    patches.builtin(random.getrandbits, lambda loop, _, bits: loop.process.random.getrandbits(bits))  # type: ignore[arg-type]
     for name in ("random", "getrandbits"):  # the module's other functions are methods that call these
         patches.set(SHARED_GENERATOR, name, getattr(random, name))
     patches.method(_random.Random, "seed", _seed)
     patches.method(_random.Random, "getstate", _on_own_generator)
     patches.method(_random.Random, "setstate", _on_own_generator)
     for name in ("urandom", "getrandom"):
-        patches.function(os, name, lambda loop, _, size, flags=0: loop.entropy.randbytes(size))  # noqa: ARG005
-    patches.function(os, "getpid", lambda loop, _: loop.pid)
+        patches.function(os, name, lambda loop, _, size, flags=0: loop.process.entropy.randbytes(size))  # noqa: ARG005
+    patches.function(os, "getpid", lambda loop, _: loop.process.pid)
     patches.function(uuid, "getnode", lambda loop, _: int.from_bytes(loop.machine.address.encode()[-6:]))
     patches.function(asyncio, "as_completed", _as_completed)
 

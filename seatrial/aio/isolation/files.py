@@ -77,12 +77,14 @@ def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options
 
 def _chdir(start: Path, loop: HostLoop, original: Callable[[Any], None], path: Any) -> None:
     """Give a program its own working directory, so that its relative paths can be on its disk."""
-    if not any(other.cwd for machine in loop.machine.network.machines.values() for other in machine.loops()):
+    if not any(
+        other.process.cwd for machine in loop.machine.network.machines.values() for other in machine.loops()
+    ):
         loop.world.on_switch.append(
-            lambda other: original(other.cwd if other.is_alive and other.cwd else start)
+            lambda other: original(other.process.cwd if other.is_alive and other.process.cwd else start)
         )
     original(path)
-    loop.cwd = str(Path.cwd())
+    loop.process.cwd = str(Path.cwd())
 
 
 def guard_files(patches: Patches) -> None:

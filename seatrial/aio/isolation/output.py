@@ -49,7 +49,7 @@ def _log(  # the signature of Logger._log
         loop.world.on_error(loop, {"exception": assertion})
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
-    state = loop.last_reading  # formatting may read a clock, and a run that is not recorded skips it
+    state = loop.process.last_reading  # formatting may read a clock, and a run that is not recorded skips it
     try:
         text = (
             str(msg)
@@ -59,7 +59,7 @@ def _log(  # the signature of Logger._log
         )
     except Exception:  # noqa: BLE001  # logging does not raise either
         text = f"{msg} (with arguments that do not fit)"
-    loop.last_reading = state
+    loop.process.last_reading = state
     cause = "" if error is None else f" ({describe_exception(error)})"
     loop.world.note("log", loop.machine.name, f"{logging.getLevelName(level)} {text}{cause}")
 

@@ -27,7 +27,7 @@ class _Future(asyncio.Future[Any]):
 
     def __hash__(self) -> int:
         if self._hash is None:
-            self._hash = cast("HostLoop", self.get_loop()).scheduling.getrandbits(30)
+            self._hash = cast("HostLoop", self.get_loop()).process.scheduling.getrandbits(30)
         return self._hash
 
 
@@ -54,72 +54,66 @@ def _awaiting(loop: "HostLoop", future: object) -> Frames:
     return frames[::-1]
 
 
-class Executors:
-    """Runs the jobs of ``run_in_executor``. They overtake each other, except in a pool with one worker."""
+def submit(
+    loop: "HostLoop", executor: Any, function: Callable[..., Any], arguments: tuple[Any, ...]
+) -> asyncio.Future[Any]:
+    """Start a job of ``run_in_executor``. Jobs overtake each other, except in a pool with one worker."""
+    future, world, queues = _Future(loop=loop), loop.world, loop.process.pools
+    job, queue = (future, function, arguments), None
+    if executor is not None:
+        if executor not in queues:
+            queues[executor] = deque() if getattr(executor, "_max_workers", None) == 1 else None
+            _initialize(executor)
+        if (queue := queues[executor]) is not None:
+            queue.append(job)
+    if queue is None or len(queue) == 1:
+        world.at(world.now + MAX_WAIT * loop.process.scheduling.random(), _work, loop, job, queue)
+    return future
 
-    def __init__(self, loop: "HostLoop") -> None:
-        self._loop, self._world, self._random = loop, loop.world, loop.scheduling.random
-        self._queues: dict[object, deque[Job] | None] = {}
-        self.abandoned: list[object] = []
 
-    def submit(
-        self, executor: Any, function: Callable[..., Any], arguments: tuple[Any, ...]
-    ) -> asyncio.Future[Any]:
-        """Start a job, or queue it behind the others of a single worker."""
-        future = _Future(loop=self._loop)
-        job, queue = (future, function, arguments), None
-        if executor is not None:
-            if executor not in self._queues:
-                self._queues[executor] = deque() if getattr(executor, "_max_workers", None) == 1 else None
-                _initialize(executor)
-            if (queue := self._queues[executor]) is not None:
-                queue.append(job)
-        if queue is None or len(queue) == 1:
-            self._world.at(self._world.now + MAX_WAIT * self._random(), self._work, job, queue)
-        return future
+def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
+    world, process, (future, function, arguments) = loop.world, loop.process, job
+    if not loop.is_alive:
+        process.remains.append(job)
+        return
+    if world.now < process.paused_until:
+        world.at(process.paused_until, _work, loop, job, queue)
+        return
+    result = error = None
+    if not future.cancelled():
+        loop.enter(has_loop=False)
+        try:
+            result = Context().run(function, *arguments)
+        except KeyboardInterrupt:
+            raise
+        except BaseException as raised:  # noqa: BLE001  # the future raises it
+            error = raised
+            if world.refusal is not None and world.refusal.startswith(f"{loop.machine.name} "):
+                place = locate(_awaiting(loop, future))  # the job has no line of the program
+                world.refusal = f"{place or 'in an executor'}: {world.refusal}"
+        current.loop = None
+    if (draw := process.scheduling.random()) < LATE_RESULTS:
+        world.at(world.now + MAX_WAIT * draw / LATE_RESULTS, _finish, loop, future, result, error, queue)
+    else:
+        _finish(loop, future, result, error, queue)
 
-    def _work(self, job: Job, queue: deque[Job] | None) -> None:
-        loop, world, (future, function, arguments) = self._loop, self._world, job
-        if not loop.is_alive:
-            self.abandoned.append(job)  # releasing it could run the dead program's finalizers
-            return
-        if world.now < loop.paused_until:
-            world.at(loop.paused_until, self._work, job, queue)
-            return
-        result = error = None
-        if not future.cancelled():
-            loop.enter(has_loop=False)
-            try:
-                result = Context().run(function, *arguments)
-            except KeyboardInterrupt:
-                raise
-            except BaseException as raised:  # noqa: BLE001  # the future raises it
-                error = raised
-                if world.refusal is not None and world.refusal.startswith(f"{loop.machine.name} "):
-                    place = locate(_awaiting(loop, future))  # the job has no line of the program
-                    world.refusal = f"{place or 'in an executor'}: {world.refusal}"
-            current.loop = None
-        if (draw := self._random()) < LATE_RESULTS:
-            world.at(world.now + MAX_WAIT * draw / LATE_RESULTS, self._finish, future, result, error, queue)
+
+def _finish(
+    loop: "HostLoop",
+    future: asyncio.Future[Any],
+    result: object,
+    error: BaseException | None,
+    queue: deque[Job] | None,
+) -> None:
+    if queue is not None:
+        queue.popleft()
+        if queue:
+            loop.world.at(loop.world.now, _work, loop, queue[0], queue)
+    if not loop.is_alive:
+        loop.process.remains.append((future, result, error))
+    elif not future.done():
+        if error is None:
+            future.set_result(result)
         else:
-            self._finish(future, result, error, queue)
-
-    def _finish(
-        self,
-        future: asyncio.Future[Any],
-        result: object,
-        error: BaseException | None,
-        queue: deque[Job] | None,
-    ) -> None:
-        if queue is not None:
-            queue.popleft()
-            if queue:
-                self._world.at(self._world.now, self._work, queue[0], queue)
-        if not self._loop.is_alive:
-            self.abandoned.append((future, result, error))
-        elif not future.done():
-            if error is None:
-                future.set_result(result)
-            else:
-                future.set_exception(RuntimeError(error) if isinstance(error, StopIteration) else error)
-            self._loop.run()
+            future.set_exception(RuntimeError(error) if isinstance(error, StopIteration) else error)
+        loop.run()

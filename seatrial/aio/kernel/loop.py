@@ -10,17 +10,16 @@ from asyncio.selector_events import BaseSelectorEventLoop
 from collections import deque
 from collections.abc import Callable, Coroutine
 from contextvars import Context
-from functools import partial
-from heapq import heappop
+from heapq import heappop, heappush
 from math import inf
-from random import Random
 from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 
 from seatrial.aio.kernel.current import current, refuse
-from seatrial.aio.kernel.executor import Executors
+from seatrial.aio.kernel.executor import submit
+from seatrial.aio.kernel.process import Process
 from seatrial.aio.kernel.world import World
 
 if TYPE_CHECKING:
@@ -31,9 +30,6 @@ T = TypeVar("T")
 
 ITERATION, MAX_ITERATION = 5e-6, 1e-3
 """The virtual seconds that an iteration takes. They grow while a loop stays busy, to make polling cheap."""
-
-FIRST_DESCRIPTOR = 2**30
-"""Above any real file descriptor, so that passing one to the operating system fails."""
 
 _NOTHING = bool
 """A function without effects, and false without an argument. It is faster than one written in Python."""
@@ -56,16 +52,8 @@ class Task(asyncio.Task[Any]):
 class HostLoop(BaseSelectorEventLoop):
     """The event loop of one program, from its start until it crashes or the run ends.
 
-    Attributes:
-        random: The program's state of the `random` module.
-        entropy: The source of ``os.urandom``, and of the seeds of other generators.
-        scheduling: The simulator's randomness for this loop.
-        sockets: The open sockets, by descriptor.
-        changed: The sockets that may be ready.
-        last_reading: The last time that the program read from a clock.
-        app: What the test has stored in ``host.app``.
-        cwd: The working directory, if the program has changed it.
-        main: The task that boots the program, and may go on to run it.
+    Keep further state in `process`. With 30 attributes or more, of which asyncio has 22, CPython takes a slow
+    path for every method call on the loop.
     """
 
     # These are not in asyncio's type stubs.
@@ -80,24 +68,11 @@ class HostLoop(BaseSelectorEventLoop):
     def __init__(self, machine: "Machine", name: str) -> None:
         # `run` polls the sockets just before each iteration, so the selector has nothing to do.
         super().__init__(SimpleNamespace(select=_NOTHING))  # type: ignore[arg-type]
-        self._process_events = self.get_debug = _NOTHING  # type: ignore[method-assign]
-        self.create_future = partial(Future, loop=self)  # type: ignore[method-assign]  # the same, but faster
         self.machine, self.is_alive = machine, True
         self.world: World = machine.world
-        self.random: Random = self.world.random(name)
-        self.scheduling: Random = self.world.random(f"{name}/scheduling")
-        self.entropy = self.world.random(f"{name}/entropy")
-        self.pid = 5_000_000 + self.scheduling.randrange(1_000_000)  # above any real one
-        self.sockets: dict[int, Socket] = {}
-        self.changed: dict[Socket, None] = {}
-        self.last_reading = 0.0
-        self.last_descriptor: int = FIRST_DESCRIPTOR
-        self.app: Any = None
-        self.main: asyncio.Task[None] | None = None
-        self.is_booted = False
-        self.cwd: str | None = None
-        self._alarm, self._busy_until, self.paused_until, self._duration = inf, 0.0, 0.0, 0.0
-        self._executors, self._transports = Executors(self), {}
+        self.process = Process(self.world, name)
+        self._alarm, self._busy_until, self._duration = inf, 0.0, 0.0
+        self._transports = {}
         self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
         self.world.loops.append(self)
 
@@ -134,21 +109,29 @@ class HostLoop(BaseSelectorEventLoop):
         self._ready.append(handle)
         return handle
 
+    def call_at(self, when: float, callback: Any, *args: Any, context: Context | None = None) -> TimerHandle:  # type: ignore[override]
+        """Set a timer, without the checks of debug mode."""
+        if when is None:
+            raise TypeError("when cannot be None")
+        timer: Any = TimerHandle(when, callback, args, self, context)
+        timer._scheduled = True
+        heappush(self._scheduled, timer)
+        return timer  # type: ignore[no-any-return]
+
     def wake(self) -> None:
         """Run as soon as the current event has been handled."""
         self._set_alarm(max(self.world.now, self._busy_until))
 
     def pause_until(self, time: float) -> None:
         """Run nothing until then. The machine still receives data."""
-        self._busy_until, self.paused_until = max(self._busy_until, time), max(self.paused_until, time)
+        self._busy_until = max(self._busy_until, time)
+        self.process.paused_until = max(self.process.paused_until, time)
 
     def abandon(self) -> None:
         """Never run again."""
         self.is_alive, self._busy_until, self._alarm = False, inf, inf
         self.world.loops.remove(self)
-        self._remains = [
-            (sock.reader, sock.writer) for sock in self.sockets.values()
-        ]  # see `Machine.earlier`
+        self.process.remains += [(sock.reader, sock.writer) for sock in self.process.sockets.values()]
 
     def require_alive(self) -> None:
         """Stop code that runs after ``os._exit``, such as a ``finally`` block, before it has an effect."""
@@ -157,13 +140,13 @@ class HostLoop(BaseSelectorEventLoop):
 
     def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
         """Iterate until the loop is idle, or another event comes first. Call it only from an event."""
-        world, ready, machine = self.world, self._ready, self.machine
+        world, ready, machine, process = self.world, self._ready, self.machine, self.process
         if world.now < self._busy_until:
             self._set_alarm(self._busy_until)
             return
-        has_run = False
+        has_run, duration, events = False, self._duration, world.events
         while True:
-            if self.changed:
+            if process.changed:
                 self._poll()
             if not ready:
                 timers: list[Any] = self._scheduled
@@ -172,7 +155,7 @@ class HostLoop(BaseSelectorEventLoop):
                     heappop(timers)._scheduled = False
                 due = (timers[0]._when - machine.offset) / machine.rate if timers else inf
                 if due > world.now:
-                    self._duration = 0.0
+                    duration = 0.0
                     break
             if not has_run:
                 has_run = True
@@ -184,16 +167,15 @@ class HostLoop(BaseSelectorEventLoop):
             world.iterations += 1
             if world.after_iteration is not None:
                 world.after_iteration()
-            if self._duration < MAX_ITERATION:
-                self._duration += ITERATION
-            due = world.now + self._duration
-            if due >= world.events[0][0] or world.is_stopped or not self.is_alive:
+            if duration < MAX_ITERATION:
+                duration += ITERATION
+            due = world.now + duration
+            if due >= events[0][0] or world.is_stopped or not self.is_alive:
                 due = self._busy_until = max(self._busy_until, due)
                 break
             world.now = due
-        if due < self._alarm:
-            self._alarm = due
-            world.at(due, self._on_alarm, due)
+        self._duration = duration
+        self._set_alarm(due)
         if has_run:
             current.loop = None
             for other in world.loops:  # a test may call one host's objects from another host
@@ -214,20 +196,20 @@ class HostLoop(BaseSelectorEventLoop):
 
     def forget(self, descriptor: int) -> None:
         """Release a socket that has been closed."""
-        self.sockets.pop(descriptor, None)
+        self.process.sockets.pop(descriptor, None)
         if self.is_alive:
             self._transports.pop(descriptor, None)
 
     def _poll(self) -> None:
         """Queue the callbacks of the sockets that are ready. Like ``select``, this is level-triggered."""
-        candidates, self.changed = self.changed, {}
+        candidates, self.process.changed = self.process.changed, {}
         for sock in candidates:
             if sock.reader is not None and sock.is_readable():
                 self._ready.append(sock.reader)
-                self.changed[sock] = None
+                self.process.changed[sock] = None
             if sock.writer is not None and sock.is_writable():
                 self._ready.append(sock.writer)
-                self.changed[sock] = None
+                self.process.changed[sock] = None
 
     async def _ensure_resolved(self, address: Any, **options: Any) -> Any:
         """Skip the parsing of an address that is known to be numeric."""
@@ -242,7 +224,7 @@ class HostLoop(BaseSelectorEventLoop):
 
     def socket_of(self, descriptor: Any) -> "Socket":
         """Return the socket for a descriptor, or for an object that has one."""
-        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
         if sock is None:
             refuse(
                 "watches a file descriptor that is not one of its simulated sockets",
@@ -261,7 +243,7 @@ class HostLoop(BaseSelectorEventLoop):
         if sock.reader is not None:
             sock.reader.cancel()
         if sock.is_readable():
-            self.changed[sock] = None
+            self.process.changed[sock] = None
         sock.reader = handle = Handle(callback, arguments, self, context)
         return handle
 
@@ -276,12 +258,12 @@ class HostLoop(BaseSelectorEventLoop):
         if sock.writer is not None:
             sock.writer.cancel()
         if sock.is_writable():
-            self.changed[sock] = None
+            self.process.changed[sock] = None
         sock.writer = handle = Handle(callback, arguments, self, context)
         return handle
 
     def _remove_reader(self, descriptor: Any) -> bool:
-        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
         if sock is None or sock.reader is None:
             return False
         sock.reader.cancel()
@@ -289,7 +271,7 @@ class HostLoop(BaseSelectorEventLoop):
         return True
 
     def _remove_writer(self, descriptor: Any) -> bool:
-        sock = self.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
         if sock is None or sock.writer is None:
             return False
         sock.writer.cancel()
@@ -300,7 +282,7 @@ class HostLoop(BaseSelectorEventLoop):
         pass
 
     # There is no other thread to wake the loop, no signal is ever sent, and an abandoned loop is not closed.
-    _make_self_pipe = _write_to_self = __del__ = _do_nothing
+    _process_events = _make_self_pipe = _write_to_self = __del__ = _do_nothing
     add_signal_handler = remove_signal_handler = _do_nothing  # type: ignore[assignment]
 
     # The base class makes sendfile fall back to ordinary writes.
@@ -321,7 +303,7 @@ class HostLoop(BaseSelectorEventLoop):
 
     def _new_task(self, coro: Any, options: dict[str, Any]) -> "asyncio.Task[Any]":
         task = Task.__new__(Task)
-        task.seeded_hash = self.scheduling.getrandbits(30)  # the constructor already needs it
+        task.seeded_hash = self.process.scheduling.getrandbits(30)  # the constructor already needs it
         Task.__init__(task, coro, loop=self, **options)
         return task
 
@@ -329,7 +311,7 @@ class HostLoop(BaseSelectorEventLoop):
         self, executor: object, func: Callable[..., Any], *args: Any
     ) -> Future[Any]:
         """Call a function a little later, in one piece, and deliver its result later still."""
-        return self._executors.submit(executor or self._default_executor, func, args)
+        return submit(self, executor or self._default_executor, func, args)
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         """Report an uncaught exception to the test, and to the program's own handler if it has one."""

@@ -66,7 +66,7 @@ class Machine:
         assert self.loop is not None
         self.is_silent = is_silent
         self.loop.abandon()
-        for sock in [*self.loop.sockets.values()]:
+        for sock in [*self.loop.process.sockets.values()]:
             sock.vanish() if is_silent else sock.close()
         if self._has_disk:
             # The dead program still has files open. It must not flush into them later, or keep its locks.

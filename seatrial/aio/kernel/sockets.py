@@ -70,8 +70,8 @@ class Socket:
 
     def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
         self.loop, self.machine, self.proto = loop, loop.machine, proto
-        loop.last_descriptor = self.descriptor = loop.last_descriptor + 1
-        loop.sockets[self.descriptor] = self
+        loop.process.last_descriptor = self.descriptor = loop.process.last_descriptor + 1
+        loop.process.sockets[self.descriptor] = self
         self.local: Address | None = None
         self.remote: Address | None = None
         self.reader: Handle | None = None
@@ -258,7 +258,7 @@ class Socket:
     def notify(self) -> None:
         """Let the program react to an arrival. Call it only at the end of an event."""
         if self.reader is not None or self.writer is not None:
-            self.loop.changed[self] = None
+            self.loop.process.changed[self] = None
             self.loop.run()
 
     dup, detach, makefile = _unsupported("dup"), _unsupported("detach"), _unsupported("makefile")

@@ -226,7 +226,7 @@ class TcpSocket(Socket):
         """Free room for more data, because the peer's program has read some."""
         self.unread -= size
         if self.writer is not None:
-            self.loop.changed[self] = None
+            self.loop.process.changed[self] = None
             self.loop.wake()
 
     # Closing
@@ -235,7 +235,7 @@ class TcpSocket(Socket):
         self.getpeername()  # raises unless it is connected
         if how != socket.SHUT_WR:
             self._has_received_end = True
-            self.loop.changed[self] = None
+            self.loop.process.changed[self] = None
         if how != socket.SHUT_RD and not self._has_sent_end:
             self._has_sent_end = True
             self.post(END)
@@ -269,7 +269,7 @@ class TcpSocket(Socket):
         for end in (self, self.peer):
             if end is not None and self.peer is not None and not end._is_reset:  # noqa: SLF001
                 end._break(errno.ECONNRESET)  # noqa: SLF001
-                end.loop.changed[end] = None
+                end.loop.process.changed[end] = None
                 end.loop.wake()
 
     def _outbox_has_reset(self) -> bool:

@@ -1,0 +1,50 @@
+"""The state of a running program, apart from its event loop."""
+
+from asyncio import Task
+from collections import deque
+from typing import TYPE_CHECKING, Any
+
+from seatrial.aio.kernel.world import World
+
+if TYPE_CHECKING:
+    from seatrial.aio.kernel.sockets import Socket
+
+FIRST_DESCRIPTOR = 2**30
+"""Above any real file descriptor, so that passing one to the operating system fails."""
+
+FIRST_PID = 5_000_000
+"""Above any real process id."""
+
+
+class Process:
+    """One life of a program, from its start until it crashes or the run ends.
+
+    Attributes:
+        random: The program's state of the `random` module.
+        entropy: The source of ``os.urandom``, and of the seeds of other generators.
+        scheduling: The simulator's randomness for this program.
+        sockets: The open sockets, by descriptor.
+        changed: The sockets that may be ready.
+        last_reading: The last time that the program read from a clock.
+        main: The task that boots the program, and may go on to run it.
+        app: What the test has stored in ``host.app``.
+        cwd: The working directory, if the program has changed it.
+        pools: The thread pools that it has used, with the queue of jobs of each that has one worker.
+        remains: Objects to keep after a crash, because releasing them could run the program's finalizers.
+    """
+
+    def __init__(self, world: World, name: str) -> None:
+        self.random = world.random(name)
+        self.entropy = world.random(f"{name}/entropy")
+        self.scheduling = world.random(f"{name}/scheduling")
+        self.pid = FIRST_PID + self.scheduling.randrange(1_000_000)
+        self.sockets: dict[int, Socket] = {}
+        self.changed: dict[Socket, None] = {}
+        self.last_descriptor = FIRST_DESCRIPTOR
+        self.last_reading = self.paused_until = 0.0
+        self.main: Task[None] | None = None
+        self.app: Any = None
+        self.is_booted = False
+        self.cwd: str | None = None
+        self.pools: dict[object, deque[Any] | None] = {}
+        self.remains: list[object] = []
