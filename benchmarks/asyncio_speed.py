@@ -34,7 +34,7 @@ from seatrial.aio.run import run_plan
 sys.path.append(str(Path(__file__).parents[1] / "tests" / "aio" / "libraries"))
 
 PROGRAMS = {
-    "swim-protocol": ("fuzz_swim:TestSwim", "test_swim:Swim"),
+    "swim-protocol": ("fuzz_swim:TestConvergence", "test_swim:Swim"),
     "aiocluster": ("fuzz_aiocluster:TestSmallValues", "test_aiocluster:Aiocluster"),
     "aiocluster, 25 kB values": ("fuzz_aiocluster:TestLargeValues", "test_aiocluster:LargeValues"),
     "the template": ("seatrial.examples.replicated_store.test_store:TestStore", None),

@@ -10,6 +10,7 @@ from types import FrameType
 
 from attrs import frozen
 
+from seatrial.aio.explanation import explain_assertion
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import Frames, is_own, program_frames
 
@@ -56,16 +57,11 @@ def failure_from(time: float, host: str, title: str, error: BaseException) -> Fa
     frames: list[tuple[FrameType, int]] = [
         item for item in walk_tb(error.__traceback__) if not is_own(item[0])
     ]
-    message = describe_exception(error)
+    message = describe_exception(error).removeprefix("AssertionError: ")
+    lines = [explain_assertion(error) if message == "AssertionError" else message]
     if (cause := error.__cause__) is not None:
-        message += f"\ncaused by {describe_exception(cause)}"
-    return failure_at(
-        time,
-        host,
-        title,
-        "" if message == "AssertionError" else message.removeprefix("AssertionError: "),
-        frames[::-1],
-    )
+        lines.append(f"caused by {describe_exception(cause)}")
+    return failure_at(time, host, title, "\n".join(filter(None, lines)), frames[::-1])
 
 
 def first_unexpected(error: BaseException, tolerated: Sequence[type[BaseException]]) -> BaseException | None:

@@ -14,7 +14,7 @@ from itertools import compress
 from pathlib import Path
 from threading import get_ident
 from time import process_time
-from traceback import walk_stack
+from traceback import walk_stack, walk_tb
 from typing import Any
 
 from attrs import Factory, define
@@ -23,11 +23,12 @@ from seatrial.aio.api import Host
 from seatrial.aio.definition import Check, Definition
 from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpected
 from seatrial.aio.faults import FaultInjector
-from seatrial.aio.isolation.output import describe_exception, failed_assertion
+from seatrial.aio.isolation.assertions import failed_assertion
+from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.patches import with_subclasses
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
-from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.current import current, locate, refuse
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
@@ -48,6 +49,13 @@ STALLED = "a host never yields to its event loop"
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""
+
+_NO_VERDICT = {
+    "Skipped": "skip the test with a mark or in a fixture",
+    "SkipTest": "skip the test with a mark or in a fixture",
+    "UnsatisfiedAssumption": "instead of assume, return from a check, or raise Rejected in an operation",
+}
+"""The exceptions of pytest, unittest and Hypothesis that end a test without a verdict."""
 
 _parse = lru_cache(maxsize=1024)(partial(parse, mode="eval"))
 """Each call gets new objects as its arguments, but their text is parsed only once."""
@@ -86,12 +94,8 @@ def run_plan(directory: Path, definition: Definition, plan: Plan, *, is_recorded
 
 class _Run:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
-        self._definition, self._plan, self._directory, self._result = (
-            definition,
-            plan,
-            directory,
-            Result(),
-        )
+        self._definition, self._plan, self._directory = definition, plan, directory
+        self._result = Result()
         world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
         self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot)
@@ -186,19 +190,12 @@ class _Run:
             except KeyboardInterrupt:
                 raise
             except BaseException as error:  # noqa: BLE001  # also pytest.fail
-                self._fail(
-                    failure_from(
-                        self._world.now, loop.machine.name, f"the invariant {check.name} is violated", error
-                    )
-                )
+                self._fail_from(loop.machine.name, f"the invariant {check.name} is violated", error)
         current.loop = loop
 
     def _check_recovery(self, check: Check, name: str) -> None:
-        world, loop, title = (
-            self._world,
-            self._network.machines[name].loop,
-            f"{check.name} fails after recovery",
-        )
+        world, loop = self._world, self._network.machines[name].loop
+        title = f"{check.name} fails after recovery"
 
         async def evaluate() -> None:
             try:
@@ -207,7 +204,7 @@ class _Run:
             except (GeneratorExit, KeyboardInterrupt):
                 raise
             except BaseException as error:  # noqa: BLE001  # also pytest.fail
-                self._fail(failure_from(world.now, name, title, error))
+                self._fail_from(name, title, error)
 
         if world.is_stopped or loop is None:
             return
@@ -287,9 +284,16 @@ class _Run:
 
     def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
+        self._fail_from(name, f"{subject} raises {type(error).__name__}", error)
+
+    def _fail_from(self, host: str, title: str, error: BaseException) -> None:
         if isinstance(error, WrongUsage | ModelError):
             self._world.refuse(str(error))
-        self._fail(failure_from(self._world.now, name, f"{subject} raises {type(error).__name__}", error))
+        elif remedy := _NO_VERDICT.get(type(error).__name__):
+            place = locate([*walk_tb(error.__traceback__)][::-1])
+            self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
+        if not self._world.is_stopped:
+            self._fail(failure_from(self._world.now, host, title, error))
 
     def _fail(self, failure: Failure) -> None:
         if not self._world.is_stopped:

@@ -21,6 +21,8 @@ MAX_ROWS = 40
 LATE = 0.02
 """A message that took more seconds than this is shown with the time at which it was sent."""
 
+MARKS = {"fault": "!", "down": "!", "failure": "✗", "call": ">", "outcome": "<", "log": "|"}
+
 _ESCAPE, _WORD = re.compile(r"\\x[0-9a-f]{2}|\\[nrt\\]"), re.compile(r"[a-z]{4}|[\d.]{7}")
 """Of a binary message, an abridged timeline shows only the parts that contain words."""
 
@@ -97,13 +99,9 @@ def describe_gap(events: Sequence[Event]) -> str:
 
 
 def headline(saved: SavedFailure) -> str:
-    """Return how the run fails."""
-    failure = saved.failure
-    return (
-        f"{failure.title[:1].upper()}{failure.title[1:]}"
-        if failure.title.startswith(("the ", "a "))
-        else failure.title
-    )
+    """Return how the run fails, as a sentence. One that starts with the name of a method keeps its case."""
+    title = saved.failure.title
+    return f"{title[0].upper()}{title[1:]}" if title.startswith(("the ", "a ")) else title
 
 
 def caption(saved: SavedFailure) -> str:
@@ -142,9 +140,7 @@ def _lines(saved: SavedFailure, rows: Rows, *, is_abridged: bool) -> Iterator[st
     for number, event in rows:
         if is_abridged and number > previous + 1:
             yield f"{'':{digits + width + 16}}{describe_gap(saved.events[previous : number - 1])}"
-        mark = {"fault": "!", "down": "!", "failure": "✗", "call": ">", "outcome": "<", "log": "|"}.get(
-            event.kind, " "
-        )
+        mark = MARKS.get(event.kind, " ")
         text = event_text(event, WIDTH if is_abridged else None)
         yield f"{number:{digits}} {event.time:9.4f}  {event_place(event):{width}}  {mark} {text}"
         previous = number

@@ -31,7 +31,7 @@ def fuzz(directory, test):
     ("test", "finding"),
     [
         (
-            "fuzz_swim.py",
+            "fuzz_swim.py::TestSwim",
             r"no_member_suspects_itself fails after recovery\.\s+n\d is SUSPECT in its own view",
         ),
         (

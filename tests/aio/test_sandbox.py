@@ -24,6 +24,7 @@ import sys
 import tempfile
 import threading
 import time
+import traceback
 import uuid
 import warnings
 import weakref
@@ -218,7 +219,8 @@ def test_native_libraries_are_refused(is_imported, tmp_path, monkeypatch):
     try:
         if is_imported:
             __import__("uvloop")
-        assert "uses uvloop" in refusal(lambda: __import__("uvloop").install())
+        message = refusal(lambda: __import__("uvloop").install())
+        assert re.match(rf"{re.escape(__file__)}:\d+: n1 uses uvloop", message), message
         assert sys.modules["uvloop"].install() is None
     finally:
         sys.modules.pop("uvloop")
@@ -238,6 +240,7 @@ def snapshot():
         asyncio,
     ]
     owners += [threading.Thread, logging.Logger, subprocess.Popen, asyncio.BaseEventLoop, uuid, warnings]
+    owners += [asyncio.Future, asyncio.Task, traceback.TracebackException]
     members = [
         (name, value, getattr(value, "__code__", None), id(getattr(value, "__self__", None)))
         for owner in owners

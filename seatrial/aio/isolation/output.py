@@ -10,6 +10,7 @@ from io import StringIO
 from traceback import walk_stack
 from typing import Any
 
+from seatrial.aio.isolation.assertions import notice
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -24,11 +25,9 @@ def describe_exception(error: BaseException) -> str:
     return f"{type(error).__name__}: {message}" if message else type(error).__name__
 
 
-def failed_assertion(error: BaseException | None) -> BaseException | None:
-    """Return an exception if it is a failed assertion, or the part of a group that consists of them."""
-    if isinstance(error, BaseExceptionGroup):
-        return error.subgroup(AssertionError)
-    return error if isinstance(error, AssertionError) else None
+def _is_enabled(loop: HostLoop, _original: object, _logger: object, level: int) -> bool:
+    notice(loop, sys.exception())
+    return level >= min(loop.world.log_level, logging.ERROR)
 
 
 def _log(  # the signature of Logger._log
@@ -43,20 +42,14 @@ def _log(  # the signature of Logger._log
 ) -> None:
     error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
     error = exc_info[1] if isinstance(exc_info, tuple) else error
-    if (
-        assertion := failed_assertion(error)
-    ) is not None:  # servers catch and log whatever their handlers raise
-        loop.world.on_error(loop, {"exception": assertion})
+    notice(loop, error)
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     state = loop.process.last_reading  # formatting may read a clock, and a run that is not recorded skips it
     try:
-        text = (
-            str(msg)
-            % (args[0] if len(args) == 1 and isinstance(args[0], dict) and "%(" in str(msg) else args)
-            if args
-            else str(msg)
-        )
+        text = str(msg)
+        if args:
+            text %= args[0] if len(args) == 1 and isinstance(args[0], dict) and "%(" in text else args
     except Exception:  # noqa: BLE001  # logging does not raise either
         text = f"{msg} (with arguments that do not fit)"
     loop.process.last_reading = state
@@ -70,8 +63,7 @@ def _print(
     if file is not None and file is not sys.stdout and file is not sys.stderr:
         original(*values, file=file, **options)
         return
-    if (assertion := failed_assertion(sys.exception())) is not None:  # as in `_log`
-        loop.world.on_error(loop, {"exception": assertion})
+    notice(loop, sys.exception())
     buffer = StringIO()
     original(*values, file=buffer, **options)
     if loop.is_alive:
@@ -90,11 +82,7 @@ def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any)
 def capture_output(patches: Patches) -> None:
     """Redirect logging and ``print``, and show each warning once."""
     patches.method(logging.Logger, "_log", _log)
-    patches.method(
-        logging.Logger,
-        "isEnabledFor",
-        lambda loop, _, __, level: level >= min(loop.world.log_level, logging.ERROR),
-    )
+    patches.method(logging.Logger, "isEnabledFor", _is_enabled)
     patches.function(builtins, "print", _print)
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
     shown: set[object] = set()

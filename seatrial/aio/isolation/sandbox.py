@@ -14,6 +14,7 @@ from tempfile import TemporaryDirectory
 from threading import RLock
 from typing import Any
 
+from seatrial.aio.isolation.assertions import watch_assertions
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
 from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
@@ -54,6 +55,7 @@ def sandbox() -> Iterator[Path]:
             patch_sockets,
             patch_polling,
             capture_output,
+            watch_assertions,
         ):
             install(patches)
         outside_generators.forget()

@@ -1,9 +1,11 @@
 """Which host's code is running, and how to refuse something that it does."""
 
+import os
 import sys
 import threading
 from collections.abc import Iterable
 from inspect import currentframe
+from pathlib import Path
 from traceback import walk_stack
 from types import FrameType
 from typing import TYPE_CHECKING, NoReturn
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
 Frames = Iterable[tuple[FrameType, int]]
 """Frames with their line numbers, the innermost first."""
 
+_PACKAGE = f"{Path(__file__).parents[1]}{os.sep}"
+
 
 class _Current(threading.local):
     loop: "HostLoop | None" = None
@@ -27,8 +31,8 @@ current = _Current()
 
 
 def is_own(frame: FrameType) -> bool:
-    """Return whether a frame belongs to the simulator."""
-    return str(frame.f_globals.get("__name__")).startswith("seatrial.aio.")
+    """Return whether a frame belongs to the simulator. A patched function keeps its old globals."""
+    return frame.f_code.co_filename.startswith(_PACKAGE)
 
 
 def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:

@@ -1,7 +1,7 @@
 """asyncio's own selector event loop, driven by virtual time and polling simulated sockets.
 
-This module uses private attributes of `BaseEventLoop` that have been stable since Python 3.4. The
-differential tests compare it with an unmodified loop on each supported version.
+This module uses private attributes of `BaseEventLoop`. The differential tests compare it with an unmodified
+loop on each supported version of Python.
 """
 
 import asyncio
@@ -70,7 +70,7 @@ class HostLoop(BaseSelectorEventLoop):
         super().__init__(SimpleNamespace(select=_NOTHING))  # type: ignore[arg-type]
         self.machine, self.is_alive = machine, True
         self.world: World = machine.world
-        self.process = Process(self.world, name)
+        self.process: Process = Process(self.world, name)
         self._alarm, self._busy_until, self._duration = inf, 0.0, 0.0
         self._transports = {}
         self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
@@ -222,9 +222,12 @@ class HostLoop(BaseSelectorEventLoop):
             return [(AF_INET, kind, IPPROTO_TCP if kind == SOCK_STREAM else IPPROTO_UDP, "", address[:2])]
         return await super()._ensure_resolved(address, **options)  # type: ignore[misc]
 
+    def _find(self, descriptor: Any) -> "Socket | None":
+        return self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+
     def socket_of(self, descriptor: Any) -> "Socket":
         """Return the socket for a descriptor, or for an object that has one."""
-        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self._find(descriptor)
         if sock is None:
             refuse(
                 "watches a file descriptor that is not one of its simulated sockets",
@@ -263,7 +266,7 @@ class HostLoop(BaseSelectorEventLoop):
         return handle
 
     def _remove_reader(self, descriptor: Any) -> bool:
-        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self._find(descriptor)
         if sock is None or sock.reader is None:
             return False
         sock.reader.cancel()
@@ -271,7 +274,7 @@ class HostLoop(BaseSelectorEventLoop):
         return True
 
     def _remove_writer(self, descriptor: Any) -> bool:
-        sock = self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
+        sock = self._find(descriptor)
         if sock is None or sock.writer is None:
             return False
         sock.writer.cancel()

@@ -82,8 +82,8 @@ class World:
     ) -> None:
         """Add to the timeline, if there is one."""
         if self.timeline is not None and not self.is_stopped:
-            times = round(self.now, 6), None if sent is None else round(sent, 6)
-            self.timeline.append(Event(times[0], kind, host, text, source, times[1]))
+            departure = None if sent is None else round(sent, 6)
+            self.timeline.append(Event(round(self.now, 6), kind, host, text, source, departure))
 
     def refuse(self, message: str) -> None:
         """Stop the run with a usage error, unless it has ended."""

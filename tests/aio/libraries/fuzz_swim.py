@@ -37,6 +37,8 @@ class TestSwim(FuzzAsyncio):
             f"{host} is {host.app.local.status.name} in its own view"
         )
 
+
+class TestConvergence(TestSwim):
     @after_recovery
     def members_know_each_other(self, host):
         for peer in host.peers:

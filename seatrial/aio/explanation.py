@@ -1,0 +1,55 @@
+"""Explain an ``assert`` without a message. pytest does so only in test modules, and not in a replay."""
+
+import ast
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import lru_cache, reduce
+from inspect import ismodule
+from itertools import islice
+from linecache import getlines
+from traceback import walk_tb
+from types import FrameType
+
+from seatrial.checker.recorded.report import brief
+
+MAX_VALUES = 8
+
+
+def explain_assertion(error: BaseException) -> str:
+    """Return a line with the value of each variable and attribute in the condition that has failed."""
+    frames = [*walk_tb(error.__traceback__)]
+    return "\n".join(islice(_values(*frames[-1]), MAX_VALUES)) if frames else ""
+
+
+def _values(frame: FrameType, line: int) -> Iterator[str]:
+    variables = {**frame.f_globals, **frame.f_locals}
+    for name in _asserted_names("".join(getlines(frame.f_code.co_filename)), line):
+        variable, *attributes = name.split(".")
+        with suppress(Exception):  # a built-in, an operand that was skipped, or the program's own __repr__
+            value = reduce(getattr, attributes, variables[variable])
+            if not (name == "self" or callable(value) or ismodule(value)):
+                yield f"where {name} = {brief(repr(value))}"
+
+
+@lru_cache(maxsize=8)  # shrinking meets the same failure many times
+def _asserted_names(source: str, line: int) -> tuple[str, ...]:
+    with suppress(SyntaxError, ValueError):  # the file has changed since its import
+        for node in ast.walk(ast.parse(source)):
+            if isinstance(node, ast.Assert) and node.lineno <= line <= (node.end_lineno or 0):
+                return tuple(dict.fromkeys(_names(node.test, frozenset())))
+    return ()
+
+
+def _names(node: ast.AST, hidden: frozenset[str]) -> Iterator[str]:
+    """Yield the dotted names in an expression, except methods and the variables of comprehensions."""
+    root = node
+    while isinstance(root, ast.Attribute):
+        root = root.value
+    if isinstance(root, ast.Name):
+        yield from () if root.id in hidden else (ast.unparse(node),)
+        return
+    for clause in getattr(node, "generators", ()):
+        hidden |= {name.id for name in ast.walk(clause.target) if isinstance(name, ast.Name)}
+    for child in ast.iter_child_nodes(node):
+        is_method = isinstance(node, ast.Call) and child is node.func
+        yield from _names(child.value if is_method and isinstance(child, ast.Attribute) else child, hidden)
