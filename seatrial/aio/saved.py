@@ -7,12 +7,12 @@ from functools import cache
 from itertools import starmap
 from math import isfinite
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, get_args
 
 from attrs import asdict, evolve, frozen
 
 from seatrial.aio.failure import Failure
-from seatrial.aio.kernel.world import Event
+from seatrial.aio.kernel.world import Event, EventKind
 from seatrial.aio.plan import CLIENT, FAULTS, Plan
 from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_id
 from seatrial.core.encoding import Json
@@ -119,6 +119,9 @@ def _converter() -> "Converter":
         return Event(*starmap(converter.structure, zip(value, Event.__annotations__.values(), strict=True)))
 
     converter = strict_converter()
+    converter.register_structure_hook_func(
+        lambda hint: hint is EventKind, lambda value, _: converter.structure(value, str)
+    )  # `_problems` has a clearer message
     converter.register_structure_hook(float, number)
     converter.register_structure_hook(Event, event)
     return converter
@@ -152,6 +155,8 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
         ):
             yield f"the call {json.dumps(asdict(call))} is invalid"
     for number, event in enumerate(saved.events, start=1):
+        if event.kind not in get_args(EventKind):
+            yield f"event {number} has the unknown kind {event.kind!r}"
         is_message = event.kind in {"message", "lost"}
         if {event.host, event.source if is_message else CLIENT} - machines or not _are_times(
             event.time, event.sent or 0

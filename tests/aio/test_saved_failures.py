@@ -224,6 +224,9 @@ DAMAGE = {
     "event 1 names an unknown host": lambda content: content["events"].insert(
         0, [1, "log", "n9", "", None, None]
     ),
+    "event 1 has the unknown kind 'LOG'": lambda content: content["events"].insert(
+        0, [1, "LOG", "n1", "", None, None]
+    ),
     "the fault": lambda content: (content["plan"]["faults"][0].update(at=-1), with_own_id(content)),
     "the call": lambda content: (
         content["plan"]["calls"][0].update(arguments={"value": "exit()"}),
