@@ -18,6 +18,7 @@ from inspect import (
 from math import inf
 from os import PathLike
 from os.path import isfile
+from types import CodeType
 from typing import Any, NamedTuple
 from warnings import warn
 
@@ -93,6 +94,7 @@ class Definition:
         values: The listed values of parameters.
         strategies: The strategies of other parameters.
         codes: The code objects of the operations and checks.
+        files: The files that define them and `boot`.
         linked: The machines whose links can be cut.
 
     Raises:
@@ -108,6 +110,8 @@ class Definition:
         self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
         self.codes: set[object] = set()
         self._read_methods(settings)
+        codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
+        self.files = {code.co_filename for code in codes if isinstance(code, CodeType)}
         self.hosts = self._read_hosts(test.hosts)
         has_client = any(operation.is_remote for operation in self.operations.values())
         self.linked = (*self.hosts, CLIENT) if has_client else self.hosts

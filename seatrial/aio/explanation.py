@@ -11,24 +11,29 @@ from traceback import walk_tb
 from types import FrameType
 
 from seatrial.checker.recorded.report import brief
+from seatrial.core.errors import ModelError
 
 MAX_VALUES = 8
 
 
-def explain_assertion(error: BaseException) -> str:
-    """Return a line with the value of each variable and attribute in the condition that has failed."""
+def explain_assertion(error: BaseException) -> list[str]:
+    """Return the present value of each variable and attribute in the condition that has failed.
+
+    This runs the program's properties and ``__repr__`` methods, so call it only after a run has stopped.
+    """
     frames = [*walk_tb(error.__traceback__)]
-    return "\n".join(islice(_values(*frames[-1]), MAX_VALUES)) if frames else ""
+    return [*islice(_values(*frames[-1]), MAX_VALUES)] if frames else []
 
 
 def _values(frame: FrameType, line: int) -> Iterator[str]:
     variables = {**frame.f_globals, **frame.f_locals}
     for name in _asserted_names("".join(getlines(frame.f_code.co_filename)), line):
         variable, *attributes = name.split(".")
-        with suppress(Exception):  # a built-in, an operand that was skipped, or the program's own __repr__
+        with suppress(Exception, ModelError):  # such as a built-in, or an operand that was skipped
             value = reduce(getattr, attributes, variables[variable])
-            if not (name == "self" or callable(value) or ismodule(value)):
-                yield f"where {name} = {brief(repr(value))}"
+            text = repr(value)
+            if not (text == object.__repr__(value) or callable(value) or ismodule(value)):
+                yield f"{name} = {brief(text)}"
 
 
 @lru_cache(maxsize=8)  # shrinking meets the same failure many times

@@ -1,25 +1,15 @@
-"""How a run fails, and which exceptions count as a failure."""
+"""The description of a failed run."""
 
-import errno
-import socket
-from asyncio import IncompleteReadError
-from collections.abc import Sequence
 from pathlib import Path
 from traceback import StackSummary, walk_tb
 from types import FrameType
 
 from attrs import frozen
 
-from seatrial.aio.explanation import explain_assertion
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import Frames, is_own, program_frames
 
 MAX_FRAMES = 12
-
-_NETWORK_ERRORS = (ConnectionError, TimeoutError, IncompleteReadError, socket.gaierror)
-
-_NETWORK_NUMBERS = {errno.ECONNREFUSED, errno.ECONNRESET, errno.EPIPE, errno.ETIMEDOUT, errno.ENOTCONN}
-"""Libraries wrap network errors in their own subclasses of `OSError`."""
 
 
 @frozen
@@ -57,24 +47,12 @@ def failure_from(time: float, host: str, title: str, error: BaseException) -> Fa
     frames: list[tuple[FrameType, int]] = [
         item for item in walk_tb(error.__traceback__) if not is_own(item[0])
     ]
-    message = describe_exception(error).removeprefix("AssertionError: ")
-    lines = [explain_assertion(error) if message == "AssertionError" else message]
+    lines = [] if is_bare_assertion(error) else [describe_exception(error).removeprefix("AssertionError: ")]
     if (cause := error.__cause__) is not None:
         lines.append(f"caused by {describe_exception(cause)}")
-    return failure_at(time, host, title, "\n".join(filter(None, lines)), frames[::-1])
+    return failure_at(time, host, title, "\n".join(lines), frames[::-1])
 
 
-def first_unexpected(error: BaseException, tolerated: Sequence[type[BaseException]]) -> BaseException | None:
-    """Return the exception, or the first in its group, unless faults explain it or the test tolerates it.
-
-    A failed assertion is tolerated only by name, and not through a base class.
-    """
-    if isinstance(error, BaseExceptionGroup):
-        nested = (first_unexpected(item, tolerated) for item in error.exceptions)
-        return next((item for item in nested if item is not None), None)
-    if isinstance(error, AssertionError) or not isinstance(error, Exception):
-        tolerated = [cls for cls in tolerated if cls not in {Exception, BaseException}]
-    is_network_error = isinstance(error, _NETWORK_ERRORS) or (
-        isinstance(error, OSError) and error.errno in _NETWORK_NUMBERS
-    )
-    return None if is_network_error or isinstance(error, tuple(tolerated)) else error
+def is_bare_assertion(error: BaseException) -> bool:
+    """Return whether an exception is from an ``assert`` without a message."""
+    return type(error) is AssertionError and not error.args

@@ -10,11 +10,11 @@ from typing import Any
 
 from seatrial.aio.api import Host, Rejected
 from seatrial.aio.definition import Definition, Operation
-from seatrial.aio.failure import first_unexpected
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.plan import CLIENT
+from seatrial.aio.tolerance import Tolerance
 from seatrial.checker.recorded.check import check_history
 from seatrial.checker.recorded.history import RecordedHistory
 from seatrial.checker.recorded.report import HistoryReport, brief
@@ -48,6 +48,7 @@ class Operations:
         on_error: Callable[[str, BaseException], None],
     ) -> None:
         self._definition, self._test, self._network, self._on_error = definition, test, network, on_error
+        self._tolerance = Tolerance(definition)
         self._history = None if definition.specification is None else RecordedHistory()
         self._tasks: set[asyncio.Task[Ending]] = set()
         self._calls = 0
@@ -128,9 +129,7 @@ class Operations:
                 self._history.fails(client)
                 self._note_moment()
             world.note("outcome", machine, f"{client} has no effect: {text}")
-        elif (
-            unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
-        ) is None:
+        elif (unexpected := self._tolerance.unexpected(error)) is None:
             if self._history is not None:
                 self._history.times_out(client)
                 self._note_moment()

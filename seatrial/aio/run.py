@@ -1,31 +1,29 @@
 """Execute one plan: boot the hosts, inject the faults, run the operations, and check the results."""
 
-import asyncio
-import gc
 import re
 import sys
 from ast import literal_eval, parse
 from collections import Counter, deque
 from collections.abc import Callable
+from contextvars import Context, copy_context
 from copy import copy, deepcopy
 from functools import lru_cache, partial
 from inspect import isawaitable
-from itertools import compress
 from pathlib import Path
 from threading import get_ident
 from time import process_time
 from traceback import walk_stack, walk_tb
 from typing import Any
 
-from attrs import Factory, define
+from attrs import Factory, define, evolve
 
 from seatrial.aio.api import Host
 from seatrial.aio.definition import Check, Definition
-from seatrial.aio.failure import Failure, failure_at, failure_from, first_unexpected
+from seatrial.aio.explanation import explain_assertion
+from seatrial.aio.failure import Failure, failure_at, failure_from, is_bare_assertion
 from seatrial.aio.faults import FaultInjector
-from seatrial.aio.isolation.assertions import failed_assertion
+from seatrial.aio.isolation.exceptions import suspended_exceptions, unretrieved_exceptions
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.isolation.patches import with_subclasses
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
 from seatrial.aio.kernel.current import current, locate, refuse
@@ -35,6 +33,7 @@ from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import Event, World
 from seatrial.aio.operations import Operations
 from seatrial.aio.plan import CLIENT, Call, Plan
+from seatrial.aio.tolerance import IN_CHECK, Tolerance, remedy_for_skip
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.support.platform import call_with_watchdog
@@ -47,15 +46,10 @@ RESTART_SECONDS = 1.0
 
 STALLED = "a host never yields to its event loop"
 
+CAUGHT = "an assertion fails"
+
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""
-
-_NO_VERDICT = {
-    "Skipped": "skip the test with a mark or in a fixture",
-    "SkipTest": "skip the test with a mark or in a fixture",
-    "UnsatisfiedAssumption": "instead of assume, return from a check, or raise Rejected in an operation",
-}
-"""The exceptions of pytest, unittest and Hypothesis that end a test without a verdict."""
 
 _parse = lru_cache(maxsize=1024)(partial(parse, mode="eval"))
 """Each call gets new objects as its arguments, but their text is parsed only once."""
@@ -95,7 +89,7 @@ def run_plan(directory: Path, definition: Definition, plan: Plan, *, is_recorded
 class _Run:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
         self._definition, self._plan, self._directory = definition, plan, directory
-        self._result = Result()
+        self._result, self._tolerance = Result(), Tolerance(definition)
         world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
         self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot)
@@ -111,8 +105,9 @@ class _Run:
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
         self._observer = network.machines[CLIENT].start()
-        world.on_error, world.on_exit = self._on_error, self._on_exit
-        world.after_iteration = self._check_invariants if definition.invariants else None
+        world.on_error, world.on_caught, world.on_exit = self._on_error, self._on_caught, self._on_exit
+        if definition.invariants:
+            world.after_iteration = partial(_check_context().run, self._check_invariants)
         self._evaluated: set[str] = set()
         self._boot_errors: dict[str, str] = {}
         self._thread, self._progress = get_ident(), (-1, process_time())
@@ -126,10 +121,8 @@ class _Run:
             self._summarize()
         finally:
             self._world.is_stopped = True
-            machines = self._network.machines.values()
-            loops = [loop for machine in machines for loop in machine.loops()]
             try:
-                self._watched(partial(dispose, loops))
+                self._watched(partial(dispose, self._network.loops()))
             finally:
                 self._imports.close()
         return self._result, self._world.refusal
@@ -142,7 +135,7 @@ class _Run:
         for step in self._plan.steps:
             world.at(step.at, self._start_call if isinstance(step, Call) else self._faults.inject, step)
         world.run_until(self._plan.end + self._definition.recovery_seconds)
-        self._report_failed_futures()
+        self._report_hidden_exceptions()
         for host in self._hosts.values():
             if not host.is_up:
                 reason = self._boot_errors.get(host.name, "boot has neither returned nor set host.app")
@@ -150,7 +143,7 @@ class _Run:
         for check in self._definition.recovery_checks:
             for name in self._hosts if check.takes_host else (CLIENT,):
                 self._check_recovery(check, name)
-        self._report_failed_futures()
+        self._report_hidden_exceptions()
 
     # Steps
 
@@ -198,6 +191,7 @@ class _Run:
         title = f"{check.name} fails after recovery"
 
         async def evaluate() -> None:
+            IN_CHECK.set(True)
             try:
                 verdict = check.function(self._test, *([self._hosts[name]] if check.takes_host else []))
                 self._judge(check, await verdict if isawaitable(verdict) else verdict)
@@ -245,20 +239,23 @@ class _Run:
                 refuse("calls a coroutine function without awaiting it", "add await")
         elif not isinstance(error, BaseException):
             self._world.note("log", loop.machine.name, f"ERROR {context.get('message')}")
-        elif (
-            unexpected := first_unexpected(error, [*self._definition.tolerates, asyncio.CancelledError])
-        ) is None:
+        elif (unexpected := self._tolerance.unexpected(error)) is None:
             self._result.counts["", "tolerated"] += 1
             self._result.errors[""] = text = brief(describe_exception(error))
             self._world.note("log", loop.machine.name, f"ERROR uncaught {text}")
         else:
-            self._fail_with("a task or callback", unexpected, loop.machine.name)
+            title = f"a task or callback raises {type(unexpected).__name__}"
+            self._fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
+
+    def _on_caught(self, loop: HostLoop, error: BaseException) -> None:
+        if not self._world.is_stopped and (assertion := self._tolerance.caught_assertion(error)) is not None:
+            self._fail_from(loop.machine.name, CAUGHT, assertion, is_late=True)
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         machine = loop.machine
         if not loop.is_alive:
             return
-        unexpected = first_unexpected(error, self._definition.tolerates)
+        unexpected = self._tolerance.unexpected(error, may_be_cancelled=False)
         if unexpected is not None or machine.name == CLIENT:
             self._fail_with(
                 "the program" if loop.process.is_booted else "boot", unexpected or error, machine.name
@@ -268,32 +265,39 @@ class _Run:
             self._on_error(loop, {"exception": error})
             self._faults.crash(machine, brief(text), RESTART_SECONDS)
 
-    def _report_failed_futures(self) -> None:
-        """Report the exceptions that nobody has retrieved. asyncio does so only when a future is released."""
+    def _report_hidden_exceptions(self) -> None:
         if self._world.is_stopped:
             return
-        objects = gc.get_objects(0)  # all objects of the run, since the collector is off
-        classes = {*with_subclasses(asyncio.Future)}
-        for future in compress(objects, map(classes.__contains__, map(type, objects))):
-            loop = future.get_loop() if getattr(future, "_log_traceback", False) else None
-            if isinstance(loop, HostLoop) and loop.world is self._world:
-                # Without its crash, a program might have gone on to handle an ordinary exception.
-                error = future.exception() if loop.is_alive else failed_assertion(future.exception())
-                if error is not None:
-                    self._on_error(loop, {"exception": error})
+        current.loop = None
+        for loop, error in unretrieved_exceptions(self._world):
+            if loop.is_alive:
+                self._on_error(loop, {"exception": error, "future": None})
+            else:  # without its crash, the program might have gone on to handle an ordinary exception
+                self._on_caught(loop, error)
+        for loop in self._network.loops():
+            for error in suspended_exceptions(loop):
+                self._on_caught(loop, error)
 
     def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
         self._fail_from(name, f"{subject} raises {type(error).__name__}", error)
 
-    def _fail_from(self, host: str, title: str, error: BaseException) -> None:
+    def _fail_from(self, host: str, title: str, error: BaseException, *, is_late: bool = False) -> None:
+        """Fail because of an exception. With `is_late`, the program may have run on since it was raised."""
         if isinstance(error, WrongUsage | ModelError):
             self._world.refuse(str(error))
-        elif remedy := _NO_VERDICT.get(type(error).__name__):
+        elif remedy := remedy_for_skip(error):
             place = locate([*walk_tb(error.__traceback__)][::-1])
             self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
-        if not self._world.is_stopped:
-            self._fail(failure_from(self._world.now, host, title, error))
+        if self._world.is_stopped:
+            return
+        self._fail(failure := failure_from(self._world.now, host, title, error))
+        loop, current.loop = current.loop, current.loop or self._observer
+        values = explain_assertion(error) if is_bare_assertion(error) else []
+        current.loop = loop
+        lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
+        lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT)]
+        self._result.failure = evolve(failure, message="\n".join(filter(None, lines)))
 
     def _fail(self, failure: Failure) -> None:
         if not self._world.is_stopped:
@@ -332,6 +336,12 @@ class _Run:
             result.events.append(
                 event._replace(text=text if event.kind == "message" else _VARIABLE.sub("…", text))
             )
+
+
+def _check_context() -> Context:
+    context = copy_context()
+    context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
+    return context
 
 
 def _fresh_copy(test: Any) -> Any:

@@ -4,7 +4,7 @@ import json
 from ast import literal_eval
 from collections.abc import Iterator, Sequence
 from functools import cache
-from itertools import starmap
+from itertools import chain, starmap
 from math import isfinite
 from pathlib import Path
 from typing import TYPE_CHECKING, get_args
@@ -98,7 +98,7 @@ def structure_failure(content: Json, path: Path | str) -> SavedFailure:
         )
     try:
         saved = _converter().structure(fields, SavedFailure)
-        problem = next(_problems(saved, content), None)
+        problem = next(chain(_problems(saved, content), _event_problems(saved)), None)
     except cattrs.BaseValidationError as error:
         problem = cattrs.transform_error(error)[0]
     except UnicodeEncodeError:
@@ -121,7 +121,7 @@ def _converter() -> "Converter":
     converter = strict_converter()
     converter.register_structure_hook_func(
         lambda hint: hint is EventKind, lambda value, _: converter.structure(value, str)
-    )  # `_problems` has a clearer message
+    )  # `_event_problems` has a clearer message
     converter.register_structure_hook(float, number)
     converter.register_structure_hook(Event, event)
     return converter
@@ -154,6 +154,10 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
             or not all(map(_is_literal, call.arguments.values()))
         ):
             yield f"the call {json.dumps(asdict(call))} is invalid"
+
+
+def _event_problems(saved: SavedFailure) -> Iterator[str]:
+    machines = {*saved.hosts, CLIENT}
     for number, event in enumerate(saved.events, start=1):
         if event.kind not in get_args(EventKind):
             yield f"event {number} has the unknown kind {event.kind!r}"

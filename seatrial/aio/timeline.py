@@ -101,7 +101,7 @@ def describe_gap(events: Sequence[Event]) -> str:
 def headline(saved: SavedFailure) -> str:
     """Return how the run fails, as a sentence. One that starts with the name of a method keeps its case."""
     title = saved.failure.title
-    return f"{title[0].upper()}{title[1:]}" if title.startswith(("the ", "a ")) else title
+    return f"{title[0].upper()}{title[1:]}" if title.startswith(("the ", "a ", "an ")) else title
 
 
 def caption(saved: SavedFailure) -> str:

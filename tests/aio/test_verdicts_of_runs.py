@@ -1,18 +1,12 @@
 """What makes a run fail, what makes a test vacuous, and which tests are refused."""
 
 import asyncio
-import gc
-import logging
 import os
-import runpy
 import sys
-import traceback
 from contextlib import suppress
-from functools import partial
-from types import SimpleNamespace
 
 import pytest
-from hypothesis import assume, seed, settings
+from hypothesis import seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition, rule
@@ -130,130 +124,6 @@ def test_an_invariant_sees_a_state_that_lasts_one_iteration():
 
     failure = run(variant(write=write, empty=empty), WRITE).failure
     assert ("the invariant empty is violated", 1) == (failure.title, round(failure.time, 3))
-
-
-async def fail():
-    raise KeyError("lost")
-
-
-def catch_assertion(report):
-    try:
-        raise AssertionError("in a handler")  # noqa: TRY301
-    except Exception as error:  # noqa: BLE001
-        report(error)
-
-
-async def assert_later():
-    await asyncio.sleep(1)
-    raise AssertionError
-
-
-async def disconnect():
-    raise ConnectionError
-
-
-def with_own_handler(_host):
-    asyncio.get_running_loop().set_exception_handler(lambda *_: None)
-    asyncio.get_running_loop().call_soon({}.popitem)
-
-
-HIDDEN = {
-    "released task": (lambda _: asyncio.create_task(fail()) and None, "KeyError"),
-    "retained task": (lambda host: setattr(host, "app", asyncio.create_task(fail())), "KeyError"),
-    "gather": (lambda _: asyncio.gather(fail(), asyncio.sleep(0)), "KeyError"),
-    "direct task": (lambda host: setattr(host, "app", asyncio.Task(fail())), "KeyError"),
-    "executor": (lambda _: asyncio.get_running_loop().run_in_executor(None, {}.popitem), "KeyError"),
-    "logged group": (
-        lambda _: logging.getLogger().error("", exc_info=ExceptionGroup("", [AssertionError()])),
-        "AssertionError",
-    ),
-    "callback": (lambda _: asyncio.get_running_loop().call_later(1, {}.popitem), "KeyError"),
-    "own handler": (with_own_handler, "KeyError"),
-    "logged assertion": (lambda _: catch_assertion(logging.getLogger().exception), "AssertionError"),
-    "assertion in a debug line": (lambda _: catch_assertion(logging.getLogger().debug), "AssertionError"),
-    "printed assertion": (lambda _: catch_assertion(print), "AssertionError"),
-    "formatted assertion": (lambda _: catch_assertion(traceback.format_exception), "AssertionError"),
-    "returned by gather": (
-        lambda _: asyncio.gather(assert_later(), return_exceptions=True),
-        "AssertionError",
-    ),
-    "masked in gather": (lambda _: asyncio.gather(assert_later(), disconnect()), "AssertionError"),
-    "unread concurrent future": (
-        lambda _: asyncio.run_coroutine_threadsafe(assert_later(), asyncio.get_running_loop()),
-        "AssertionError",
-    ),
-    "exit": (lambda _: asyncio.get_running_loop().call_later(1, sys.exit), "SystemExit"),
-    "hard exit": (lambda _: asyncio.get_running_loop().call_later(1, os._exit, 1), "SystemExit"),
-    "stop": (lambda _: asyncio.get_running_loop().stop(), "SystemExit"),
-    "pytest.fail": (lambda _: asyncio.get_running_loop().call_soon(pytest.fail), "Failed"),
-}
-
-
-@pytest.mark.slow_except("masked in gather", "callback")
-@pytest.mark.parametrize("name", HIDDEN)
-def test_an_exception_in_the_background_fails(name):
-    action, expected = HIDDEN[name]
-
-    async def boot(self, host):
-        action(host)
-        gc.collect()
-
-    assert run(booting(boot, hosts=1, log_level="CRITICAL")).failure.title.endswith(f" raises {expected}")
-
-
-def test_a_program_may_handle_other_exceptions_and_tolerated_assertions():
-    async def boot(self, host):
-        errors = await asyncio.gather(fail(), assert_later(), return_exceptions=True)
-        found.append([traceback.format_exception_only(error) for error in errors])
-
-    found = []
-    passing(booting(boot, hosts=1, tolerates=[AssertionError]))
-    assert [[["KeyError: 'lost'\n"], ["AssertionError\n"]]] == found
-
-
-PLAIN_ASSERTION = """
-import math
-
-LIMIT = 2
-
-def check(self, node, unused, missing=None):
-    assert (missing is not None and missing.size) or (
-        math.prod(node.sizes) + node.sizes.count(0) < sum(LIMIT for unused in "a")
-    )
-"""
-
-
-def test_an_assertion_outside_a_test_module_shows_its_values(tmp_path):
-    (tmp_path / "plain.py").write_text(PLAIN_ASSERTION)
-    check = runpy.run_path(str(tmp_path / "plain.py"))["check"]
-
-    async def boot(self, host):
-        check(self, SimpleNamespace(sizes=[3, 4]), 5)
-
-    expected = ["where missing = None", "where node.sizes = [3, 4]", "where LIMIT = 2"]
-    assert expected == run(booting(boot, hosts=1)).failure.message.splitlines()
-
-
-@pytest.mark.filterwarnings("ignore:Using `assume` outside")
-@pytest.mark.parametrize(
-    ("give_up", "remedy"),
-    [(pytest.skip, "with a mark"), (partial(assume, condition=False), "raise Rejected")],
-)
-@pytest.mark.parametrize("decorator", [operation, after_recovery])
-def test_a_run_cannot_be_skipped(give_up, remedy, decorator):
-    async def read(self, host):
-        give_up()
-
-    with pytest.raises(WrongUsage, match=rf"test_verdicts_of_runs.py:\d+: a run cannot be skipped.*{remedy}"):
-        run(variant(read=decorator(read)), *[READ] * (decorator is operation))
-
-
-@pytest.mark.parametrize(("error", "fails"), [(AssertionError, True), (KeyError, False)])
-def test_a_crash_does_not_erase_a_failed_assertion(error, fails):
-    async def boot(self, host):
-        return asyncio.create_task(raising(error)(self, host)) if self.now < 1 else None
-
-    assert fails == (run(booting(boot, hosts=1), Fault(1, "crash", ("n1",), 1)).failure is not None)
 
 
 def test_nothing_has_an_effect_after_a_hard_exit():

@@ -77,9 +77,7 @@ def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options
 
 def _chdir(start: Path, loop: HostLoop, original: Callable[[Any], None], path: Any) -> None:
     """Give a program its own working directory, so that its relative paths can be on its disk."""
-    if not any(
-        other.process.cwd for machine in loop.machine.network.machines.values() for other in machine.loops()
-    ):
+    if not any(other.process.cwd for other in loop.machine.network.loops()):
         loop.world.on_switch.append(
             lambda other: original(other.process.cwd if other.is_alive and other.process.cwd else start)
         )

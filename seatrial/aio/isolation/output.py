@@ -10,7 +10,7 @@ from io import StringIO
 from traceback import walk_stack
 from typing import Any
 
-from seatrial.aio.isolation.assertions import notice
+from seatrial.aio.isolation.exceptions import notice
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -26,6 +26,7 @@ def describe_exception(error: BaseException) -> str:
 
 
 def _is_enabled(loop: HostLoop, _original: object, _logger: object, level: int) -> bool:
+    """Also notice the exception that is being handled, which the program may log at any level."""
     notice(loop, sys.exception())
     return level >= min(loop.world.log_level, logging.ERROR)
 
@@ -42,7 +43,7 @@ def _log(  # the signature of Logger._log
 ) -> None:
     error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
     error = exc_info[1] if isinstance(exc_info, tuple) else error
-    notice(loop, error)
+    notice(loop, error, msg, *args)
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     state = loop.process.last_reading  # formatting may read a clock, and a run that is not recorded skips it
@@ -60,10 +61,10 @@ def _log(  # the signature of Logger._log
 def _print(
     loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
 ) -> None:
+    notice(loop, sys.exception(), *values)
     if file is not None and file is not sys.stdout and file is not sys.stderr:
         original(*values, file=file, **options)
         return
-    notice(loop, sys.exception())
     buffer = StringIO()
     original(*values, file=buffer, **options)
     if loop.is_alive:

@@ -14,8 +14,8 @@ from tempfile import TemporaryDirectory
 from threading import RLock
 from typing import Any
 
-from seatrial.aio.isolation.assertions import watch_assertions
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
+from seatrial.aio.isolation.exceptions import notice, watch_exceptions
 from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
@@ -55,7 +55,7 @@ def sandbox() -> Iterator[Path]:
             patch_sockets,
             patch_polling,
             capture_output,
-            watch_assertions,
+            watch_exceptions,
         ):
             install(patches)
         outside_generators.forget()
@@ -70,10 +70,8 @@ def _finalize_generator(generator: AsyncGenerator[Any, Any]) -> None:
 def _on_unraisable(unraisable: Any) -> None:
     if current.loop is not None:
         error = unraisable.exc_value
-        context = {"message": f"exception in a finalizer: {error!r}"}
-        current.loop.world.on_error(
-            current.loop, {"exception": error} if isinstance(error, AssertionError) else context
-        )
+        current.loop.world.on_error(current.loop, {"message": f"exception in a finalizer: {error!r}"})
+        notice(current.loop, error)
 
 
 @contextmanager

@@ -1,11 +1,9 @@
 """Which host's code is running, and how to refuse something that it does."""
 
-import os
 import sys
 import threading
 from collections.abc import Iterable
 from inspect import currentframe
-from pathlib import Path
 from traceback import walk_stack
 from types import FrameType
 from typing import TYPE_CHECKING, NoReturn
@@ -19,7 +17,8 @@ if TYPE_CHECKING:
 Frames = Iterable[tuple[FrameType, int]]
 """Frames with their line numbers, the innermost first."""
 
-_PACKAGE = f"{Path(__file__).parents[1]}{os.sep}"
+_PACKAGE = __file__.rpartition("kernel")[0]
+"""The beginning of the simulator's file names, exactly as the import system spells it."""
 
 
 class _Current(threading.local):

@@ -31,9 +31,6 @@ T = TypeVar("T")
 ITERATION, MAX_ITERATION = 5e-6, 1e-3
 """The virtual seconds that an iteration takes. They grow while a loop stays busy, to make polling cheap."""
 
-_NOTHING = bool
-"""A function without effects, and false without an argument. It is faster than one written in Python."""
-
 _IPV4 = frozenset({AF_UNSPEC, AF_INET})
 
 TLS = "uses TLS, which is not simulated", "configure plain TCP for the test"
@@ -60,14 +57,15 @@ class HostLoop(BaseSelectorEventLoop):
     _ready: deque[Handle]
     _scheduled: list[TimerHandle]
     _timer_cancelled_count: int
+    _closed: bool
     _task_factory: object
     _default_executor: object
     _transports: dict[int, Any]
     _run_once: Callable[[], None]
 
     def __init__(self, machine: "Machine", name: str) -> None:
-        # `run` polls the sockets just before each iteration, so the selector has nothing to do.
-        super().__init__(SimpleNamespace(select=_NOTHING))  # type: ignore[arg-type]
+        # `run` polls the sockets just before each iteration, so the selector can be any cheap function.
+        super().__init__(SimpleNamespace(select=bool))  # type: ignore[arg-type]
         self.machine, self.is_alive = machine, True
         self.world: World = machine.world
         self.process: Process = Process(self.world, name)
@@ -111,8 +109,8 @@ class HostLoop(BaseSelectorEventLoop):
 
     def call_at(self, when: float, callback: Any, *args: Any, context: Context | None = None) -> TimerHandle:  # type: ignore[override]
         """Set a timer, without the checks of debug mode."""
-        if when is None:
-            raise TypeError("when cannot be None")
+        if when is None or self._closed:
+            return super().call_at(when, callback, *args, context=context)  # it raises
         timer: Any = TimerHandle(when, callback, args, self, context)
         timer._scheduled = True
         heappush(self._scheduled, timer)

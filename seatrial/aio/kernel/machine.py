@@ -42,10 +42,6 @@ class Machine:
         """Whether a program is running."""
         return self.loop is not None and self.loop.is_alive
 
-    def loops(self) -> list[HostLoop]:
-        """Return the loops of all its programs so far."""
-        return [] if self.loop is None else [*self.earlier, self.loop]
-
     def disk(self) -> Path:
         """Return the directory for its files. It is created on first use, which few programs need."""
         if not self._has_disk:

@@ -5,6 +5,7 @@ from pathlib import Path
 from random import Random
 from zlib import crc32
 
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.world import World
 
@@ -73,6 +74,11 @@ class Network:
             for source in self.machines.values()
             for destination in self.machines.values()
         }
+
+    def loops(self) -> list[HostLoop]:
+        """Return the event loops of all programs so far, including those that have crashed."""
+        machines = self.machines.values()
+        return [loop for machine in machines for loop in (*machine.earlier, machine.loop) if loop is not None]
 
     def resolve(self, name: str) -> str | None:
         """Return the address of a name, or None."""

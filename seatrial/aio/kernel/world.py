@@ -38,6 +38,7 @@ class World:
         after_iteration: Called after each iteration of any event loop.
         on_switch: Called before the code of a host runs.
         on_error: Called with a loop and the context that asyncio gives to exception handlers.
+        on_caught: Called with a loop and an exception that its program has caught, or will never get.
         on_exit: Called if a program ends its own process.
         running: The name of the machine that ran last.
         refusal: Why the program cannot be simulated.
@@ -51,6 +52,7 @@ class World:
         self.after_iteration: Callable[[], object] | None = None
         self.on_switch: list[Callable[[HostLoop], object]] = []
         self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
+        self.on_caught: Callable[[HostLoop, Any], object] = _ignore
         self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
         self.running, self.is_stopped = "", False
         self.refusal: str | None = None
