@@ -76,10 +76,12 @@ class Coverage:
             for name in definition.operations
         )
         untried = [kind for kind in definition.faults if not self._faults[kind]]
+        waiting = counts["", "unfinished"]
         parts = [
             f"{definition.name}: {plural(self.runs, 'run')}, {self.seconds:,.0f} simulated seconds",
             f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
             f"succeeded: {', '.join(operations)}" if definition.operations else "",
+            f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
             f"never injected: {', '.join(untried)}" if untried else "",
         ]
         if definition.specification is not None:

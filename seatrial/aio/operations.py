@@ -138,6 +138,11 @@ class Operations:
             self._on_error(f"the operation {name}", unexpected)
         self.errors[name] = text
 
+    def count_unfinished(self) -> None:
+        """Count the operations that still wait, although their program is running."""
+        loops = (task.get_loop() for task in self._tasks if not task.done())
+        self.counts["", "unfinished"] += sum(loop in self._network.world.loops for loop in loops)
+
     def _note_moment(self) -> None:
         world = self._network.world
         self._moments.append((world.now, len(world.timeline or ()) + 1))

@@ -117,6 +117,7 @@ class _Run:
             self._watched(self._simulate)
             current.loop, self._result.seconds = None, self._world.now
             if not self._world.is_stopped:
+                self._operations.count_unfinished()
                 self._check_history()
             self._summarize()
         finally:

@@ -58,9 +58,8 @@ def event_text(event: Event, width: int | None = None) -> str:
     """Return what happened, on one line."""
     text = printable(event.text).replace("\n", r"\n")
     if width is not None and event.source is not None and text.count(r"\x") > 2:
-        text = " ".join(
-            word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word)
-        )
+        words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
+        text = f"{' '.join(words)} …"
     if width is not None and len(text) > width:
         text = f"{text[: width - 1]}…"
     if event.kind == "lost":

@@ -59,9 +59,13 @@ class Tolerance:
         return bool(files) and files[-1] in self._files
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
-        """Explain why a failed assertion counts, where that may come as a surprise."""
+        """Explain why an exception counts, where that may come as a surprise."""
         if not isinstance(error, self.assertions):
-            return ""
+            is_wrapper = error.__cause__ is not None and _is_network_error(error.__cause__)
+            hint = (
+                f"If a fault may cause it in an operation or a task, add {type(error).__name__} to tolerates."
+            )
+            return hint if is_wrapper else ""
         if isinstance(error, self._named):
             return "tolerates does not apply to assertions in the file of the test."
         if not is_caught or self.is_from_test(error):
@@ -105,6 +109,12 @@ def _leaves(error: BaseException) -> Iterator[BaseException]:
 
 
 def _is_network_error(error: BaseException) -> bool:
+    if type(error) is OSError and error.errno is None and error.__cause__ is not None:  # as from AnyIO
+        return all(_has_network_type(part) for part in _leaves(error.__cause__))
+    return _has_network_type(error)
+
+
+def _has_network_type(error: BaseException) -> bool:
     return isinstance(error, _NETWORK_ERRORS) or (
         isinstance(error, OSError) and error.errno in _NETWORK_NUMBERS
     )

@@ -109,6 +109,7 @@ HIDDEN = {  # what a host does, and the exception that it raises unless it catch
     "replaced by a network error": (kept(partial(assert_and_clean_up, disconnect)), "AssertionError"),
     "endless clean-up": (kept(partial(assert_and_clean_up, partial(asyncio.sleep, 1e6))), None),
     "logged afterwards": (kept(log_afterwards), None),
+    "written to a stream": (lambda _: catch_assertion(lambda _: sys.stderr.write("failed")), None),
     "printed to a file": (lambda _: catch_assertion(partial(print, file=StringIO())), None),
     "pytest.fail in gather": (lambda _: asyncio.gather(give_up(), return_exceptions=True), None),
     "gather": (lambda _: asyncio.gather(fail(), asyncio.sleep(0)), "KeyError"),

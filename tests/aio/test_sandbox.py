@@ -29,10 +29,11 @@ import uuid
 import warnings
 import weakref
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import suppress
+from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from functools import partial
+from io import StringIO
 from pathlib import Path
 from random import randint
 from time import monotonic
@@ -171,7 +172,8 @@ ESCAPES = {
         lambda _: asyncio.get_running_loop().run_in_executor(object.__new__(ProcessPoolExecutor), int),
         "starts a subprocess",
     ),
-    "job": (lambda _: asyncio.to_thread(time.sleep, 0.01), "calls time.sleep"),
+    "job": (lambda _: asyncio.to_thread(time.sleep, 0.01), "time.sleep(?=.*runs in one piece)"),
+    "opener": (lambda path: open(path, "w", opener=os.open), "which is not on its disk"),  # noqa: SIM115
     "database": (lambda path: sqlite3.connect(path), "which is not on its disk"),
     "simulation": (lambda _: sandbox().__enter__(), "starts another simulation"),
 }
@@ -338,3 +340,27 @@ def test_log_lines_go_to_the_timeline(caplog):
     ] == texts(passing(booting(boot, hosts=1)), "log")
     assert "DEBUG hidden" in texts(passing(booting(boot, log_level="debug")), "log")
     assert [] == caplog.records
+
+
+def test_a_logger_that_keeps_a_stream_writes_to_the_timeline(capsys):
+    stream = sys.stderr
+
+    async def boot(self, host):
+        stream.write("kept\n")
+        with pytest.raises(TypeError):
+            stream.write(b"")
+        with redirect_stdout(StringIO()) as own:
+            print("redirected")
+        assert "redirected\n" == own.getvalue()
+
+    assert ["kept"] == texts(passing(booting(boot, hosts=1)), "log")
+    stream.write("afterwards")
+    assert ("", "afterwards") == capsys.readouterr()
+
+
+def test_temporary_files_can_be_written():
+    async def write(host):
+        with tempfile.NamedTemporaryFile() as file:
+            return file.write(b"abc")
+
+    assert 3 == on_one_host(write)

@@ -59,6 +59,11 @@ def raising(error):
     return method
 
 
+def wrapping(error, cause):
+    error.__cause__ = cause
+    return error
+
+
 def fuzz(cls):
     cls().test_keeps_its_properties()
     return cls.fuzzed
@@ -90,6 +95,9 @@ def test_a_lost_write_is_not_linearizable():
         (TimeoutError(), None),
         (asyncio.CancelledError(), None),
         (ExceptionGroup("", [ConnectionError(), LookupError()]), None),
+        (wrapping(OSError("no address"), ExceptionGroup("", [ConnectionRefusedError()])), None),
+        (wrapping(OSError("no file"), FileNotFoundError()), "the operation write raises OSError"),
+        (wrapping(LookupError(), AssertionError()), "the operation write raises AssertionError"),
         (Rejected(), "the history is not linearizable"),
         (FileNotFoundError(2, "missing"), "the operation write raises FileNotFoundError"),
         (ExceptionGroup("", [ConnectionError(), ValueError()]), "the operation write raises ValueError"),
@@ -104,6 +112,21 @@ def test_the_exception_of_a_write_that_took_effect(error, title):
 
     failure = run(variant(write=write, specification=Register, tolerates=[LookupError]), WRITE, READ).failure
     assert title == (failure and failure.title)
+
+
+def test_a_wrapped_network_error_suggests_tolerates():
+    test = variant(read=operation(raising(wrapping(RuntimeError(), TimeoutError()))))
+    assert run(test, READ).failure.message.endswith("add RuntimeError to tolerates.")
+
+
+def test_operations_that_hang_are_counted_unless_their_host_has_crashed():
+    @operation
+    async def write(self, host, value):
+        await asyncio.Event().wait()
+
+    steps = WRITE, Fault(2, "crash", ("n1",), 0.5), READ, Call(4, "write", "n1", {"value": "8"})
+    assert 1 == passing(variant(write=write), *steps).counts["", "unfinished"]
+    assert "still waiting after recovery: " in fuzz(variant(write=write, never=["write"]))
 
 
 def test_a_base_class_does_not_tolerate_assertions():

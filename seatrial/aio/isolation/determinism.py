@@ -86,7 +86,12 @@ def _today(loop: HostLoop, _original: object, cls: type[date]) -> date:
 
 def _sleep(_loop: HostLoop, _original: object, seconds: float) -> None:
     if seconds:
-        refuse("calls time.sleep, which would stop every host", "use await asyncio.sleep(…)")
+        in_job = "a job of an executor runs in one piece, so set the delay to 0 for the test"
+        has_loop = asyncio._get_running_loop() is not None  # noqa: SLF001  # documented for event loops
+        refuse(
+            "calls time.sleep, which would stop every host",
+            "use await asyncio.sleep(…)" if has_loop else in_job,
+        )
 
 
 def patch_clocks(patches: Patches) -> None:

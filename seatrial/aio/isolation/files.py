@@ -57,7 +57,7 @@ def _mkdir(loop: HostLoop, original: Any, path: Any, *args: Any, **options: Any)
 
 
 def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
-    if set(mode) - set("rbt"):
+    if set(mode) - set("rbt") and options.get("opener") is None:  # an opener calls os.open
         _check_write(loop, file)
     return original(file, mode, *args, **options)
 

@@ -35,7 +35,7 @@ GUARDS = (
     ),
     Guard(
         "waits for another thread, which would stop every host",
-        "use asyncio's locks, events and queues",
+        f"use asyncio's locks, events and queues. A job of an executor cannot wait at all: {FAKE}",
         ("threading:Condition.wait",),
     ),
     Guard(
@@ -84,6 +84,11 @@ GUARDS = (
         ),
     ),
     Guard("uses ZeroMQ, whose threads and sockets are real", FAKE, ("zmq.sugar.context:Context.socket",)),
+    Guard(
+        "inspects a real process with psutil",
+        f"turn that feature off, or {FAKE}",
+        ("psutil:Process.__init__",),
+    ),
     Guard(
         "uses c-ares, which sends real DNS queries",
         "use asyncio's resolver; for aiohttp, pass TCPConnector(resolver=aiohttp.ThreadedResolver())",

@@ -10,7 +10,7 @@ from typing import Any
 from seatrial.aio.isolation.patches import Patches, dispatcher
 from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.kernel.sockets import ANY, Socket, os_error, resolve
+from seatrial.aio.kernel.sockets import ANY, Socket, resolve
 from seatrial.aio.kernel.tcp import TcpSocket
 from seatrial.aio.kernel.udp import UdpSocket
 
@@ -32,7 +32,8 @@ def _new_socket(  # noqa: PLR0917  # the socket's signature
 ) -> Socket:
     loop.require_alive()
     if family == socket.AF_INET6:
-        raise os_error(errno.EAFNOSUPPORT)  # as on a machine without IPv6, which programs expect
+        # As on a machine without IPv6, which programs expect.
+        raise OSError(errno.EAFNOSUPPORT, "Address family not supported: IPv6 is not simulated")
     kind = socket.SOCK_STREAM if type == -1 else int(type) & ~(_NONBLOCKING | _CLOSE_ON_EXEC)
     if cls is not socket.socket or family not in {-1, socket.AF_INET} or kind not in _CLASSES or fileno:
         refuse(

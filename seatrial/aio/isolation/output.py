@@ -11,8 +11,8 @@ from traceback import walk_stack
 from typing import Any
 
 from seatrial.aio.isolation.exceptions import notice
-from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.isolation.patches import Patches, dispatcher
+from seatrial.aio.kernel.current import current, program_frames
 from seatrial.aio.kernel.loop import HostLoop
 
 
@@ -61,16 +61,22 @@ def _log(  # the signature of Logger._log
 def _print(
     loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
 ) -> None:
+    """Write all values at once, so that they become one event."""
     notice(loop, sys.exception(), *values)
-    if file is not None and file is not sys.stdout and file is not sys.stderr:
-        original(*values, file=file, **options)
-        return
-    buffer = StringIO()
-    original(*values, file=buffer, **options)
-    if loop.is_alive:
-        loop.world.note("log", loop.machine.name, buffer.getvalue().rstrip("\n"))
-    if sys.stdout is sys.__stdout__:  # pytest -s
-        original(buffer.getvalue(), end="", file=file)
+    if file is None or file is sys.stdout or file is sys.stderr:
+        buffer = StringIO()
+        original(*values, file=buffer, **options)
+        values, options = (buffer.getvalue(),), {**options, "end": ""}
+    original(*values, file=file, **options)
+
+
+def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> int:
+    if not isinstance(text, str):
+        return original(text)  # a TypeError, by which libraries recognize a text stream
+    notice(loop, sys.exception())
+    if loop.is_alive and text.strip():
+        loop.world.note("log", loop.machine.name, text.rstrip("\n"))
+    return original(text) if sys.stdout is sys.__stdout__ else len(text)  # pytest -s, or a debugger
 
 
 def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any) -> None:
@@ -81,17 +87,26 @@ def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any)
 
 
 def capture_output(patches: Patches) -> None:
-    """Redirect logging and ``print``, and show each warning once."""
+    """Redirect logging and the standard streams, and show each warning once."""
     patches.method(logging.Logger, "_log", _log)
     patches.method(logging.Logger, "isEnabledFor", _is_enabled)
     patches.function(builtins, "print", _print)
+    for stream in {
+        id(item): item for item in (sys.stdout, sys.stderr, sys.__stdout__, sys.__stderr__)
+    }.values():
+        if stream is not None and hasattr(stream, "__dict__"):  # loggers such as loguru keep the object
+            patches.set(stream, "write", dispatcher(stream.write, _write))
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
     shown: set[object] = set()
 
-    def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
+    def show_once(loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
         if (key := (warning.category, warning.filename, warning.lineno)) not in shown:
             shown.add(key)
             warning.source = None  # it would keep the program alive
-            original(warning)
+            current.loop = None  # in a timeline, it would make the first run differ
+            try:
+                original(warning)
+            finally:
+                current.loop = loop
 
     patches.function(warnings, "_showwarnmsg", show_once)
