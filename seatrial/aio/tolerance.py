@@ -61,16 +61,20 @@ class Tolerance:
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
         """Explain why an exception counts, where that may come as a surprise."""
         if not isinstance(error, self.assertions):
-            is_wrapper = error.__cause__ is not None and _is_network_error(error.__cause__)
-            hint = (
-                f"If a fault may cause it in an operation or a task, add {type(error).__name__} to tolerates."
-            )
-            return hint if is_wrapper else ""
+            return self._remark_on_network(error)
         if isinstance(error, self._named):
             return "tolerates does not apply to assertions in the file of the test."
         if not is_caught or self.is_from_test(error):
             return ""
         return "This counts even if the program catches it. If it is no bug, add AssertionError to tolerates."
+
+    def _remark_on_network(self, error: BaseException) -> str:
+        is_wrapper = error.__cause__ is not None and _is_network_error(error.__cause__)
+        if IN_CHECK.get() and (is_wrapper or _is_network_error(error)):
+            return (
+                "A check tolerates no exception. Each connection from before a reboot fails once, so retry."
+            )
+        return f"If faults may cause it, add {type(error).__name__} to tolerates." if is_wrapper else ""
 
     def _failed_assertions(self, error: BaseException) -> Iterator[BaseException]:
         """Follow the chain of exceptions, because clean-up code that raises replaces a failed assertion."""

@@ -3,6 +3,7 @@
 import asyncio
 import select
 import socket
+from itertools import combinations
 
 import aiohttp
 import pytest
@@ -10,6 +11,7 @@ from aiohttp import web
 from simulated import booting, on_one_host, passing, texts
 
 from seatrial import FuzzAsyncio, client_operation
+from seatrial.aio.kernel.tcp import LAST_RETRY
 from seatrial.aio.plan import Call, Fault
 
 
@@ -123,6 +125,26 @@ def test_a_stream_is_disturbed_but_complete(fault):
     assert any(data != MESSAGE for _, data in reads) or reads[0][0] > fault.at + fault.seconds
     if fault.kind in {"cut", "pause"}:
         assert not [time for time, _ in reads if fault.at < time < fault.at + fault.seconds]
+
+
+@pytest.mark.parametrize("kinds", [*combinations(["split", "delay", "loss", "partition"], 2)], ids="+".join)
+def test_a_busy_stream_catches_up_soon_after_the_repair(kinds):
+    async def boot(self, host):
+        async def discard(reader, _writer):
+            while await reader.read(1000):
+                pass
+
+        host.app = await asyncio.start_server(discard, port=9)
+        await asyncio.sleep(0.5)
+        _, writer = await asyncio.open_connection(host.peers[0].name, 9)
+        while self.now < 3:
+            writer.write(b"message")
+            await asyncio.sleep(0.02)
+        writer.close()
+
+    faults = [Fault(1, kind, ("n1",), 2, 0.6) for kind in kinds]
+    result = passing(booting(boot, hosts=2, recovery_seconds=1000), *faults)
+    assert 2.9 < max(event.time for event in result.events if event.kind == "message") < 3 + LAST_RETRY + 0.01
 
 
 def test_a_reset_breaks_both_ends():

@@ -117,6 +117,8 @@ def test_the_exception_of_a_write_that_took_effect(error, title):
 def test_a_wrapped_network_error_suggests_tolerates():
     test = variant(read=operation(raising(wrapping(RuntimeError(), TimeoutError()))))
     assert run(test, READ).failure.message.endswith("add RuntimeError to tolerates.")
+    test = variant(answers=after_recovery(raising(ConnectionResetError())))
+    assert "A check tolerates no exception" in run(test).failure.message
 
 
 def test_operations_that_hang_are_counted_unless_their_host_has_crashed():

@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
+from seatrial.aio.kernel.network import MAX_LATENCY, MIN_LATENCY, Link
 from seatrial.aio.kernel.sockets import ANY, BUFFER, LOCALHOST, Address, Socket, os_error
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.loop import HostLoop
-    from seatrial.aio.kernel.network import Link
 
 FIRST_RETRY, LAST_RETRY = 0.2, 1.0
 """The seconds until a lost packet is sent again. The wait doubles from the first to the last."""
@@ -164,8 +164,9 @@ class TcpSocket(Socket):
         if not outbox:
             arrival = world.now + link.latency()
             world.at(arrival, self._transmit, FIRST_RETRY)
-        elif link.split:
-            arrival = outbox[-1][0] + link.latency()
+        elif link.split:  # after the previous piece, but the gaps must not add up to a backlog
+            latest = world.now + MAX_LATENCY + link.delay
+            arrival = max(world.now + link.latency(), min(outbox[-1][0], latest) + MIN_LATENCY)
         else:
             arrival = outbox[-1][0] if outbox[-1][1] == world.now else world.now + link.latency()
         outbox.append((arrival, world.now, segment))
@@ -186,7 +187,7 @@ class TcpSocket(Socket):
 
     # Receiving
 
-    def receive(self, segment: Segment, link: "Link", sent: float) -> None:
+    def receive(self, segment: Segment, link: Link, sent: float) -> None:
         """Take a segment from the network."""
         if self.is_closed or self._is_reset:
             if segment is not END and segment is not RESET and not self._outbox_has_reset():
