@@ -149,6 +149,7 @@ def test_an_exception_in_the_background_fails(name):
     async def boot(self, host):
         action(host)
         gc.collect()
+        gc.freeze()
 
     title = run(booting(boot, hosts=1, log_level="CRITICAL")).failure.title
     assert title.endswith(f" raises {expected}" if expected else CAUGHT)

@@ -1,6 +1,7 @@
 """What each fault does to TCP and UDP, and libraries that create their own sockets."""
 
 import asyncio
+import gc
 import select
 import socket
 from itertools import combinations
@@ -296,6 +297,7 @@ class Web(FuzzAsyncio):
 
 
 def test_aiohttp_client_and_server():
+    gc.unfreeze()  # aiohttp masks WebSocket frames with a global generator
     calls = [Call(at, "request", "n1", {}) for at in (1, 2.5, 4)]
     steps = *calls, Fault(2, "crash", ("n1",), 1), Fault(3.5, "split", ("n1",), 1, 0.6)
     result = passing(Web, *steps)

@@ -79,6 +79,8 @@ if hasattr(time, "clock_gettime"):
 
 
 def test_every_clock_is_virtual():
+    gc.unfreeze()
+
     async def read(host):
         before = {name: clock() for name, clock in OTHER_CLOCKS.items()}
         await asyncio.sleep(500)
@@ -113,6 +115,7 @@ async def draw_everything(host):
 
 
 def test_randomness_depends_only_on_the_seed():
+    gc.unfreeze()
     first, again, other = (on_one_host(draw_everything, seed=seed) for seed in (1, 1, 2))
     assert first == again
     assert [] == [value for value, changed in zip(first, other, strict=True) if value == changed]

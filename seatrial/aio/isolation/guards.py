@@ -165,7 +165,8 @@ def install_guards(patches: Patches) -> None:
     patches.callback(sys.meta_path.remove, hook)
     patches.function(asyncio, "set_event_loop", lambda *_: None)
     patches.function(gc, "collect", _collect)
-    patches.function(gc, "enable", lambda *_: None)
+    for name in ("enable", "freeze"):
+        patches.function(gc, name, lambda *_: None)
     for name in ("_exit", "abort"):
         patches.function(os, name, _exit)
     patches.function(import_module("_signal"), "signal", _ignore_handler)

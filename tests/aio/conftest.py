@@ -1,0 +1,13 @@
+"""Make the sandbox cheap to install, since these tests install it hundreds of times."""
+
+import gc
+
+import pytest
+
+
+@pytest.fixture(autouse=True)
+def _frozen_heap():
+    """Hide the suite's objects from the search for clocks and generators. A test that needs it unfreezes."""
+    gc.freeze()
+    yield
+    gc.unfreeze()
