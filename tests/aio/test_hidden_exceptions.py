@@ -4,12 +4,11 @@ import asyncio
 import gc
 import logging
 import os
-import runpy
 import sys
 import traceback
 from functools import partial
+from importlib.util import module_from_spec, spec_from_file_location
 from io import StringIO
-from types import SimpleNamespace
 
 import pytest
 from hypothesis import assume
@@ -41,7 +40,9 @@ async def validate():
 def program(tmp_path):
     """Code outside the test's file, whose assertions pytest does not rewrite."""
     (tmp_path / "program.py").write_text(PROGRAM)
-    return SimpleNamespace(**runpy.run_path(str(tmp_path / "program.py")))
+    spec = spec_from_file_location("program", tmp_path / "program.py")
+    spec.loader.exec_module(module := module_from_spec(spec))
+    return module
 
 
 async def idle(self, host):
