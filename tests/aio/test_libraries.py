@@ -1,4 +1,4 @@
-"""Unmodified packages from PyPI. Both bugs were found by simulation, and are not yet reported upstream."""
+"""Unmodified packages from PyPI. The bugs were found by simulation, and are not yet reported upstream."""
 
 import re
 import subprocess
@@ -34,12 +34,13 @@ def fuzz(directory, test):
             "fuzz_swim.py::TestSwim",
             r"no_member_suspects_itself fails after recovery\.\s+n\d is SUSPECT in its own view",
         ),
+        ("fuzz_swim.py::TestRestarts", r"(?s)An assertion fails\..*assert clock <= self\._next_clock"),
         (
             "fuzz_aiocluster.py::TestLargeValues",
             r"every_host_has_every_key fails after recovery\.\s+n\d has .* sees",
         ),
     ],
-    ids=["swim-protocol", "aiocluster"],
+    ids=["swim-protocol", "swim-protocol after a restart", "aiocluster"],
 )
 def test_a_real_bug_is_found_and_replays(test, finding, tmp_path):
     output = fuzz(tmp_path, test)

@@ -13,6 +13,7 @@ from seatrial import FuzzAsyncio, after_recovery, operation
 
 class TestSwim(FuzzAsyncio):
     seconds, recovery_seconds, max_fault_seconds, operations_per_second = 20, 60, 16, 1
+    faults = ["pause", "partition", "cut", "loss", "delay"]
 
     async def boot(self, host):
         config = UdpConfig(
@@ -36,6 +37,11 @@ class TestSwim(FuzzAsyncio):
         assert host.app.local.status == Status.ONLINE, (
             f"{host} is {host.app.local.status.name} in its own view"
         )
+
+
+class TestRestarts(TestSwim):
+    faults = ["crash", "delay"]
+    no_member_suspects_itself = None  # that is another bug
 
 
 class TestConvergence(TestSwim):
