@@ -8,6 +8,7 @@ from traceback import TracebackException
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches, with_subclasses
+from seatrial.aio.kernel.current import current
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 
@@ -19,10 +20,13 @@ def notice(loop: HostLoop, *values: object) -> None:
             loop.world.on_caught(loop, value)
 
 
-def _exception(loop: HostLoop, original: Callable[[object], Any], future: object) -> Any:
-    if (error := original(future)) is not None:
-        loop.world.on_caught(loop, error)
-    return error
+def _watched(original: Callable[[Any], Any]) -> Callable[[Any], Any]:
+    def exception(future: object) -> Any:  # too frequent for `dispatcher`
+        if (error := original(future)) is not None and current.loop is not None:
+            notice(current.loop, error)
+        return error
+
+    return exception
 
 
 def _cancel(_loop: HostLoop, original: Callable[..., bool], future: Any, *args: Any, **options: Any) -> bool:
@@ -38,7 +42,7 @@ def _format(loop: HostLoop, original: Callable[..., None], *args: Any, **options
 def watch_exceptions(patches: Patches) -> None:
     """Notice those that are taken from a future, as by ``gather``, or whose traceback is formatted."""
     for cls in (asyncio.Task, asyncio.Future):
-        patches.method(cls, "exception", _exception)
+        patches.set(cls, "exception", _watched(cls.exception))
         patches.method(cls, "cancel", _cancel)
     patches.method(TracebackException, "__init__", _format)
 

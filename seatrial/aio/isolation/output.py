@@ -27,8 +27,9 @@ def describe_exception(error: BaseException) -> str:
 
 def _is_enabled(loop: HostLoop, _original: object, _logger: object, level: int) -> bool:
     """Also notice the exception that is being handled, which the program may log at any level."""
-    notice(loop, sys.exception())
-    return level >= min(loop.world.log_level, logging.ERROR)
+    if (error := sys.exception()) is not None:
+        notice(loop, error)
+    return level >= loop.world.log_level or level >= logging.ERROR
 
 
 def _log(  # the signature of Logger._log

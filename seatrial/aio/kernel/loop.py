@@ -282,8 +282,11 @@ class HostLoop(BaseSelectorEventLoop):
     def _do_nothing(self, *_: object) -> None:
         pass
 
+    def _process_events(self, _events: object) -> None:
+        pass
+
     # There is no other thread to wake the loop, no signal is ever sent, and an abandoned loop is not closed.
-    _process_events = _make_self_pipe = _write_to_self = __del__ = _do_nothing
+    _make_self_pipe = _write_to_self = __del__ = _do_nothing
     add_signal_handler = remove_signal_handler = _do_nothing  # type: ignore[assignment]
 
     # The base class makes sendfile fall back to ordinary writes.
