@@ -30,6 +30,7 @@ from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Fault, Plan, draw_plan
 from seatrial.aio.run import run_plan
+from seatrial.examples.replicated_store.test_store import TestStore
 
 sys.path.append(str(Path(__file__).parents[1] / "tests" / "aio" / "libraries"))
 
@@ -38,6 +39,7 @@ PROGRAMS = {
     "aiocluster": ("fuzz_aiocluster:TestSmallValues", "test_aiocluster:Aiocluster"),
     "aiocluster, 25 kB values": ("fuzz_aiocluster:TestLargeValues", "test_aiocluster:LargeValues"),
     "the template": ("seatrial.examples.replicated_store.test_store:TestStore", None),
+    "the template without history_key": (f"{__name__}:WithoutKey", None),
 }
 
 PLANS, ROUNDS = 15, 7
@@ -46,6 +48,10 @@ STACK = ExitStack()
 
 Timing = tuple[float, float]
 """The simulated and the CPU seconds of a run."""
+
+
+class WithoutKey(TestStore):
+    history_key = None
 
 
 def load(reference: str) -> type:
@@ -131,6 +137,7 @@ def race(name: str) -> tuple[float, float]:
 
 
 def restore() -> None:
+    """Undo the patches. A worker process exits without doing so."""
     STACK.close()
 
 

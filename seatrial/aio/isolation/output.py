@@ -92,9 +92,8 @@ def capture_output(patches: Patches) -> None:
     patches.method(logging.Logger, "_log", _log)
     patches.method(logging.Logger, "isEnabledFor", _is_enabled)
     patches.function(builtins, "print", _print)
-    for stream in {
-        id(item): item for item in (sys.stdout, sys.stderr, sys.__stdout__, sys.__stderr__)
-    }.values():
+    streams = sys.stdout, sys.stderr, sys.__stdout__, sys.__stderr__
+    for stream in {id(item): item for item in streams}.values():
         if stream is not None and hasattr(stream, "__dict__"):  # loggers such as loguru keep the object
             patches.set(stream, "write", dispatcher(stream.write, _write))
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
