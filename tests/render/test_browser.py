@@ -99,8 +99,18 @@ class Tab:
             self.errors.append(f"external request: {request.url}")
 
     def open(self, name: str, fragment: str = "") -> Any:
-        self.page.goto(f"{(self.directory / f'{name}.html').as_uri()}{fragment}")
+        return self.load(f"{(self.directory / f'{name}.html').as_uri()}{fragment}")
+
+    def load(self, url: str) -> Any:
+        """Load a page and wait until it accepts input, which a play page does only after the load event."""
+        self.page.goto(url)
+        self.page.wait_for_selector("#said:empty", state="detached")
         return self.page
+
+    @property
+    def fragment(self) -> str:
+        """The URL's fragment. Playwright's `page.url` is a copy, which can lag behind the page."""
+        return str(self.page.evaluate("location.hash"))
 
     @property
     def step(self) -> int:
@@ -179,7 +189,7 @@ def test_url_fragment_tracks_current_step(tab: Tab) -> None:
     page = tab.open(PLAIN, "#step-4")
     assert 4 == tab.step
     page.keyboard.press("ArrowRight")
-    assert "#step-5" == page.evaluate("location.hash")
+    assert "#step-5" == tab.fragment
     page.evaluate("location.hash = '#step-2'")
     page.wait_for_function("document.querySelector('#where').textContent.startsWith('2 ')")
     assert 2 == tab.step
@@ -440,9 +450,9 @@ def test_autoplay(tab: Tab) -> None:
     page.get_by_role("button", name="Lecture").click()
     page.get_by_role("button", name="Play").click()
     page.clock.run_for(4100)
-    assert "#step-5" == page.evaluate("location.hash")
+    assert "#step-5" == tab.fragment
     page.clock.run_for(12000)
-    assert "#step-6" == page.evaluate("location.hash")
+    assert "#step-6" == tab.fragment
     assert "false" == page.locator("#play").get_attribute("aria-pressed")
 
 
@@ -593,7 +603,7 @@ def test_all_steps_are_listed_without_javascript(browser: Any, directory: Path) 
     assert not page.locator("#slider").is_visible()
     assert not page.locator("#theme").is_visible()
     page.locator(".stage .row a").nth(5).click()
-    assert "#step-5" == page.evaluate("location.hash")
+    assert "#step-5" == tab.fragment
 
 
 def test_print_layout(tab: Tab) -> None:
@@ -767,10 +777,11 @@ def test_playground_reaches_violation_by_mouse(tab: Tab) -> None:
     assert "The mutated rule takes effect here" in page.inner_text("#said")
     page.click("text=n1 → vote granted, term 1")
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
-    link = page.evaluate("location.hash")[1:]
+    link = tab.fragment
     page.click("#again")
     assert page.inner_text("#said h2") != "n1 and n3 were both elected in term 1"
-    assert tab.open("play", f"#{link}").inner_text("#said h2") == "n1 and n3 were both elected in term 1"
+    tab.open("play", link).wait_for_selector("#said.broken")  # only the fragment changes, so nothing loads
+    assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
     page.click("[data-model='1']")
     assert violated_properties(page) == []
     assert "cannot continue with this step" in page.text_content("#notice")
@@ -803,11 +814,10 @@ def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
     tab = Tab(browser, directory)
     with PageServer(live.html, live.respond) as server:
         Thread(target=server.serve_forever, daemon=True).start()
-        page = tab.page
-        page.goto(server.address)
-        for _ in range(5):
+        page = tab.load(server.address)
+        for term in range(1, 6):
             page.click("[data-place='0'] >> text=time out")
-        page.locator("[data-place='0']", has_text="term 5").wait_for()
+            page.locator("[data-place='0']", has_text=f"term {term}").wait_for()
         assert 0 == page.locator("[aria-disabled]").count()
         page.click("#again")
         page.click("#show")
@@ -830,11 +840,11 @@ def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
     page.tap("#ask")
     page.tap("[data-message] button >> nth=0")
     assert page.inner_text("#said h2").endswith("會怎麼做？")
-    before = page.evaluate("location.hash")
+    before = tab.fragment
     page.tap("#answer")
-    assert before != page.evaluate("location.hash")
+    assert before != tab.fragment
     page.tap("[data-model='1']")
-    assert page.evaluate("location.hash").startswith("#1/")
+    assert tab.fragment.startswith("#1/")
     assert tab.errors == []
     tab.context.close()
 
@@ -847,7 +857,7 @@ def test_ask_first_in_lecture_mode(tab: Tab) -> None:
     page.get_by_role("button", name="Ask first").click()
     page.locator("#stage [data-action]").first.click()
     page.get_by_role("button", name="Show it").click()
-    assert not page.url.endswith("#0/")
+    assert "#0/0" == tab.fragment
 
 
 def test_playground_lecture_mode(tab: Tab) -> None:
@@ -859,7 +869,7 @@ def test_playground_lecture_mode(tab: Tab) -> None:
         hidden = page.locator("#stage").evaluate("(stage) => stage.scrollHeight - stage.clientHeight")
         assert hidden <= 1
         page.keyboard.press("PageUp")
-    assert page.url.endswith("#0/0.0.1")
+    assert "#0/0.0.1" == tab.fragment
     page.keyboard.press("Escape")
     page.wait_for_selector(":root:not(.lecture)")
 
