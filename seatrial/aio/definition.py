@@ -2,6 +2,7 @@
 
 import logging
 import re
+import sys
 from ast import literal_eval
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -94,7 +95,7 @@ class Definition:
         values: The listed values of parameters.
         strategies: The strategies of other parameters.
         codes: The code objects of the operations and checks.
-        files: The files that define them and `boot`.
+        files: The files that define them, `boot`, and the test's classes.
         linked: The machines whose links can be cut.
 
     Raises:
@@ -111,7 +112,9 @@ class Definition:
         self.codes: set[object] = set()
         self._read_methods(settings)
         codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
+        modules = [sys.modules.get(cls.__module__) for cls in type(test).__mro__]
         self.files = {code.co_filename for code in codes if isinstance(code, CodeType)}
+        self.files |= {getattr(module, "__file__", "") for module in modules}
         self.hosts = self._read_hosts(test.hosts)
         has_client = any(operation.is_remote for operation in self.operations.values())
         self.linked = (*self.hosts, CLIENT) if has_client else self.hosts

@@ -123,9 +123,7 @@ class Operations:
 
     def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:
         world, text = self._network.world, brief(describe_exception(error))
-        if isinstance(error, Rejected) and (assertion := self._tolerance.caught_assertion(error)) is not None:
-            self._on_error(f"the operation {name}", assertion)
-        elif isinstance(error, Rejected):
+        if isinstance(error, Rejected):
             self.counts[name, "rejected"] += 1
             if self._history is not None:
                 self._history.fails(client)

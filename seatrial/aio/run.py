@@ -5,7 +5,7 @@ import sys
 from ast import literal_eval, parse
 from collections import Counter, deque
 from collections.abc import Callable
-from contextvars import Context, copy_context
+from contextvars import copy_context
 from copy import copy, deepcopy
 from functools import lru_cache, partial
 from inspect import isawaitable
@@ -18,11 +18,12 @@ from typing import Any
 from attrs import Factory, define, evolve
 
 from seatrial.aio.api import Host
+from seatrial.aio.assertions import Assertions
 from seatrial.aio.definition import Check, Definition
 from seatrial.aio.explanation import explain_assertion
 from seatrial.aio.failure import Failure, failure_at, failure_from, is_bare_assertion
 from seatrial.aio.faults import FaultInjector
-from seatrial.aio.isolation.exceptions import suspended_exceptions, unretrieved_exceptions
+from seatrial.aio.isolation.exceptions import unretrieved_exceptions
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
@@ -105,9 +106,15 @@ class _Run:
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
         self._observer = network.machines[CLIENT].start()
-        world.on_error, world.on_caught, world.on_exit = self._on_error, self._on_caught, self._on_exit
+        self._assertions = Assertions(world, self._tolerance, self._on_assertion)
+        world.on_error, world.on_exit, world.on_assertion = (
+            self._on_error,
+            self._on_exit,
+            self._assertions.add,
+        )
+        self._context = copy_context()  # of before_run and the invariants
         if definition.invariants:
-            world.after_iteration = partial(_check_context().run, self._check_invariants)
+            world.after_iteration = partial(self._context.run, self._check_invariants)
         self._evaluated: set[str] = set()
         self._boot_errors: dict[str, str] = {}
         self._thread, self._progress = get_ident(), (-1, process_time())
@@ -130,7 +137,8 @@ class _Run:
 
     def _simulate(self) -> None:
         world, random = self._world, self._world.random("boot")
-        self._observer.call_as_host(self._test.before_run)
+        self._context.run(self._observer.call_as_host, self._test.before_run)
+        self._context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
         for name in self._hosts:
             self._boot(self._network.machines[name], delay=BOOT_SPREAD * random.random())
         for step in self._plan.steps:
@@ -248,9 +256,8 @@ class _Run:
             title = f"a task or callback raises {type(unexpected).__name__}"
             self._fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
 
-    def _on_caught(self, loop: HostLoop, error: BaseException) -> None:
-        if not self._world.is_stopped and (assertion := self._tolerance.caught_assertion(error)) is not None:
-            self._fail_from(loop.machine.name, CAUGHT, assertion, is_late=True)
+    def _on_assertion(self, host: str, error: BaseException) -> None:
+        self._fail_from(host, CAUGHT, error, is_late=True)
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         machine = loop.machine
@@ -270,14 +277,9 @@ class _Run:
         if self._world.is_stopped:
             return
         current.loop = None
+        self._assertions.judge_all()
         for loop, error in unretrieved_exceptions(self._world):
-            if loop.is_alive:
-                self._on_error(loop, {"exception": error, "future": None})
-            else:  # without its crash, the program might have gone on to handle an ordinary exception
-                self._on_caught(loop, error)
-        for loop in self._network.loops():
-            for error in suspended_exceptions(loop):
-                self._on_caught(loop, error)
+            self._on_error(loop, {"exception": error, "future": None})
 
     def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
@@ -337,12 +339,6 @@ class _Run:
             result.events.append(
                 event._replace(text=text if event.kind == "message" else _VARIABLE.sub("…", text))
             )
-
-
-def _check_context() -> Context:
-    context = copy_context()
-    context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
-    return context
 
 
 def _fresh_copy(test: Any) -> Any:

@@ -7,10 +7,13 @@ from asyncio import CancelledError, IncompleteReadError
 from collections.abc import Iterator
 from contextvars import ContextVar
 from traceback import walk_tb
+from types import FrameType
 
 from hypothesis.errors import UnsatisfiedAssumption
 
 from seatrial.aio.definition import Definition
+from seatrial.aio.isolation.exceptions import assertion_classes
+from seatrial.aio.kernel.current import program_frames
 
 IN_CHECK = ContextVar("in a check", default=False)
 """Whether the running code is part of an invariant or of a check after recovery."""
@@ -20,52 +23,68 @@ _NETWORK_ERRORS = (ConnectionError, TimeoutError, IncompleteReadError, socket.ga
 _NETWORK_NUMBERS = {errno.ECONNREFUSED, errno.ECONNRESET, errno.EPIPE, errno.ETIMEDOUT, errno.ENOTCONN}
 """Libraries wrap network errors in their own subclasses of `OSError`."""
 
+_RETRYING = frozenset({"tenacity", "backoff"})
+"""Packages that catch a check's assertions on its behalf."""
+
 
 class Tolerance:
-    """Judges the exceptions of one run.
-
-    Attributes:
-        assertions: The classes of failed assertions.
-    """
+    """Judges the exceptions of one run."""
 
     def __init__(self, definition: Definition) -> None:
         self._tolerated, self._files = definition.tolerates, definition.files
         self._named = tuple(cls for cls in self._tolerated if cls not in {Exception, BaseException})
-        self._outer = sys.exception()  # the run's caller is handling it
-        pytest = sys.modules.get("pytest")
-        self.assertions = (AssertionError, *([pytest.fail.Exception] if pytest else []))
+        self._assertions = assertion_classes()
 
     def unexpected(self, error: BaseException, *, may_be_cancelled: bool = True) -> BaseException | None:
-        """Return the exception, or its part or cause, unless faults explain it or the test tolerates it."""
-        for part in _leaves(error):
-            is_excused = (
-                _is_network_error(part)
-                or isinstance(part, self._tolerated if isinstance(part, Exception) else self._named)
-                or (may_be_cancelled and isinstance(part, CancelledError))
+        """Return the exception, or a part of its group, unless faults explain it or the test tolerates it."""
+        return next(
+            (
+                part
+                for part in _leaves(error)
+                if not self._is_excused(part, may_be_cancelled=may_be_cancelled)
+            ),
+            None,
+        )
+
+    def _is_excused(self, error: BaseException, *, may_be_cancelled: bool = False) -> bool:
+        if isinstance(error, self._assertions):
+            return isinstance(error, self._named) and not self._is_from_test(error)
+        return (
+            _is_network_error(error)
+            or isinstance(error, self._tolerated if isinstance(error, Exception) else self._named)
+            or (may_be_cancelled and isinstance(error, CancelledError))
+        )
+
+    def may_be_caught(self, assertion: BaseException, *, is_in_check: bool) -> bool:
+        """Return whether an assertion is tolerated, rejects input, or is a check's own, which it retries."""
+        if _is_validation(assertion):
+            return True
+        if is_in_check and self._is_from_test(assertion):
+            return any(
+                frame.f_code.co_filename in self._files or _package(frame) in _RETRYING
+                for frame, _ in program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
             )
-            if not is_excused and not isinstance(part, self.assertions):
-                return part
-        return next(self._failed_assertions(error), None)
+        return self._is_excused(assertion)
 
-    def caught_assertion(self, error: BaseException) -> BaseException | None:
-        """Return the assertion behind a caught exception. A check may catch its own, as when it retries."""
-        found = self._failed_assertions(error)
-        return next((item for item in found if not (IN_CHECK.get() and self.is_from_test(item))), None)
-
-    def is_from_test(self, error: BaseException) -> bool:
-        """Return whether an exception was raised in the file of the test, by itself or through pytest."""
-        codes = [frame.f_code for frame, _ in walk_tb(error.__traceback__)]
-        files = [code.co_filename for code in codes if "__tracebackhide__" not in code.co_varnames]
+    def _is_from_test(self, error: BaseException) -> bool:
+        """Return whether the file of the test raised an exception, by itself or through pytest or a mock."""
+        files = [
+            frame.f_code.co_filename
+            for frame, _ in walk_tb(error.__traceback__)
+            if "__tracebackhide__" not in frame.f_code.co_varnames and _package(frame) != "unittest"
+        ]
         return bool(files) and files[-1] in self._files
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
         """Explain why an exception counts, where that may come as a surprise."""
-        if not isinstance(error, self.assertions):
+        if not isinstance(error, self._assertions):
             return self._remark_on_network(error)
         if isinstance(error, self._named):
             return "tolerates does not apply to assertions in the file of the test."
-        if not is_caught or self.is_from_test(error):
+        if not is_caught:
             return ""
+        if self._is_from_test(error):
+            return "This counts even if it is caught, unless a check catches its own in the file of the test."
         return "This counts even if the program catches it. If it is no bug, add AssertionError to tolerates."
 
     def _remark_on_network(self, error: BaseException) -> str:
@@ -75,21 +94,6 @@ class Tolerance:
                 "A check tolerates no exception. Each connection from before a reboot fails once, so retry."
             )
         return f"If faults may cause it, add {type(error).__name__} to tolerates." if is_wrapper else ""
-
-    def _failed_assertions(self, error: BaseException) -> Iterator[BaseException]:
-        """Follow the chain of exceptions, because clean-up code that raises replaces a failed assertion."""
-        pending, seen = [error], {id(self._outer)}
-        for item in pending:
-            if id(item) in seen:
-                continue
-            seen.add(id(item))
-            if isinstance(item, self.assertions) and (
-                not isinstance(item, self._named) or self.is_from_test(item)
-            ):
-                yield item
-            cause = item.__cause__ if item.__suppress_context__ else item.__context__
-            parts = item.exceptions if isinstance(item, BaseExceptionGroup) else ()
-            pending += [*parts, *([] if cause is None else [cause])]  # a breadth-first search
 
 
 def remedy_for_skip(error: BaseException) -> str | None:
@@ -102,6 +106,16 @@ def remedy_for_skip(error: BaseException) -> str | None:
     ):
         return "skip the test with a mark or in a fixture"
     return None
+
+
+def _package(frame: FrameType) -> str:
+    return str(frame.f_globals.get("__name__")).partition(".")[0]
+
+
+def _is_validation(assertion: BaseException) -> bool:
+    """Return whether pydantic has caught it from a validator. Its native code has no frame of its own."""
+    frame, _ = next(walk_tb(assertion.__traceback__))
+    return any(item is not None and _package(item) == "pydantic" for item in (frame, frame.f_back))
 
 
 def _leaves(error: BaseException) -> Iterator[BaseException]:

@@ -24,7 +24,6 @@ import sys
 import tempfile
 import threading
 import time
-import traceback
 import uuid
 import warnings
 import weakref
@@ -245,7 +244,7 @@ def snapshot():
         asyncio,
     ]
     owners += [threading.Thread, logging.Logger, subprocess.Popen, asyncio.BaseEventLoop, uuid, warnings]
-    owners += [asyncio.Future, asyncio.Task, traceback.TracebackException]
+    owners += [asyncio.Future, asyncio.Task, AssertionError, pytest.fail.Exception]
     members = [
         (name, value, getattr(value, "__code__", None), id(getattr(value, "__self__", None)))
         for owner in owners

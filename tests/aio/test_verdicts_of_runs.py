@@ -97,8 +97,6 @@ def test_a_lost_write_is_not_linearizable():
         (ExceptionGroup("", [ConnectionError(), LookupError()]), None),
         (wrapping(OSError("no address"), ExceptionGroup("", [ConnectionRefusedError()])), None),
         (wrapping(OSError("no file"), FileNotFoundError()), "the operation write raises OSError"),
-        (wrapping(LookupError(), AssertionError()), "the operation write raises AssertionError"),
-        (wrapping(Rejected("any error"), AssertionError()), "the operation write raises AssertionError"),
         (Rejected(), "the history is not linearizable"),
         (FileNotFoundError(2, "missing"), "the operation write raises FileNotFoundError"),
         (ExceptionGroup("", [ConnectionError(), ValueError()]), "the operation write raises ValueError"),

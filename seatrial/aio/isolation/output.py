@@ -10,7 +10,6 @@ from io import StringIO
 from traceback import walk_stack
 from typing import Any
 
-from seatrial.aio.isolation.exceptions import notice
 from seatrial.aio.isolation.patches import Patches, dispatcher
 from seatrial.aio.kernel.current import current, program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -26,9 +25,6 @@ def describe_exception(error: BaseException) -> str:
 
 
 def _is_enabled(loop: HostLoop, _original: object, _logger: object, level: int) -> bool:
-    """Also notice the exception that is being handled, which the program may log at any level."""
-    if (error := sys.exception()) is not None:
-        notice(loop, error)
     return level >= loop.world.log_level or level >= logging.ERROR
 
 
@@ -42,9 +38,6 @@ def _log(  # the signature of Logger._log
     exc_info: Any = None,
     **__: Any,
 ) -> None:
-    error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
-    error = exc_info[1] if isinstance(exc_info, tuple) else error
-    notice(loop, error, msg, *args)
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     state = loop.process.last_reading  # formatting may read a clock, and a run that is not recorded skips it
@@ -55,15 +48,16 @@ def _log(  # the signature of Logger._log
     except Exception:  # noqa: BLE001  # logging does not raise either
         text = f"{msg} (with arguments that do not fit)"
     loop.process.last_reading = state
+    error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
+    error = exc_info[1] if isinstance(exc_info, tuple) else error
     cause = "" if error is None else f" ({describe_exception(error)})"
     loop.world.note("log", loop.machine.name, f"{logging.getLevelName(level)} {text}{cause}")
 
 
 def _print(
-    loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
+    _loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
 ) -> None:
     """Write all values at once, so that they become one event."""
-    notice(loop, sys.exception(), *values)
     if file is None or file is sys.stdout or file is sys.stderr:
         buffer = StringIO()
         original(*values, file=buffer, **options)
@@ -74,7 +68,6 @@ def _print(
 def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> int:
     if not isinstance(text, str):
         return original(text)  # a TypeError, by which libraries recognize a text stream
-    notice(loop, sys.exception())
     if loop.is_alive and text.strip():
         loop.world.note("log", loop.machine.name, text.rstrip("\n"))
     return original(text) if sys.stdout is sys.__stdout__ else len(text)  # pytest -s, or a debugger

@@ -40,6 +40,14 @@ class _Definition(ctypes.Structure):
 _Fields = ctypes.c_void_p * 5
 """CPython's ``PyCFunctionObject`` after the header: definition, self, module, weak references, vectorcall."""
 
+_Slots = ctypes.c_void_p * 49
+"""CPython's ``PyTypeObject`` after the header."""
+
+_BASE, _INIT, _VECTORCALL = 30, 35, 48
+"""The indices of ``tp_base``, ``tp_init`` and ``tp_vectorcall`` in it."""
+
+_UNSUPPORTED = "this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15"
+
 
 def _api(name: str, result: Any, *arguments: Any) -> Any:
     return ctypes.PYFUNCTYPE(result, *arguments)((name, ctypes.pythonapi))
@@ -89,6 +97,20 @@ class Patches(ExitStack):
         if original := getattr(cls, name, None):
             self.set(cls, name, wraps(original)(dispatcher(original, replacement)))
 
+    def initializer(self, cls: type[Any], replacement: Replacement) -> None:
+        """Replace ``__init__`` of a class and its subclasses. Built-in ones have slots that bypass it."""
+        classes: list[type[Any]] = with_subclasses(cls)
+        overriding = [item for item in classes if item.__init__ is not cls.__init__]
+        for item in classes:
+            self._set_slot(item, _INIT, _slots(Patches)[_INIT])  # a Python class's slot looks up __init__
+            self._set_slot(item, _VECTORCALL, None)
+        for item in (*overriding, cls):
+            self.method(item, "__init__", replacement)
+
+    def _set_slot(self, cls: type, index: int, address: int | None) -> None:
+        self.callback(_write_slot, cls, index, _slots(cls)[index])
+        _write_slot(cls, index, address)
+
     def function(self, module: Any, name: str, replacement: Replacement) -> None:
         """Replace a function under all its names, if this platform has it."""
         function = getattr(module, name, None)
@@ -104,7 +126,7 @@ class Patches(ExitStack):
         fields: Any = _Fields.from_address(id(function) + object.__basicsize__)
         definition, owner, module, _, vectorcall = fields[:]
         if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
-            raise WrongUsage("this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15")
+            raise WrongUsage(_UNSUPPORTED)
         target = dispatcher(_new_builtin(definition, owner, module, None), replacement)
         if isinstance(function.__self__, ModuleType):  # pickle refers to it by name only if that stays so
             target = type("Redirection", (ModuleType,), {"__call__": staticmethod(target)})(
@@ -142,6 +164,17 @@ class Patches(ExitStack):
         self.callback(setattr, function, "__code__", function.__code__)
         keywords = {**(function.__kwdefaults__ or {}), "_seatrial_target": dispatcher(original, replacement)}
         function.__kwdefaults__, function.__code__ = keywords, _trampoline.__code__
+
+
+def _slots(cls: type) -> Any:
+    slots = _Slots.from_address(id(cls) + object.__basicsize__)
+    if slots[_BASE] != id(cls.__base__):
+        raise WrongUsage(_UNSUPPORTED)
+    return slots
+
+
+def _write_slot(cls: type, index: int, address: int | None) -> None:
+    _slots(cls)[index] = address
 
 
 def _assign(owner: Any, name: str, value: object) -> None:

@@ -15,7 +15,7 @@ from threading import RLock
 from typing import Any
 
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
-from seatrial.aio.isolation.exceptions import notice, watch_exceptions
+from seatrial.aio.isolation.exceptions import reset_stored_assertions, watch_exceptions
 from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
@@ -71,7 +71,6 @@ def _on_unraisable(unraisable: Any) -> None:
     if current.loop is not None:
         error = unraisable.exc_value
         current.loop.world.on_error(current.loop, {"message": f"exception in a finalizer: {error!r}"})
-        notice(current.loop, error)
 
 
 @contextmanager
@@ -91,6 +90,7 @@ def isolated_run(directory: Path, seed: int) -> Iterator[None]:
             gc.disable()
         patches.callback(setattr, current, "loop", None)
         patches.callback(_collect_garbage, directory)
+        patches.callback(reset_stored_assertions)
         yield
 
 

@@ -109,8 +109,6 @@ def _finish(
         queue.popleft()
         if queue:
             loop.world.at(loop.world.now, _work, loop, queue[0], queue)
-    if error is not None and (future.done() or not loop.is_alive):
-        loop.world.on_caught(loop, error)
     if not loop.is_alive:
         loop.process.remains.append((future, result, error))
     elif not future.done():

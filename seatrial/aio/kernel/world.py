@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from heapq import heappop, heappush
 from random import Random
+from types import TracebackType
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ class World:
         after_iteration: Called after each iteration of any event loop.
         on_switch: Called before the code of a host runs.
         on_error: Called with a loop and the context that asyncio gives to exception handlers.
-        on_caught: Called with a loop and an exception that its program has caught, or will never get.
+        on_assertion: Called with a loop, an assertion error that its program is creating, and the place.
         on_exit: Called if a program ends its own process.
         running: The name of the machine that ran last.
         refusal: Why the program cannot be simulated.
@@ -52,7 +53,7 @@ class World:
         self.after_iteration: Callable[[], object] | None = None
         self.on_switch: list[Callable[[HostLoop], object]] = []
         self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
-        self.on_caught: Callable[[HostLoop, Any], object] = _ignore
+        self.on_assertion: Callable[[HostLoop, BaseException, TracebackType], object] = _ignore
         self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
         self.running, self.is_stopped = "", False
         self.refusal: str | None = None

@@ -1,0 +1,67 @@
+"""Report the assertions that fail during a run, whatever the program then does with them."""
+
+from collections.abc import Callable
+from dis import get_instructions
+from itertools import islice
+from types import TracebackType
+from typing import NamedTuple
+
+from seatrial.aio.isolation.exceptions import stored_assertions
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.world import World
+from seatrial.aio.plan import CLIENT
+from seatrial.aio.tolerance import IN_CHECK, Tolerance
+
+
+class _Created(NamedTuple):
+    host: str
+    error: BaseException
+    is_in_check: bool = False
+    origin: TracebackType | None = None
+
+
+class Assertions:
+    """The assertion errors of one run.
+
+    Each is judged after the iteration that created it. By then it has reached its handler, or has failed the
+    run with a more specific title.
+    """
+
+    def __init__(
+        self, world: World, tolerance: Tolerance, fail: Callable[[str, BaseException], None]
+    ) -> None:
+        self._world, self._tolerance, self._fail = world, tolerance, fail
+        self._new: dict[int, _Created] = {}
+        self._unraised = [_Created(CLIENT, error) for error in stored_assertions]
+
+    def add(self, loop: HostLoop, error: BaseException, origin: TracebackType) -> None:
+        """Record an error that is being created. A subclass reports it once for each ``__init__``."""
+        if not self._world.is_stopped:
+            if not self._new:
+                self._world.at(self._world.now, self._judge_new)
+            self._new.setdefault(id(error), _Created(loop.machine.name, error, IN_CHECK.get(), origin))
+
+    def judge_all(self) -> None:
+        """Also judge the errors that were stored first, and may have been raised since."""
+        self._new |= {id(item.error): item for item in self._unraised}
+        self._unraised = []
+        self._judge_new()
+
+    def _judge_new(self) -> None:
+        created, self._new = self._new, {}
+        for item in created.values():
+            error = item.error
+            if error.__traceback__ is None and item.origin is not None and _is_raise(item.origin):
+                error.__traceback__ = item.origin  # native code has caught it, or a handler has cleared it
+            if error.__traceback__ is None:
+                self._unraised.append(item._replace(origin=None))  # its frame would keep variables alive
+            elif not self._tolerance.may_be_caught(error, is_in_check=item.is_in_check):
+                self._fail(item.host, error)
+
+
+def _is_raise(origin: TracebackType) -> bool:
+    """Return whether the instruction that created an exception, or the next one, raises it."""
+    rest = (
+        item.opname for item in get_instructions(origin.tb_frame.f_code) if item.offset >= origin.tb_lasti
+    )
+    return "RAISE_VARARGS" in islice(rest, 2)

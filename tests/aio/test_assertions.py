@@ -1,0 +1,297 @@
+"""An assertion fails a run, whatever the program does with it."""
+
+import asyncio
+import logging
+from contextlib import suppress
+from contextvars import ContextVar
+from functools import partial
+from importlib.util import module_from_spec, spec_from_file_location
+from unittest.mock import Mock
+
+import pytest
+from hypothesis.stateful import invariant
+from simulated import booting, passing, run
+
+from seatrial import Rejected, after_recovery, operation
+from seatrial.aio.fuzz import define
+from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.plan import Call, Plan
+from seatrial.aio.run import CAUGHT, run_plan
+
+READ = Call(1, "read", "n1", {})
+
+PROGRAM = """
+import math
+
+from seatrial import FuzzAsyncio
+
+LIMIT = 2
+
+def check(self, node, unused, missing=None):
+    assert (missing is not None and missing.size) or (
+        math.prod(node.sizes) + node.sizes.count(0) < sum(LIMIT for unused in "a")
+    )
+
+def bug():
+    assert LIMIT < 0
+
+def shielded(function):
+    try:
+        function()
+    except Exception:
+        pass
+
+class Base(FuzzAsyncio):
+    async def boot(self, host):
+        self.hook()
+"""
+
+
+@pytest.fixture
+def program(tmp_path):
+    """Code outside the test's file, whose assertions pytest does not rewrite."""
+    (tmp_path / "program.py").write_text(PROGRAM)
+    spec = spec_from_file_location("program", tmp_path / "program.py")
+    spec.loader.exec_module(module := module_from_spec(spec))
+    return module
+
+
+async def idle(self, host):
+    pass
+
+
+def own_assertion():
+    raise AssertionError("in the file of the test")
+
+
+def reading(function, **settings):
+    """Return a test with an operation that awaits ``function()``."""
+
+    async def read(self, host):
+        await function()
+
+    return booting(idle, hosts=1, read=operation(read), **settings)
+
+
+async def discard(bug):
+    with suppress(BaseException):
+        bug()
+
+
+async def replace(replacement, bug):
+    try:
+        bug()
+    except AssertionError:
+        raise replacement from None
+
+
+async def clear_traceback(bug):
+    try:
+        bug()
+    except AssertionError as error:
+        error.__traceback__ = None
+
+
+async def clean_up_forever(bug):
+    try:
+        bug()
+    finally:
+        await asyncio.Event().wait()
+
+
+async def cancel_clean_up(bug):
+    async def disconnect():
+        raise ConnectionError
+
+    async with asyncio.TaskGroup() as group:
+        group.create_task(clean_up_forever(bug))
+        group.create_task(disconnect())
+
+
+async def gather(bug):
+    await asyncio.gather(asyncio.to_thread(bug), return_exceptions=True)
+
+
+async def cancel_job(bug):
+    def job():
+        future.cancel()
+        bug()
+
+    future = asyncio.get_running_loop().run_in_executor(None, job)
+
+
+async def finalize(bug):
+    type("Resource", (), {"__del__": lambda _: bug()})()
+
+
+LOSSES = {
+    "discarded": discard,
+    "replaced by a network error": partial(replace, ConnectionError),
+    "replaced by Rejected": partial(replace, Rejected),
+    "traceback cleared": clear_traceback,
+    "endless clean-up": clean_up_forever,
+    "cancelled clean-up": cancel_clean_up,
+    "returned by gather": gather,
+    "cancelled job": cancel_job,
+    "finalizer": finalize,
+}
+
+
+@pytest.mark.slow_except("discarded", "cancelled clean-up")
+@pytest.mark.parametrize("name", LOSSES)
+def test_a_lost_assertion_fails_at_once_unless_it_is_tolerated(name, program):
+    action = partial(LOSSES[name], program.bug)
+    failure = run(reading(action), READ).failure
+    assert (CAUGHT, "n1", "program.py:14") == (failure.title, failure.host, failure.place)
+    assert failure.time == pytest.approx(READ.at, abs=0.01)
+    assert failure.message.endswith("add AssertionError to tolerates.")
+    passing(reading(action, tolerates=[AssertionError]), READ)
+
+
+class PlainError(AssertionError):
+    pass
+
+
+class CustomError(AssertionError):
+    def __init__(self, *, error):
+        self.error = error
+
+
+class MixedError(ValueError, AssertionError):
+    pass
+
+
+@pytest.mark.parametrize(
+    "create",
+    [
+        PlainError,
+        partial(CustomError, error=1),
+        MixedError,
+        lambda: type("DefinedDuringTheRun", (AssertionError,), {})(),
+        pytest.fail,
+    ],
+    ids=["plain", "custom", "mixed", "late", "pytest.fail"],
+)
+def test_each_class_of_assertion_counts(create):
+    def bug():
+        raise create()
+
+    assert CAUGHT == run(reading(partial(discard, bug)), READ).failure.title
+    assert (("outside",), 1) == (PlainError("outside").args, CustomError(error=1).error)
+
+
+@pytest.mark.parametrize("is_from_outside", [False, True])
+def test_a_stored_assertion_counts_only_in_a_run_that_raises_it(is_from_outside, program):
+    outside = Mock(side_effect=AssertionError("must not be called"))
+
+    async def boot(self, host):
+        return outside if is_from_outside else Mock(side_effect=AssertionError("must not be called"))
+
+    async def read(self, host):
+        program.shielded(host.app)
+
+    test = define(booting(boot, hosts=1, read=operation(read))())
+    with sandbox() as directory:
+        results = [run_plan(directory, test, Plan(1).with_steps(steps)) for steps in ([], [READ], [])]
+    assert [None, CAUGHT, None] == [result.failure and result.failure.title for result in results]
+
+
+def test_an_assertion_from_outside_the_run_does_not_count():
+    try:
+        own_assertion()
+    except AssertionError:
+        passing(reading(partial(asyncio.wait_for, asyncio.Event().wait(), 1)), READ)
+
+
+@pytest.mark.slow
+def test_pydantic_may_validate_with_assertions(program):
+    pydantic = pytest.importorskip("pydantic")
+
+    class Request(pydantic.BaseModel):
+        size: int
+
+        @pydantic.field_validator("size")
+        @classmethod
+        def is_valid(cls, size):
+            program.bug()
+
+    async def validate():
+        with pytest.raises(pydantic.ValidationError):
+            Request(size=1)
+
+    passing(reading(validate), READ)
+    assert CAUGHT == run(reading(partial(discard, pydantic.validate_call(program.bug))), READ).failure.title
+
+
+@pytest.mark.parametrize("bug", [own_assertion, Mock().assert_called], ids=["assert", "mock"])
+def test_the_assertions_of_the_test_are_never_tolerated(bug):
+    failure = run(reading(partial(discard, bug), tolerates=[AssertionError]), READ).failure
+    assert failure.message.endswith("tolerates does not apply to assertions in the file of the test.")
+
+
+def test_a_test_that_inherits_its_boot_has_a_file_too(program):
+    class Inheriting(program.Base):
+        tolerates = [AssertionError]
+        hook = staticmethod(own_assertion)
+
+    assert "boot raises AssertionError" == run(Inheriting).failure.title
+
+
+def test_a_check_may_catch_only_its_own_assertions(program):
+    def checking(function):
+        @after_recovery
+        async def retries(self):
+            await asyncio.wait([asyncio.create_task(function())], timeout=1)
+
+        @invariant()
+        def lenient(self):
+            with suppress(AssertionError):
+                own_assertion()
+
+        return booting(idle, retries=retries, lenient=lenient)
+
+    async def call_hook():
+        program.shielded(own_assertion)
+
+    async def keep_retrying():
+        while True:
+            try:
+                own_assertion()
+            except AssertionError:
+                await asyncio.sleep(0.3)
+
+    passing(checking(keep_retrying))
+    assert CAUGHT == run(checking(partial(discard, program.bug))).failure.title
+    assert CAUGHT == run(checking(call_hook)).failure.title
+
+
+def test_invariants_see_the_context_variables_of_their_own_run():
+    variable = ContextVar("test", default=None)
+
+    @invariant()
+    def is_current(self):
+        assert variable.get() is self
+
+    result = passing(
+        booting(idle, before_run=lambda self: variable.set(self) and None, is_current=is_current)
+    )
+    assert (1, None) == (result.counts["is_current", "evaluated"], variable.get())
+
+
+def test_an_assertion_outside_a_test_module_shows_its_values(program):
+    class Node:
+        @property
+        def sizes(self):
+            logging.getLogger().info("this runs again for the message")
+            return [3, 4]
+
+    async def boot(self, host):
+        program.check(self, Node(), 5)
+
+    failure = run(booting(boot, hosts=1)).failure
+    assert "boot raises AssertionError" == failure.title
+    assert [
+        "where missing = None",
+        "where node.sizes = [3, 4]",
+        "where LIMIT = 2",
+    ] == failure.message.splitlines()
