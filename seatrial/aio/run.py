@@ -256,8 +256,8 @@ class _Run:
             title = f"a task or callback raises {type(unexpected).__name__}"
             self._fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
 
-    def _on_assertion(self, host: str, error: BaseException) -> None:
-        self._fail_from(host, CAUGHT, error, is_late=True)
+    def _on_assertion(self, host: str, error: BaseException, remark: str) -> None:
+        self._fail_from(host, CAUGHT, error, is_late=True, remark=remark)
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         machine = loop.machine
@@ -285,7 +285,9 @@ class _Run:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
         self._fail_from(name, f"{subject} raises {type(error).__name__}", error)
 
-    def _fail_from(self, host: str, title: str, error: BaseException, *, is_late: bool = False) -> None:
+    def _fail_from(
+        self, host: str, title: str, error: BaseException, *, is_late: bool = False, remark: str = ""
+    ) -> None:
         """Fail because of an exception. With `is_late`, the program may have run on since it was raised."""
         if isinstance(error, WrongUsage | ModelError):
             self._world.refuse(str(error))
@@ -299,7 +301,7 @@ class _Run:
         values = explain_assertion(error) if is_bare_assertion(error) else []
         current.loop = loop
         lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
-        lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT)]
+        lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT), remark]
         self._result.failure = evolve(failure, message="\n".join(filter(None, lines)))
 
     def _fail(self, failure: Failure) -> None:

@@ -6,13 +6,14 @@ import sys
 from asyncio import CancelledError, IncompleteReadError
 from collections.abc import Iterator
 from contextvars import ContextVar
+from inspect import CO_COROUTINE
 from traceback import walk_tb
 from types import FrameType
 
 from hypothesis.errors import UnsatisfiedAssumption
 
 from seatrial.aio.definition import Definition
-from seatrial.aio.isolation.exceptions import assertion_classes
+from seatrial.aio.isolation.assertions import assertion_classes
 from seatrial.aio.kernel.current import program_frames
 
 IN_CHECK = ContextVar("in a check", default=False)
@@ -55,25 +56,24 @@ class Tolerance:
             or (may_be_cancelled and isinstance(error, CancelledError))
         )
 
-    def may_be_caught(self, assertion: BaseException, *, is_in_check: bool) -> bool:
-        """Return whether an assertion is tolerated, rejects input, or is a check's own, which it retries."""
-        if _is_validation(assertion):
-            return True
-        if is_in_check and self._is_from_test(assertion):
-            return any(
-                frame.f_code.co_filename in self._files or _package(frame) in _RETRYING
-                for frame, _ in program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
-            )
-        return self._is_excused(assertion)
+    def excuses(self, assertion: BaseException) -> bool:
+        """Return whether an assertion is tolerated, or only rejects input."""
+        return self._is_excused(assertion) or _is_validation(assertion)
+
+    def is_held_by_test(self, assertion: BaseException) -> bool:
+        """Return whether the test has raised an assertion, and no other code has received it so far."""
+        outermost = program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
+        return self._is_from_test(assertion) and any(
+            frame.f_code.co_filename in self._files or _package(frame) in _RETRYING for frame, _ in outermost
+        )
 
     def _is_from_test(self, error: BaseException) -> bool:
-        """Return whether the file of the test raised an exception, by itself or through pytest or a mock."""
-        files = [
-            frame.f_code.co_filename
-            for frame, _ in walk_tb(error.__traceback__)
-            if "__tracebackhide__" not in frame.f_code.co_varnames and _package(frame) != "unittest"
-        ]
-        return bool(files) and files[-1] in self._files
+        """Return whether a mock raised an exception, or the file of the test, by itself or through pytest."""
+        frames = [frame for frame, _ in walk_tb(error.__traceback__)]
+        innermost = [frame for frame in frames if "__tracebackhide__" not in frame.f_code.co_varnames][-1:]
+        return any(
+            frame.f_code.co_filename in self._files or _package(frame) == "unittest" for frame in innermost
+        )
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
         """Explain why an exception counts, where that may come as a surprise."""
@@ -114,8 +114,11 @@ def _package(frame: FrameType) -> str:
 
 def _is_validation(assertion: BaseException) -> bool:
     """Return whether pydantic has caught it from a validator. Its native code has no frame of its own."""
-    frame, _ = next(walk_tb(assertion.__traceback__))
-    return any(item is not None and _package(item) == "pydantic" for item in (frame, frame.f_back))
+    outermost = assertion.__traceback__
+    if outermost is None or (frame := outermost.tb_frame).f_code.co_flags & CO_COROUTINE:
+        return False
+    has_passed_it_on = frame.f_lasti == outermost.tb_lasti
+    return _package(frame.f_back if has_passed_it_on and frame.f_back else frame) == "pydantic"
 
 
 def _leaves(error: BaseException) -> Iterator[BaseException]:

@@ -2,15 +2,17 @@
 
 import asyncio
 import logging
+import sys
 from contextlib import suppress
 from contextvars import ContextVar
+from dataclasses import dataclass
 from functools import partial
 from importlib.util import module_from_spec, spec_from_file_location
 from unittest.mock import Mock
 
 import pytest
 from hypothesis.stateful import invariant
-from simulated import booting, passing, run
+from simulated import booting, on_one_host, passing, run, texts
 
 from seatrial import Rejected, after_recovery, operation
 from seatrial.aio.fuzz import define
@@ -38,6 +40,12 @@ def bug():
 def shielded(function):
     try:
         function()
+    except Exception:
+        pass
+
+async def shielded_coroutine(coroutine):
+    try:
+        await coroutine
     except Exception:
         pass
 
@@ -167,33 +175,74 @@ class MixedError(ValueError, AssertionError):
         PlainError,
         partial(CustomError, error=1),
         MixedError,
-        lambda: type("DefinedDuringTheRun", (AssertionError,), {})(),
+        lambda: dataclass(type("DefinedDuringTheRun", (AssertionError,), {}), slots=True)(),
+        lambda: type("DefinedDuringTheRun", (ValueError, AssertionError), {})(),
         pytest.fail,
     ],
-    ids=["plain", "custom", "mixed", "late", "pytest.fail"],
+    ids=["plain", "custom", "mixed", "late dataclass", "late mixed", "pytest.fail"],
 )
 def test_each_class_of_assertion_counts(create):
     def bug():
         raise create()
 
     assert CAUGHT == run(reading(partial(discard, bug)), READ).failure.title
-    assert (("outside",), 1) == (PlainError("outside").args, CustomError(error=1).error)
 
 
-@pytest.mark.parametrize("is_from_outside", [False, True])
-def test_a_stored_assertion_counts_only_in_a_run_that_raises_it(is_from_outside, program):
-    outside = Mock(side_effect=AssertionError("must not be called"))
+def test_classes_of_assertions_behave_the_same_before_during_and_after_a_run():
+    class CodedError(Exception):
+        def __init__(self, message, code=0):
+            super().__init__(message, code)
+
+    class CooperativeError(AssertionError, CodedError):
+        def __init__(self):
+            super().__init__("invalid")
+
+    class AllocatingError(AssertionError):
+        def __new__(cls):
+            error = super().__new__(cls)
+            error.is_marked = True
+            return error
+
+    async def observe(_host=None):
+        return CooperativeError().args, AllocatingError().is_marked, CustomError(error=1).error
+
+    members = [{*vars(cls).items()} for cls in (AllocatingError, PlainError)]
+    assert asyncio.run(observe()) == on_one_host(observe) == asyncio.run(observe())
+    assert members == [{*vars(cls).items()} for cls in (AllocatingError, PlainError)]
+
+
+@pytest.mark.parametrize("origin", ["fixture", "earlier test", "import", "boot"])
+def test_a_stored_assertion_counts_only_in_a_run_that_raises_it(origin, program, monkeypatch):
+    def new_mock():
+        return Mock(side_effect=AssertionError("must not be called"))
+
+    mocks = [] if origin in {"import", "boot"} else [new_mock()]
+    if origin == "earlier test":
+        program.shielded(mocks[0])
 
     async def boot(self, host):
-        return outside if is_from_outside else Mock(side_effect=AssertionError("must not be called"))
+        if origin == "import" and not mocks:
+            monkeypatch.setitem(sys.modules, "imported_late", program)
+            mocks.append(new_mock())
+        return mocks[0] if mocks else new_mock()
 
     async def read(self, host):
         program.shielded(host.app)
 
-    test = define(booting(boot, hosts=1, read=operation(read))())
+    test = define(booting(boot, hosts=1, read=operation(read), tolerates=[AssertionError])())
     with sandbox() as directory:
-        results = [run_plan(directory, test, Plan(1).with_steps(steps)) for steps in ([], [READ], [])]
-    assert [None, CAUGHT, None] == [result.failure and result.failure.title for result in results]
+        first, raising, last = (
+            run_plan(directory, test, Plan(1).with_steps(steps)) for steps in ([], [READ], [])
+        )
+    assert (None, CAUGHT, None) == (first.failure, raising.failure.title, last.failure)
+    assert raising.failure.message.endswith("the host that raised it are unknown.")
+
+
+def test_formatting_a_log_line_for_the_timeline_does_not_change_the_verdict(program):
+    async def log():
+        logging.getLogger().error("%r", type("Fragile", (), {"__repr__": lambda _: program.bug()})())
+
+    assert ["ERROR %r (with arguments that do not fit)"] == texts(passing(reading(log), READ), "log")
 
 
 def test_an_assertion_from_outside_the_run_does_not_count():
@@ -219,8 +268,20 @@ def test_pydantic_may_validate_with_assertions(program):
         with pytest.raises(pydantic.ValidationError):
             Request(size=1)
 
+    def swallow():
+        with suppress(AssertionError):
+            program.bug()
+
+    @pydantic.validate_call
+    async def handle():
+        program.bug()
+
     passing(reading(validate), READ)
-    assert CAUGHT == run(reading(partial(discard, pydantic.validate_call(program.bug))), READ).failure.title
+    for function in (program.bug, swallow):
+        assert CAUGHT == run(reading(partial(discard, pydantic.validate_call(function))), READ).failure.title
+    assert (
+        CAUGHT == run(reading(lambda: asyncio.gather(handle(), return_exceptions=True)), READ).failure.title
+    )
 
 
 @pytest.mark.parametrize("bug", [own_assertion, Mock().assert_called], ids=["assert", "mock"])
@@ -253,6 +314,12 @@ def test_a_check_may_catch_only_its_own_assertions(program):
     async def call_hook():
         program.shielded(own_assertion)
 
+    async def clean_up_slowly():
+        try:
+            own_assertion()
+        finally:
+            await asyncio.sleep(0.1)
+
     async def keep_retrying():
         while True:
             try:
@@ -263,6 +330,7 @@ def test_a_check_may_catch_only_its_own_assertions(program):
     passing(checking(keep_retrying))
     assert CAUGHT == run(checking(partial(discard, program.bug))).failure.title
     assert CAUGHT == run(checking(call_hook)).failure.title
+    assert CAUGHT == run(checking(lambda: program.shielded_coroutine(clean_up_slowly()))).failure.title
 
 
 def test_invariants_see_the_context_variables_of_their_own_run():

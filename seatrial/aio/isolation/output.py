@@ -40,14 +40,16 @@ def _log(  # the signature of Logger._log
 ) -> None:
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
-    state = loop.process.last_reading  # formatting may read a clock, and a run that is not recorded skips it
+    # Formatting may read a clock or fail an assertion, but a run that is not recorded skips it.
+    state, loop.world.on_assertion = (loop.process.last_reading, loop.world.on_assertion), lambda *_: None
     try:
         text = str(msg)
         if args:
             text %= args[0] if len(args) == 1 and isinstance(args[0], dict) and "%(" in text else args
     except Exception:  # noqa: BLE001  # logging does not raise either
         text = f"{msg} (with arguments that do not fit)"
-    loop.process.last_reading = state
+    finally:
+        loop.process.last_reading, loop.world.on_assertion = state
     error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
     error = exc_info[1] if isinstance(exc_info, tuple) else error
     cause = "" if error is None else f" ({describe_exception(error)})"

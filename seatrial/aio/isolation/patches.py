@@ -8,9 +8,10 @@ place, as the time-machine package does, and all references follow.
 
 import ctypes
 import gc
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
 from functools import wraps
+from itertools import compress
 from types import BuiltinFunctionType, FunctionType, ModuleType
 from typing import Any
 
@@ -79,6 +80,12 @@ def with_subclasses(cls: type) -> list[type]:
     return classes
 
 
+def instances_of(classes: Iterable[type], objects: list[Any]) -> Iterator[Any]:
+    """Select objects by their type, because `isinstance` could run the code of a proxy."""
+    wanted = {item for cls in classes for item in with_subclasses(cls)}
+    return compress(objects, map(wanted.__contains__, map(type, objects)))
+
+
 def _trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) -> Any:
     return _seatrial_target(*args, **kwargs)
 
@@ -97,19 +104,13 @@ class Patches(ExitStack):
         if original := getattr(cls, name, None):
             self.set(cls, name, wraps(original)(dispatcher(original, replacement)))
 
-    def initializer(self, cls: type[Any], replacement: Replacement) -> None:
-        """Replace ``__init__`` of a class and its subclasses. Built-in ones have slots that bypass it."""
-        classes: list[type[Any]] = with_subclasses(cls)
-        overriding = [item for item in classes if item.__init__ is not cls.__init__]
-        for item in classes:
-            self._set_slot(item, _INIT, _slots(Patches)[_INIT])  # a Python class's slot looks up __init__
-            self._set_slot(item, _VECTORCALL, None)
-        for item in (*overriding, cls):
-            self.method(item, "__init__", replacement)
-
-    def _set_slot(self, cls: type, index: int, address: int | None) -> None:
-        self.callback(_write_slot, cls, index, _slots(cls)[index])
-        _write_slot(cls, index, address)
+    def initializer(self, cls: type, function: Callable[..., None]) -> None:
+        """Replace ``__init__`` of a built-in type, and the slots that would bypass it."""
+        slots, python_slot = _slots(cls), _slots(Patches)[_INIT]  # that of a Python class looks up __init__
+        self.set(cls, "__init__", function)
+        for index, address in ((_INIT, python_slot), (_VECTORCALL, None)):
+            self.callback(slots.__setitem__, index, slots[index])
+            slots[index] = address
 
     def function(self, module: Any, name: str, replacement: Replacement) -> None:
         """Replace a function under all its names, if this platform has it."""
@@ -171,10 +172,6 @@ def _slots(cls: type) -> Any:
     if slots[_BASE] != id(cls.__base__):
         raise WrongUsage(_UNSUPPORTED)
     return slots
-
-
-def _write_slot(cls: type, index: int, address: int | None) -> None:
-    _slots(cls)[index] = address
 
 
 def _assign(owner: Any, name: str, value: object) -> None:

@@ -14,8 +14,9 @@ from tempfile import TemporaryDirectory
 from threading import RLock
 from typing import Any
 
+from seatrial.aio.isolation.assertions import stored_assertions, watch_assertions
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
-from seatrial.aio.isolation.exceptions import reset_stored_assertions, watch_exceptions
+from seatrial.aio.isolation.exceptions import keep_exceptions
 from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
@@ -55,10 +56,12 @@ def sandbox() -> Iterator[Path]:
             patch_sockets,
             patch_polling,
             capture_output,
-            watch_exceptions,
+            keep_exceptions,
+            watch_assertions,
         ):
             install(patches)
         outside_generators.forget()
+        patches.callback(stored_assertions.forget)
         yield Path(root).resolve()
 
 
@@ -90,7 +93,7 @@ def isolated_run(directory: Path, seed: int) -> Iterator[None]:
             gc.disable()
         patches.callback(setattr, current, "loop", None)
         patches.callback(_collect_garbage, directory)
-        patches.callback(reset_stored_assertions)
+        stored_assertions.clear_tracebacks(patches)
         yield
 
 

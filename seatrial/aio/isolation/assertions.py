@@ -1,0 +1,118 @@
+"""Report each assertion error when it is created, because a program has many ways to lose one."""
+
+import gc
+import sys
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from inspect import currentframe
+from traceback import walk_stack
+from types import TracebackType
+from typing import Any
+from weakref import WeakSet
+
+from seatrial.aio.isolation.patches import Patches, instances_of, with_subclasses
+from seatrial.aio.kernel.current import current, is_own
+
+_OWN_ALLOCATION = (OSError, BaseExceptionGroup, MemoryError)
+"""A subclass of one of these behaves differently once it has a ``__new__``."""
+
+
+def assertion_classes() -> tuple[type[BaseException], ...]:
+    """Return the classes of failed assertions."""
+    pytest = sys.modules.get("pytest")
+    return (AssertionError, *([pytest.fail.Exception] if pytest else []))
+
+
+def _report(error: BaseException) -> None:
+    if (loop := current.loop) is not None:
+        for frame, line in walk_stack(currentframe()):
+            if not is_own(frame):
+                loop.world.on_assertion(loop, error, TracebackType(None, frame, frame.f_lasti, line or 0))
+                return
+
+
+class _Constructor:
+    """The ``__new__`` of a watched class.
+
+    Attributes:
+        own: The one that the class itself defines, if any.
+    """
+
+    def __init__(self, cls: Any) -> None:
+        own = vars(cls).get("__new__")  # dataclass(slots=True) copies a class with all its attributes
+        self._cls = cls
+        self.own: Any = own.own if isinstance(own, _Constructor) else own
+
+    def __call__(self, subclass: Any, /, *args: Any, **options: Any) -> Any:
+        error = (self.own or super(self._cls, subclass).__new__)(subclass, *args, **options)
+        _report(error)
+        return error
+
+
+def _restore_constructors(classes: Iterable[Any]) -> None:
+    for cls in classes:
+        if (own := cls.__new__.own) is None:
+            del cls.__new__
+        else:
+            cls.__new__ = own
+
+
+def watch_assertions(patches: Patches) -> None:
+    """Watch `AssertionError` itself through ``__init__``, and each subclass through ``__new__``.
+
+    A subclass need not call the ``__init__`` of its base, and a dataclass does not.
+    """
+    built_in: Callable[..., None] | None = vars(AssertionError).get("__init__")  # inherited since Python 3.14
+    watched = WeakSet[Any]()  # each boot may import new classes
+
+    def initialize(error: AssertionError, /, *args: Any, **options: Any) -> None:
+        _report(error)
+        if built_in is None:
+            super(AssertionError, error).__init__(*args, **options)
+        else:
+            built_in(error, *args, **options)
+
+    def watch(cls: Any) -> None:
+        if not issubclass(cls, _OWN_ALLOCATION):
+            with suppress(TypeError):  # a native class is immutable
+                cls.__new__ = _Constructor(cls)
+                watched.add(cls)
+
+    def on_subclass(cls: Any, /, **options: Any) -> None:
+        super(AssertionError, cls).__init_subclass__(**options)
+        watch(cls)
+
+    patches.callback(_restore_constructors, watched)
+    patches.initializer(AssertionError, initialize)
+    patches.set(AssertionError, "__init_subclass__", classmethod(on_subclass))
+    for root in assertion_classes():
+        for known in with_subclasses(root):
+            watch(known)
+
+
+class _StoredAssertions:
+    """The assertion errors that exist before a run, such as the side effect of a mock.
+
+    Finding them takes a pass over all objects, so that is repeated only after an import.
+    """
+
+    def __init__(self) -> None:
+        self.errors: list[BaseException] = []
+        self._module_count = 0
+
+    def forget(self) -> None:
+        """Search again before the next run."""
+        self.errors, self._module_count = [], 0
+
+    def clear_tracebacks(self, undo: Patches) -> None:
+        """Make a traceback mean that this run has raised the error, until `undo` closes."""
+        if len(sys.modules) != self._module_count:
+            self.errors = [*instances_of(assertion_classes(), gc.get_objects())]
+            self._module_count = len(sys.modules)
+        for error in self.errors:
+            undo.callback(BaseException.with_traceback, error, error.__traceback__)
+            undo.callback(object.__setattr__, error, "__context__", error.__context__)  # it may be frozen
+            error.with_traceback(None)
+
+
+stored_assertions = _StoredAssertions()
