@@ -1,7 +1,6 @@
 """Report the assertions that fail during a run, whatever the program then does with them."""
 
 from collections.abc import Callable
-from dis import get_instructions
 from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE
 from itertools import islice
 from types import TracebackType
@@ -12,6 +11,7 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.tolerance import IN_CHECK, Tolerance
+from seatrial.objects.inspection.instructions import Op, instructions_of
 
 _STORED = "The error was created earlier, so the time and the host that raised it are unknown."
 
@@ -68,7 +68,5 @@ class Assertions:
 
 def _is_raise(origin: TracebackType) -> bool:
     """Return whether the instruction that created an exception, or the next one, raises it."""
-    rest = (
-        item.opname for item in get_instructions(origin.tb_frame.f_code) if item.offset >= origin.tb_lasti
-    )
-    return "RAISE_VARARGS" in islice(rest, 2)
+    rest = (item.kind for item in instructions_of(origin.tb_frame.f_code) if item.offset >= origin.tb_lasti)
+    return Op.RAISE in islice(rest, 2)
