@@ -78,6 +78,7 @@ def test_nested_imports_are_detected() -> None:
     assert list(imports_of(hidden)) == ["os.path", "time", "seatrial.core"]
 
 
+@pytest.mark.slow
 def test_imports_are_declared_dependencies() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]

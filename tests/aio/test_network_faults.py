@@ -296,6 +296,7 @@ class Web(FuzzAsyncio):
                 return body, await connection.receive_str()
 
 
+@pytest.mark.slow
 def test_aiohttp_client_and_server():
     gc.unfreeze()  # aiohttp masks WebSocket frames with a global generator
     calls = [Call(at, "request", "n1", {}) for at in (1, 2.5, 4)]

@@ -113,6 +113,7 @@ async def draw_everything(host):
     ]
 
 
+@pytest.mark.slow
 def test_randomness_depends_only_on_the_seed():
     gc.unfreeze()
     first, again, other = (on_one_host(draw_everything, seed=seed) for seed in (1, 1, 2))

@@ -1254,6 +1254,7 @@ def run_on_terminal(
     return CliResult(process.wait(), out, ""), received.decode()
 
 
+@pytest.mark.slow
 def test_interrupted() -> None:
     """Ctrl-C exits with 130, and reports an incomplete search with the counts so far."""
     result, _ = run_on_terminal(*LONG_CHECK, interrupt=True)

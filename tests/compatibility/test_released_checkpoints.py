@@ -115,6 +115,7 @@ def test_other_values_are_not_taken_for_a_renaming(current, run, edit):
     assert_usage_error(run(CHECK, "--resume", current), "states with other values")
 
 
+@pytest.mark.slow
 def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     """After an upgrade that renames classes and fields, only the remaining states are expanded."""
     progress, rows, expand = checkpoint.read_header(current)["told"], [], Expansion._expand

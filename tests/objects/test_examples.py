@@ -70,6 +70,7 @@ MUTANTS = [
 ]
 
 
+@pytest.mark.slow_except("peterson-Selfish", "saga-Impatient", "two_phase_commit-Hasty")
 @pytest.mark.parametrize(("name", "mutant", "violated"), MUTANTS)
 def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
     trace = check(load_scenario(name), mutant=mutant, violates=violated).trace

@@ -43,6 +43,7 @@ def counter_scenario(counter: type[Process] = Counter) -> Scenario:
     return Scenario(lambda: System(counter=counter()))
 
 
+@pytest.mark.slow
 def test_memoization_tracks_every_field_read() -> None:
     """Cached steps and properties are keyed on all the fields they read, whatever their names."""
     scenario = counter_scenario()

@@ -210,6 +210,7 @@ def bits():
     return System(bits=[Bit() for _ in range(6)])
 
 
+@pytest.mark.slow
 def test_a_property_with_many_patterns_of_reads_misses_nothing():
     def is_quiet(bits):
         """It reads another set of fields for each combination of values."""

@@ -105,6 +105,7 @@ def test_a_larger_fault_budget_hides_nothing(number, verdict):
     pytest.fail(f"only {compared} programs have this verdict")
 
 
+@pytest.mark.slow
 def test_a_mutant_is_like_an_edit_of_its_base_class(baseline):
     override = "    def step(self):\n        require(self.active)\n        self.n = 2 - self.n\n"
     for program, _ in baseline:

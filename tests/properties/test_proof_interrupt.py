@@ -61,6 +61,7 @@ def test_hints_are_not_computed_from_an_interrupted_query(signals):
         compute_hints(find_induction("raft"))
 
 
+@pytest.mark.slow
 def test_a_running_query_is_stopped_and_later_ones_work(signals):
     """Z3 would need years for this instance of the pigeonhole principle."""
     holes = [[z3.Bool(f"{pigeon} in {hole}") for pigeon in range(31)] for hole in range(30)]

@@ -112,6 +112,7 @@ def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> No
     assert (tmp_path / "site" / "play-run #1.html").stat().st_size < 1_000_000
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_index_lists_mutants() -> None:
     """Each entry has a thumbnail, the mutant's description, the violation, the property and a step count."""
@@ -134,6 +135,7 @@ def test_index_lists_mutants() -> None:
     assert not re.search(r'(src|style)="|url\(|@import', page)
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_claim_captions_appear_in_both_languages() -> None:
     site, captions = pages.site(), json.loads((TRACES / CAPTIONS).read_text(encoding="utf-8"))
@@ -152,6 +154,7 @@ def test_claim_captions_appear_in_both_languages() -> None:
         ] == [], path
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_claim_page_shows_only_the_checked_property() -> None:
     page = pages.site()["must-be-odd.html"]
@@ -222,6 +225,7 @@ def test_heading_reflects_gallery_contents(
 # The course
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_course_has_thirteen_complete_lessons() -> None:
     """Each lesson is on the index, is translated, has working links and has exactly one right answer."""
@@ -243,6 +247,7 @@ def test_course_has_thirteen_complete_lessons() -> None:
         assert None not in [text.chinese for text in texts]
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 @pytest.mark.parametrize(("name", "step"), [("figure-8", 27), ("even-numbers", 3), ("restart", 11)])
 def test_the_answer_is_where_the_correct_protocol_diverges(name: str, step: int) -> None:

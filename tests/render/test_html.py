@@ -64,6 +64,7 @@ def test_page_is_under_300_kb(name: str) -> None:
     assert len(page_of(name).encode()) < 300_000
 
 
+@pytest.mark.slow
 def test_seven_server_page_is_under_300_kb() -> None:
     assert len(trace_html(long_narrative(30)).encode()) < 300_000
 

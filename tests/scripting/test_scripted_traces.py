@@ -109,6 +109,7 @@ def count_states(replayed):
     return len(seen)
 
 
+@pytest.mark.slow
 def test_a_search_visits_the_states_after_the_run(story, saved):
     report = check("raft", start_from=story)
     assert (

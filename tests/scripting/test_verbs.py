@@ -126,6 +126,7 @@ def test_the_variants_have_the_same_verbs(name):
     assert replay(cluster.trace).finding
 
 
+@pytest.mark.slow
 def test_bounds_grow_with_the_script():
     cluster = Cluster("raft", terms=1, requests=0)
     for turn in range(20):

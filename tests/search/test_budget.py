@@ -214,6 +214,7 @@ def test_table_is_incomplete_at_the_memory_limit(capsys):
     assert run_in_process(capsys, "table", "tolerance").code == 20
 
 
+@pytest.mark.slow_except("True")
 @pytest.mark.parametrize("enabled", [True, False])
 def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     """Whatever a method does after catching the watchdog's exception, it has failed."""

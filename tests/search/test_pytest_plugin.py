@@ -84,6 +84,7 @@ def test_no_assignment_of_tests_to_a_worker_exceeds_the_time():
             assert (840, True) == (sum(shares), min(shares) >= 840 / tests)
 
 
+@pytest.mark.slow
 def test_project_keeps_its_own_option(tmp_path):
     files = {"conftest.py": OWN_OPTION, "test_own.py": READS_OPTION}
     assert "own option 7" in run(tmp_path, files, "-s", "--fuzz-time", "7")

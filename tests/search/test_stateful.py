@@ -138,6 +138,7 @@ def test_example_database_replays_a_failure(tmp_path: Path) -> None:
     assert run(Phase.generate) == run(Phase.reuse)
 
 
+@pytest.mark.slow
 def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
     assert {"crash", "duplicate"} <= {*statistics(tmp_path)["taken"]}
     assert not {"crash", "duplicate"} & {*statistics(tmp_path, weights={"crash": 0, "duplicate": 0})["taken"]}

@@ -170,6 +170,7 @@ def test_legacy_code_pages(run, encoding):
     assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["show", "replay", "cite"])
 def test_an_id_is_accepted_in_place_of_a_path(run, command):
     by_file = run(command, write(Path("t.json"), VOTE_TWICE_TRACE))
