@@ -7,7 +7,7 @@ from audit_differential import compare
 from audit_generator import SHAPES
 
 
-@pytest.mark.slow_except("tangled", "wide")
+@pytest.mark.slow_except("tangled")
 @pytest.mark.parametrize("shape", SHAPES)
 def test_predictions_agree_with_the_oracle(tmp_path, shape):
     seen = Counter()

@@ -104,6 +104,7 @@ STATEMENTS = [
 ]
 
 
+@pytest.mark.slow_except("s.d[i] = s.x[i][0]", "s.x[:1] = [[i]]")
 @pytest.mark.parametrize("statement", STATEMENTS)
 def test_counts_equal_those_of_plain_python(statement, monkeypatch):
     subscripts, read = [], Items.__getitem__

@@ -86,6 +86,7 @@ def model(setup, call="f(self.n)", more=""):
     return MODEL.format(setup=setup, call=call, more=more)
 
 
+@pytest.mark.slow_except("in", "get")
 @pytest.mark.parametrize("form", ACCEPTED)
 def test_memoization_is_accepted(load, form):
     report = check(load(model(ACCEPTED[form])).s)

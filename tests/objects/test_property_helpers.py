@@ -53,6 +53,7 @@ def passes_on_the_reason(history):
     return result if isinstance(result, str) else True
 
 
+@pytest.mark.slow_except("asserts-1-holds", "asserts-0-violated")
 @pytest.mark.parametrize(("result", "verdict"), [(1, "holds"), (0, "violated")])
 @pytest.mark.parametrize(
     "prop",
@@ -150,6 +151,7 @@ def by_name(before: System, after: System):
     return conserved(lambda bank: getattr(bank, FIELDS[0]), before, after)
 
 
+@pytest.mark.slow_except("check-0-holds", "check-1-violated")
 @pytest.mark.parametrize(("losses", "verdict"), [(0, "holds"), (1, "violated")])
 @pytest.mark.parametrize(
     "prop",

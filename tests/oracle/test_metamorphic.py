@@ -57,6 +57,7 @@ def add_log_lines(program):
     return replace(program, definitions=f"import logging\n{definitions}")
 
 
+@pytest.mark.slow_except("5-rename_processes")
 @pytest.mark.parametrize("change", [rename_processes, reorder_arguments, add_log_lines])
 def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
     for program, outcome in baseline:

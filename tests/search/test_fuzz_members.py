@@ -33,6 +33,7 @@ def make_test(*bases, **members):
     return type("TestMine", (*bases, Fuzz), {"scenario": TOKEN, "settings": QUICK, **members})()
 
 
+@pytest.mark.slow_except("always-false", "invariant-false")
 @pytest.mark.parametrize(
     ("name", "value"),
     [
