@@ -8,13 +8,12 @@ from collections.abc import Iterator
 from contextvars import ContextVar
 from inspect import CO_COROUTINE
 from traceback import walk_tb
-from types import FrameType
 
 from hypothesis.errors import UnsatisfiedAssumption
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.isolation.assertions import assertion_classes
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.current import package_of, program_frames
 
 IN_CHECK = ContextVar("in a check", default=False)
 """Whether the running code is part of an invariant or of a check after recovery."""
@@ -38,23 +37,16 @@ class Tolerance:
 
     def unexpected(self, error: BaseException, *, may_be_cancelled: bool = True) -> BaseException | None:
         """Return the exception, or a part of its group, unless faults explain it or the test tolerates it."""
-        return next(
-            (
-                part
-                for part in _leaves(error)
-                if not self._is_excused(part, may_be_cancelled=may_be_cancelled)
-            ),
-            None,
-        )
+        for part in _leaves(error):
+            if not self._is_excused(part) and not (may_be_cancelled and isinstance(part, CancelledError)):
+                return part
+        return None
 
-    def _is_excused(self, error: BaseException, *, may_be_cancelled: bool = False) -> bool:
+    def _is_excused(self, error: BaseException) -> bool:
         if isinstance(error, self._assertions):
             return isinstance(error, self._named) and not self._is_from_test(error)
-        return (
-            _is_network_error(error)
-            or isinstance(error, self._tolerated if isinstance(error, Exception) else self._named)
-            or (may_be_cancelled and isinstance(error, CancelledError))
-        )
+        tolerated = self._tolerated if isinstance(error, Exception) else self._named
+        return _is_network_error(error) or isinstance(error, tolerated)
 
     def excuses(self, assertion: BaseException) -> bool:
         """Return whether an assertion is tolerated, or only rejects input."""
@@ -64,7 +56,8 @@ class Tolerance:
         """Return whether the test has raised an assertion, and no other code has received it so far."""
         outermost = program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
         return self._is_from_test(assertion) and any(
-            frame.f_code.co_filename in self._files or _package(frame) in _RETRYING for frame, _ in outermost
+            frame.f_code.co_filename in self._files or package_of(frame) in _RETRYING
+            for frame, _ in outermost
         )
 
     def _is_from_test(self, error: BaseException) -> bool:
@@ -72,7 +65,7 @@ class Tolerance:
         frames = [frame for frame, _ in walk_tb(error.__traceback__)]
         innermost = [frame for frame in frames if "__tracebackhide__" not in frame.f_code.co_varnames][-1:]
         return any(
-            frame.f_code.co_filename in self._files or _package(frame) == "unittest" for frame in innermost
+            frame.f_code.co_filename in self._files or package_of(frame) == "unittest" for frame in innermost
         )
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
@@ -108,17 +101,13 @@ def remedy_for_skip(error: BaseException) -> str | None:
     return None
 
 
-def _package(frame: FrameType) -> str:
-    return str(frame.f_globals.get("__name__")).partition(".")[0]
-
-
 def _is_validation(assertion: BaseException) -> bool:
     """Return whether pydantic has caught it from a validator. Its native code has no frame of its own."""
     outermost = assertion.__traceback__
     if outermost is None or (frame := outermost.tb_frame).f_code.co_flags & CO_COROUTINE:
         return False
     has_passed_it_on = frame.f_lasti == outermost.tb_lasti
-    return _package(frame.f_back if has_passed_it_on and frame.f_back else frame) == "pydantic"
+    return package_of(frame.f_back if has_passed_it_on and frame.f_back else frame) == "pydantic"
 
 
 def _leaves(error: BaseException) -> Iterator[BaseException]:

@@ -290,6 +290,24 @@ def test_the_assertions_of_the_test_are_never_tolerated(bug):
     assert failure.message.endswith("tolerates does not apply to assertions in the file of the test.")
 
 
+def test_an_uncaught_assertion_of_the_test_is_not_tolerated():
+    async def fail():
+        raise AssertionError
+
+    failure = run(reading(fail, tolerates=[AssertionError]), READ).failure
+    assert "tolerates does not apply to assertions in the file of the test." == failure.message
+
+
+def test_a_program_may_handle_other_exceptions_and_tolerated_assertions(program):
+    async def handle():
+        jobs = map(asyncio.to_thread, ({}.popitem, program.bug))
+        found.extend(map(type, await asyncio.gather(*jobs, return_exceptions=True)))
+
+    found = []
+    result = passing(reading(handle, tolerates=[AssertionError]), READ)
+    assert ([KeyError, AssertionError], 0) == (found, result.counts["", "tolerated"])
+
+
 def test_a_test_that_inherits_its_boot_has_a_file_too(program):
     class Inheriting(program.Base):
         tolerates = [AssertionError]
@@ -328,6 +346,7 @@ def test_a_check_may_catch_only_its_own_assertions(program):
                 await asyncio.sleep(0.3)
 
     passing(checking(keep_retrying))
+    passing(checking(partial(gather, own_assertion)))
     assert CAUGHT == run(checking(partial(discard, program.bug))).failure.title
     assert CAUGHT == run(checking(call_hook)).failure.title
     assert CAUGHT == run(checking(lambda: program.shielded_coroutine(clean_up_slowly()))).failure.title

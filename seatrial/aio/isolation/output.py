@@ -41,7 +41,8 @@ def _log(  # the signature of Logger._log
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     # Formatting may read a clock or fail an assertion, but a run that is not recorded skips it.
-    state, loop.world.on_assertion = (loop.process.last_reading, loop.world.on_assertion), lambda *_: None
+    saved = loop.process.last_reading, loop.world.on_assertion
+    loop.world.on_assertion = lambda *_: None
     try:
         text = str(msg)
         if args:
@@ -49,7 +50,7 @@ def _log(  # the signature of Logger._log
     except Exception:  # noqa: BLE001  # logging does not raise either
         text = f"{msg} (with arguments that do not fit)"
     finally:
-        loop.process.last_reading, loop.world.on_assertion = state
+        loop.process.last_reading, loop.world.on_assertion = saved
     error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
     error = exc_info[1] if isinstance(exc_info, tuple) else error
     cause = "" if error is None else f" ({describe_exception(error)})"

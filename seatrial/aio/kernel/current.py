@@ -34,13 +34,18 @@ def is_own(frame: FrameType) -> bool:
     return frame.f_code.co_filename.startswith(_PACKAGE)
 
 
+def package_of(frame: FrameType) -> str:
+    """Return the top-level package of a frame's module."""
+    return str(frame.f_globals.get("__name__")).partition(".")[0]
+
+
 def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
     """Return the frames of the program under test, without the standard library and the code around a run."""
     found = []
     for frame, line in frames:
         if is_own(frame) and frame.f_code.co_name in {"run_until", "_simulate", "dispose"}:
             break
-        package = str(frame.f_globals.get("__name__")).partition(".")[0]
+        package = package_of(frame)
         if not is_own(frame) and (package not in sys.stdlib_module_names or package == "__main__"):
             found.append((frame, line))
     return found
