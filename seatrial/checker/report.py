@@ -26,6 +26,38 @@ class Deepening:
 
 
 @frozen
+class SearchSummary:
+    """The outcome of one of the several searches of a check.
+
+    Attributes:
+        purpose: What the search covers, such as "a contested election".
+        parameters: All of its parameter values, as users type them.
+        result: Its verdict and statistics.
+        rule_calls: Call statistics for the mutated rule, if there is a mutant.
+        uncalled_rules: The rules that it never called, if there is no mutant.
+    """
+
+    purpose: str
+    parameters: Mapping[str, int | str | None]
+    result: Result
+    rule_calls: RuleCalls | None
+    uncalled_rules: tuple[str, ...]
+
+    def as_json(self) -> Json:
+        """Return an item of ``other_searches`` in the JSON report."""
+        return {
+            "purpose": self.purpose,
+            "parameters": dict(self.parameters),
+            "verdict": self.result.verdict.value,
+            "states": self.result.states,
+            "transitions": self.result.transitions,
+            "depth": self.result.depth,
+            "seconds": round(self.result.seconds, 3),
+            "stopped_by": self.result.stopped_by,
+        }
+
+
+@frozen
 class Report:
     """The outcome of a check, as returned by `seatrial.check`.
 
@@ -38,6 +70,9 @@ class Report:
         unexercised: Witnesses, properties and action kinds that were required to occur but did not.
         primary_verdict: The verdict without the properties that `answers` reports separately.
         deepened: The bounds covered by iterative deepening, if it was used.
+        other_searches: The other searches of the same check. The rest of the report describes the search
+            that found a violation, or else the first one.
+        skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
 
     Example:
         >>> from seatrial import check
@@ -54,6 +89,8 @@ class Report:
     unexercised: tuple[str, ...] = ()
     primary_verdict: Verdict | None = None
     deepened: Deepening | None = None
+    other_searches: tuple[SearchSummary, ...] = ()
+    skipped_searches: tuple[str, ...] = ()
 
     @property
     def is_reached(self) -> bool | None:
@@ -199,4 +236,6 @@ class Report:
             "deepened": self.deepened and asdict(self.deepened),
             "trace": self.trace.as_json() if self.trace else None,
         }
+        if self.other_searches:
+            report["other_searches"] = [search.as_json() for search in self.other_searches]
         return stored_report(report, case.scenario)

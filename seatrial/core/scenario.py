@@ -280,6 +280,24 @@ def mutation_test(
     return MutationTest(mutant, killed_by.name, {**parameters, **extra}, weights or {}, late)
 
 
+@frozen
+class FurtherSearch:
+    """A search that ``check`` runs after the one with the default parameters.
+
+    No single set of bounds is both quick to exhaust and wide in every direction.
+
+    Args:
+        purpose: What the search covers, for its line in the report.
+        parameters: The values that differ from the scenario's defaults.
+
+    Example:
+        >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
+    """
+
+    purpose: str
+    parameters: Mapping[str, int | None]
+
+
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
@@ -304,6 +322,7 @@ class Scenario:
         play_parameters: Default parameter values for ``seatrial play``.
         independent_properties: Properties whose violation does not stop the search, as a mapping from each
             name to the question that it answers.
+        further_searches: A tuple of `FurtherSearch`.
 
     Raises:
         WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
@@ -335,6 +354,7 @@ class Scenario:
     never: tuple[str, ...] = ()
     play_parameters: Mapping[str, int | None] = field(factory=dict)
     independent_properties: Mapping[str, str] = field(factory=dict)
+    further_searches: tuple[FurtherSearch, ...] = field(default=(), kw_only=True, eq=False)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
