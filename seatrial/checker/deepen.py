@@ -5,7 +5,7 @@ Each search raises one bound of an exhausted state space by one, smallest estima
 violation, the next search uses the bounds that it needs.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from operator import le
@@ -13,6 +13,7 @@ from operator import le
 from attrs import evolve
 
 from seatrial.checker.case import Case, case_of
+from seatrial.checker.further import Search
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
@@ -53,15 +54,18 @@ LookaheadResult = tuple[Mapping[str, int], Violation]
 
 
 def deepen(
-    search: Callable[[Mapping[str, object], Limits], Report], given: Mapping[str, object], limits: Limits
+    search: Search, given: Mapping[str, object], limits: Limits, *, first_search: Search | None = None
 ) -> Report:
     """Search with the given parameters, then with growing bounds, and report the first violation.
 
     If there is none when time runs out or Ctrl-C is pressed, return the most informative report.
+    `first_search` replaces `search` for the given parameters.
     """
     seconds = limits.seconds or DEFAULT_SECONDS
     deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
-    best, runs = search(given, limits), 0
+    first = (first_search or search)(given, limits)
+    best = first
+    runs = 0
     if best.result.verdict not in EXHAUSTED or (frontier := Frontier(best)).smallest() is None:
         return best
     with deadline, suppress(KeyboardInterrupt, LimitReached):
@@ -83,7 +87,7 @@ def deepen(
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
             best = max(best, report, key=_informativeness)  # ties keep the earlier report
-    return evolve(best, deepened=frontier.summary(increments, runs))
+    return evolve(best, deepened=frontier.summary(increments, runs), other_searches=first.other_searches)
 
 
 class Frontier:

@@ -1,13 +1,17 @@
 """``seatrial check``: search every reachable state of a scenario."""
 
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import click
+from attrs import evolve
 
 from seatrial.checker.check import check as run_check
+from seatrial.checker.further import search_further
 from seatrial.checker.report import Report
+from seatrial.checker.search import budget
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
@@ -68,7 +72,8 @@ if TYPE_CHECKING:
     "should_deepen",
     default=None,
     help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
-    "On by default for your own mutant if you set no parameters.",
+    "On by default for your own mutant if you set no parameters. --no-deepen runs exactly one search, "
+    "without the further searches of the scenario.",
 )
 @click.option(
     "--workers", type=WORKERS, default="1", help="Use N CPUs, or all of them with auto. [default: 1]"
@@ -137,33 +142,43 @@ def check(  # noqa: PLR0917  # click passes every option by name
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
     if should_deepen and start_from:
         raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    is_single_search = should_deepen is False
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
 
-        def search(parameters: Mapping[str, object], limits: Limits) -> Report:
+        def search(parameters: Mapping[str, object], limits: Limits, *, is_local: bool = False) -> Report:
             return run_check(
                 scenario,
                 parameters,
                 mutant=mutant,
                 property=property_name,
                 limits=limits,
-                engine=search_engine,
+                engine=Engine(engine, workers, symmetry) if is_local else search_engine,
                 fair=not no_fairness,
                 on_progress=on_progress,
                 never=never,
                 coverage=coverage,
-                open_checkpoint=open_checkpoint,
+                open_checkpoint=None if is_local else open_checkpoint,
                 properties=properties,
                 start_from=start_from,
             )
 
+        def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
+            with budget.time_limit(limits.seconds):
+                first = search(parameters, limits)
+                if open_checkpoint is not None:  # --max-memory then only sizes the checkpoint's store
+                    limits = evolve(limits, memory=None)
+                return search_further(first, partial(search, is_local=True), parameters, limits)
+
         if should_deepen:
             from seatrial.checker.deepen import deepen  # noqa: PLC0415  # it loads the simulation, too
 
-            report = deepen(search, given, limits)
-        else:
+            report = deepen(search, given, limits, first_search=all_searches)
+        elif is_single_search:
             report = search(given, limits)
+        else:
+            report = all_searches(given, limits)
     can_resume = open_checkpoint is not None and report.result.stopped_by
 
     def text(narrative: "Narrative | None") -> str:

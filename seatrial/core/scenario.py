@@ -322,7 +322,7 @@ class Scenario:
         play_parameters: Default parameter values for ``seatrial play``.
         independent_properties: Properties whose violation does not stop the search, as a mapping from each
             name to the question that it answers.
-        further_searches: A tuple of `FurtherSearch`.
+        further_searches: Given the scenario, or one derived from it, returns a tuple of `FurtherSearch`.
 
     Raises:
         WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
@@ -331,6 +331,7 @@ class Scenario:
         >>> def build(values, protocol):
         ...     tick = ActionKind("tick", "the clock ticks", (Action("tick", (("clock", "tick"),)),))
         ...     return System(("clock",), (0,), lambda _, n, e: Outcome((n + 1) % values["hours"]), (tick,))
+        >>> from seatrial.core.property import Shape, always
         >>> @always(Shape.ONE, int, cites="")
         ... def in_range(hour):
         ...     return None if hour < 12 else f"the hour is {hour}"
@@ -354,7 +355,9 @@ class Scenario:
     never: tuple[str, ...] = ()
     play_parameters: Mapping[str, int | None] = field(factory=dict)
     independent_properties: Mapping[str, str] = field(factory=dict)
-    further_searches: tuple[FurtherSearch, ...] = field(default=(), kw_only=True, eq=False)
+    further_searches: Callable[["Scenario"], tuple[FurtherSearch, ...]] = field(
+        default=lambda _: (), kw_only=True, eq=False
+    )
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
@@ -414,6 +417,10 @@ class Scenario:
         exact = tuple(prop for prop in self.all_properties if prop.name.replace("_", "-") == name)
         found = exact or tuple(prop for prop in self.liveness if prop.family == name)
         return found if found or current_property(name) == name else self.named(current_property(name))
+
+    def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:  # noqa: ARG002  # for subclasses
+        """Return what need not have occurred, given the number of actions taken of each kind."""
+        return self.not_required(values)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         """Return the names in `never`, and those enabled by a parameter that the user has switched off."""

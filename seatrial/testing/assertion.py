@@ -1,7 +1,7 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
-from collections.abc import Collection
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -9,6 +9,7 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as search
 from seatrial.checker.construction import while_building
+from seatrial.checker.further import search_further
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
@@ -31,7 +32,7 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 
 
 @with_cleanup
-def check(  # noqa: C901  # validation, the search, and each expectation
+def check(  # noqa: C901, PLR0912  # validation, the search, and each expectation
     scenario: Any,
     *,
     mutant: type | str | None = None,
@@ -41,6 +42,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     symmetry: bool = False,
     properties: Any = (),
     start_from: Any = None,
+    deepen: bool | None = None,
     **parameters: Any,
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
@@ -56,6 +58,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
             state, or the views before and after a step, and asserts or returns a bool.
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
+        deepen: False runs exactly one search, without the scenario's further searches, like ``--no-deepen``.
         **parameters: The scenario's parameters.
 
     Returns:
@@ -91,19 +94,30 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         parameters["properties"], properties = properties, ()
     if isinstance(start_from, int):
         parameters["start_from"], start_from = start_from, None
+    if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
+        parameters["deepen"] = deepen
+    if isinstance(properties, Iterator):  # every search needs them
+        properties = list(properties)
+
+    def run(values: Mapping[str, object], limits: Limits) -> Report:
+        return search(
+            scenario,
+            values,
+            mutant=mutant,
+            property=target,
+            limits=limits,
+            engine=Engine(symmetric=symmetry),
+            never=never,
+            properties=properties,
+            start_from=start_from,
+        )
+
+    limits = Limits(seconds=seconds)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            report = search(
-                scenario,
-                values,
-                mutant=mutant,
-                property=target,
-                limits=Limits(seconds=seconds),
-                engine=Engine(symmetric=symmetry),
-                never=never,
-                properties=properties,
-                start_from=start_from,
-            )
+            report = run(values, limits)
+            if deepen is None or deepen:
+                report = search_further(report, run, values, limits)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if target is None and report.verdict != "holds":

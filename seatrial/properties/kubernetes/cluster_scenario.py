@@ -5,9 +5,10 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.core.scenario import Scenario
+from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
-from seatrial.properties.kubernetes.scope import scope
+from seatrial.properties.kubernetes.further_searches import further_searches
+from seatrial.properties.kubernetes.scope import omitted_parts, scope
 
 
 @frozen
@@ -15,6 +16,9 @@ class ClusterScenario(Scenario):
     """A Kubernetes scenario. `spec` returns its cluster for some parameter values."""
 
     spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
+    further_searches: Callable[[Scenario], tuple[FurtherSearch, ...]] = field(
+        default=further_searches, eq=False, kw_only=True
+    )
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness)]
+        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness), *omitted_parts(self.name)]

@@ -9,6 +9,30 @@ from seatrial.model.kubernetes.topology import Kind
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 from seatrial.support.text import Identifier, joined, say
 
+OMITTED_PARTS = {
+    "kubernetes-writes": say("reads and lost writes"),
+    "kubernetes-partition": say("partitions"),
+    "kubernetes-restore": say("watch caches and backups"),
+    "kubernetes-intruder": say("permissions"),
+    "kubernetes-two-leaders": say("leader leases"),
+    "kubernetes-one-scheduler": say("placing several pods"),
+    "kubernetes-one-control-plane": say("container restarts"),
+    "kubernetes-older-pending": say("ReplicaSets"),
+    "kubernetes-stateful-set": say("StatefulSets and deletion"),
+    "kubernetes-silent-node": say("worker failures and eviction"),
+    "kubernetes-all-silent": say("the loss of all workers"),
+    "kubernetes-proxy": say("Services"),
+    "kubernetes-balancer": say("hung API servers"),
+}
+"""What the scenario ``kubernetes`` leaves out, by the scenario that checks it."""
+
+
+def omitted_parts(name: str) -> Iterator[str]:
+    """Say what ``kubernetes`` leaves out. The names of the other scenarios promise only one subject."""
+    if name == "kubernetes":
+        parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
+        yield say("also left out, and checked by other scenarios: {}", joined(", ", parts))
+
 
 def scope(spec: Spec, liveness: Sequence[LivenessProperty]) -> Iterator[str]:
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""

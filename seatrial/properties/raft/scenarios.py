@@ -24,6 +24,7 @@ from seatrial.properties.raft import pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
+from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.mutation_tests import (
     HEARTBEAT_TESTS,
     JOINT_TESTS,
@@ -70,6 +71,7 @@ RAFT = Scenario(
     description=RAFT_DESCRIPTION,
     never=("split-vote",),
     play_parameters={"requests": 1, "in-flight": 3},
+    further_searches=further_searches,
 )
 
 

@@ -15,6 +15,7 @@ from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
+from seatrial.render.text.further import further_lines
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
@@ -93,6 +94,7 @@ def _report_lines(
         )
         yield f"\n{localize(say('Statistics:'), language)}"
         yield from _statistics(report, language, verbose=verbose)
+    yield from further_lines(report, language)
     for line in _deepening_lines(report):
         yield from wrap(line, "  ")
 
@@ -296,7 +298,7 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 
 def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
     """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
-    calls = report.rule_calls
+    calls = _most_informative_calls(report)
     if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return
     wrap = partial(paragraph, language=language)
@@ -318,6 +320,14 @@ def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
     elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
     if elsewhere:
         yield from wrap(say("built-in mutants of this rule are caught in: {}", _names(elsewhere)), "  ")
+
+
+def _most_informative_calls(report: Report) -> RuleCalls | None:
+    """Return the statistics of the search with the trace, or else of that in which the rule differed most."""
+    if report.rule_calls is None or report.trace is not None:
+        return report.rule_calls
+    others = [search.rule_calls for search in report.other_searches if search.rule_calls is not None]
+    return max([report.rule_calls, *others], key=lambda calls: (calls.deviations, calls.calls))
 
 
 def _scenarios_testing(rule: str, scenario: Scenario) -> list[str]:

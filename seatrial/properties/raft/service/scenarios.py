@@ -18,6 +18,7 @@ from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.store import APPEND, GET, PUT, Command
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
+from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -106,6 +107,7 @@ def _scenario(
         check_parameters=lambda values: validate({"requests": 0, **values}),
         description=ServiceDescription(),
         never=("split-vote", "entry-overwritten"),
+        further_searches=further_searches,
         **fields,
     )
 

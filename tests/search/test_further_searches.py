@@ -1,0 +1,160 @@
+"""A plain check goes beyond the default bounds, obeys those that the user gives, and finds the known bugs."""
+
+import json
+
+import pytest
+from attrs import evolve
+from console import run_in_process
+
+from seatrial import CheckFailed, check
+from seatrial.checker.check import check as search_once
+from seatrial.checker.further import search_further
+from seatrial.checker.search.verdict import Limits, Verdict
+from seatrial.model.raft.rules import Raft
+from seatrial.properties.kubernetes.scope import OMITTED_PARTS
+from seatrial.properties.raft.further_searches import CONTESTED
+from seatrial.properties.raft.scenarios import RAFT
+from seatrial.registry.catalogue import find_scenario, scenarios
+
+
+class VotesForAll(Raft):
+    def vote_is_free(self, voted_for, candidate):
+        return True
+
+
+class ForgetsItsVote(Raft):
+    def persisted_state(self, durable):
+        return evolve(durable, voted_for=None)
+
+
+SMALL = "kubernetes-all-silent"
+
+
+def run_json(*arguments):
+    return json.loads(run_in_process("check", *arguments, "--format", "json").stdout)
+
+
+def test_the_first_search_keeps_its_figures():
+    plain = run_json(SMALL)
+    single = run_json(SMALL, "--no-deepen")
+    (further,) = plain.pop("other_searches")
+    assert ("holds", 27, 1) == (further["verdict"], further["states"], further["parameters"]["tainted"])
+    assert single | {"seconds": 0} == plain | {"seconds": 0}
+
+
+def test_each_search_has_a_line():
+    assert "already tainted (tainted 1): holds in 27 states" in run_in_process("check", SMALL).stdout
+
+
+def test_a_search_that_contradicts_a_parameter_is_named_and_not_run():
+    assert () == check(SMALL, tainted=0).other_searches
+    assert "rule out: a node that is" in run_in_process("check", SMALL, "--tainted", "0").stdout
+
+
+@pytest.mark.parametrize(("is_interrupted", "exit_code"), [(False, 20), (True, 130)])
+def test_running_out_of_time_in_a_further_search_is_no_pass(is_interrupted, exit_code):
+    first = search_once(SMALL)
+    stopped = evolve(first.result, verdict=Verdict.INCOMPLETE, stopped_by="time", interrupted=is_interrupted)
+    report = search_further(first, lambda *_: evolve(first, result=stopped), {}, Limits())
+    assert exit_code == report.exit_code
+    assert "holds" not in report.property_statuses().values()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
+def test_a_limit_on_size_applies_to_each_search(limit):
+    text = run_in_process("check", "raft-election", *limit).stdout
+    assert "HOLDS" in text
+    assert "UNFINISHED" in text
+
+
+@pytest.mark.slow
+def test_every_declared_search_is_valid():
+    for scenario in scenarios():
+        for further in scenario.further_searches(scenario):
+            assert scenario.complete({}) != scenario.complete(further.parameters), scenario.name
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", ["raft", evolve(RAFT, name="derived")], ids=["raft", "derived"])
+def test_a_double_vote_is_found(scenario):
+    report = check(scenario, mutant=VotesForAll, violates="election-safety")
+    assert [28_048] == [search.result.states for search in report.other_searches]
+
+
+@pytest.mark.slow
+def test_given_faults_apply_to_the_further_searches():
+    report = check("raft", mutant=ForgetsItsVote, violates="election-safety", crashes=2)
+    assert (2, None) == (report.trace.parameters["crashes"], report.trace.parameters["in-flight"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("arguments", [{"in_flight": 2}, {"terms": 2}, {"deepen": False}])
+def test_given_bounds_are_obeyed_exactly(arguments):
+    report = check("raft", mutant=VotesForAll, **arguments)
+    assert (28_048, ()) == (report.result.states, report.other_searches)
+
+
+def no_term_is_contested(cluster):
+    terms = [server.term for server in cluster.servers if server.vote == server.name]
+    assert len(terms) == len(set(terms))
+
+
+@pytest.mark.slow
+def test_added_properties_meet_a_contested_election():
+    with pytest.raises(CheckFailed, match="no-term-is-contested") as failure:
+        check("raft", properties=[no_term_is_contested])
+    assert CONTESTED.parameters.items() <= failure.value.report.trace.parameters.items()
+
+
+def nobody_is_down(cluster):
+    assert all(server.is_up for server in cluster.servers)
+
+
+@pytest.mark.slow
+def test_added_properties_meet_no_new_faults_or_servers():
+    first = check("raft", properties=[nobody_is_down], deepen=False)
+    searched = []
+
+    def search(parameters, limits):
+        searched.extend(parameters)
+        return first
+
+    search_further(first, search, {}, Limits())
+    assert {"terms", "entries", "requests", "in-flight"} == set(searched)
+
+
+@pytest.mark.slow
+def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
+    reports = [search_once(name, limits=Limits(states=50_000)) for name in ("kubernetes", *OMITTED_PARTS)]
+    assert set() == set.intersection(*(set(report.case.coverage.never_called()) for report in reports))
+
+
+# Built-in mutants, as a user would write them: without bounds of their own
+
+SURVIVORS = {}
+"""The mutants that a plain check misses, because they need a search of over ten times its cost."""
+
+
+def safety_mutants():
+    """Yield each safety mutant with the first scenario that has it."""
+    seen = set()
+    for scenario in scenarios():
+        for test in scenario.mutation_tests:
+            name = test.mutant.name
+            if name in seen or not any(prop.name == test.killed_by for prop in scenario.properties):
+                continue
+            seen.add(name)
+            is_slow = scenario.name == "raft" and name not in SURVIVORS
+            marks = pytest.mark.slow if is_slow else pytest.mark.deep
+            yield pytest.param(scenario.name, test.mutant, id=name, marks=marks)
+
+
+@pytest.mark.parametrize(("scenario", "mutant"), [*safety_mutants()])
+def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
+    plain = type("Plain", (mutant.protocol,), {mutant.rule: getattr(mutant.protocol, mutant.rule)})
+    try:
+        report = check(find_scenario(scenario), mutant=plain)
+    except CheckFailed as failure:
+        report = failure.report
+    assert ("holds" if mutant.name in SURVIVORS else "violated") == report.verdict
