@@ -87,7 +87,7 @@ if TYPE_CHECKING:
 @verbose_report_option
 @language_option
 @report_options()
-def check(  # noqa: PLR0917  # click passes every option by name
+def check(  # noqa: C901, PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
     mutant: str | None,
