@@ -28,8 +28,10 @@ from hypothesis.strategies import SearchStrategy
 
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
 from seatrial.aio.plan import CLIENT, FAULTS, Values
+from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
-from seatrial.testing.unchecked import INVARIANT, PRECONDITIONS, ignored_methods
+from seatrial.testing.attributes import is_read, own_attributes
+from seatrial.testing.unchecked import ignored_methods
 
 MAX_HOSTS = 100
 
@@ -267,6 +269,12 @@ class Definition:
                 self.recovery_checks.append(Check(name, member, takes_host=takes_host))
         self._refuse_ignored(settings, used)
 
+    def _is_used(self, name: str, used: Collection[str]) -> bool:
+        """Return whether a member has a purpose. A fixture that assigns a value does not give it one."""
+        if callable(getattr_static(self.test, name)):
+            return name in used
+        return is_read(type(self.test), name) or (name in used and name not in vars(self.test))
+
     def _refuse_ignored(self, settings: Collection[str], entry_points: Sequence[str]) -> None:
         ignored, used = ignored_methods(self.test, entry_points)
         if ignored:
@@ -275,13 +283,13 @@ class Definition:
                 "@invariant() or @after_recovery, and an operation with @operation. If it is a helper, "
                 "move it out of the class"
             )
-        for name, _ in _members(self.test):
+        for name in own_attributes(self.test):
             similar = (
                 [_SYNONYMS[name]]
                 if name in _SYNONYMS
                 else get_close_matches(name, [*settings, "before_run"], 1, 0.8)
             )
-            if similar and name not in settings and name not in used:
+            if similar and name not in settings and not self._is_used(name, used):
                 raise WrongUsage(f"{self.name} has no setting {name!r}; did you mean {similar[0]}?")
 
     def _require_parameters(self, name: str, function: Callable[..., Any], extra: list[str]) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar
 from zlib import crc32
 
-from hypothesis import HealthCheck, given, seed
+from hypothesis import HealthCheck, given
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis import strategies as st
 
@@ -19,10 +19,14 @@ from seatrial.aio.kernel.current import current
 from seatrial.aio.plan import FAULTS, Plan, Values, draw_plan
 from seatrial.aio.report import report_failure
 from seatrial.aio.run import Result, run_plan
+from seatrial.checker.hypothesis_internals import DIGEST, check_internals, hypothesis_test, parameter_key
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.support.clock import clock
-from seatrial.testing.examples import OutOfTime, example_settings, hypothesis_test, parameter_key
+from seatrial.testing.attributes import assigned_in, is_read
+from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
+from seatrial.testing.progress import show_progress
+from seatrial.testing.settings import gather_settings
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8
@@ -130,6 +134,15 @@ def define(test: FuzzAsyncio) -> Definition:
     """Read and validate a test."""
     if reserved := [name for name in ("cluster", "live", "now") if _is_overridden(type(test), name)]:
         raise WrongUsage(f"{type(test).__name__}.{reserved[0]} hides an attribute of FuzzAsyncio; rename it")
+    check_internals()
+    gather_settings(test, SETTINGS)
+    cls = type(test)
+    for name in assigned_in(cls, "before_run"):
+        if name in SETTINGS and not is_read(cls, name):
+            raise WrongUsage(
+                f"{cls.__name__}.before_run sets {name} after the settings are read; set it in the class, "
+                "a fixture or setup_method"
+            )
     return Definition(test, SETTINGS)
 
 
@@ -171,6 +184,7 @@ def search(
                 endings.append(error)
             else:
                 coverage.add(plan, result)
+                show_progress(f"{coverage.runs:,} runs")
                 endings.extend([(plan, result)] if result.failure else [])
         if endings:
             raise _RunFailed
@@ -181,15 +195,14 @@ def search(
     name = f"{cls.__module__}.{cls.__qualname__}".encode() + parameter_key(
         FuzzAsyncio.test_keeps_its_properties
     )
-    vars(run_example)["_hypothesis_internal_add_digest"] = name
+    vars(run_example)[DIGEST] = name
     pools = {
         key: st.lists(item, min_size=1, max_size=MAX_VALUES) for key, item in definition.strategies.items()
     }
     test = given(st.integers(0, 2**48), st.fixed_dictionaries(pools))(run_example)
     options = example_settings(definition.test.settings, seconds, [HealthCheck.large_base_example])
     test = Settings(options, report_multiple_bugs=False)(test)
-    if (class_seed := getattr(cls, "_hypothesis_internal_use_seed", None)) is not None:  # set by `@seed`
-        test = seed(class_seed)(test)
+    test = with_decorators(definition.test, test)
     with suppress(OutOfTime, _RunFailed):
         test()
     if endings and isinstance(endings[0], WrongUsage):

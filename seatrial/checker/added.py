@@ -10,6 +10,7 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial.checker.hypothesis_internals import INVARIANT
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
@@ -146,7 +147,6 @@ def find_function(reference: str) -> Any:
 
     The name may come from a trace file, so nothing but the user's own functions is accepted.
     """
-    from seatrial.checker.view_property import INVARIANT  # noqa: PLC0415
     from seatrial.objects.inspection.origin import is_user_module  # noqa: PLC0415  # slow to import
 
     if isinstance(reference, LocalName):

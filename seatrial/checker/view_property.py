@@ -14,6 +14,7 @@ from functools import cache, cached_property, lru_cache
 from traceback import walk_tb
 from typing import Any
 
+from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
@@ -29,9 +30,6 @@ from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
 from seatrial.support.annotations import signature
 from seatrial.support.text import Identifier
-
-INVARIANT = "hypothesis_stateful_invariant"
-"""The attribute that Hypothesis's ``@invariant`` sets on a method."""
 
 _NOT_IN_HYPOTHESIS = (
     "it uses Hypothesis, but properties also run outside its tests, for shrinking and replay; "
@@ -107,7 +105,7 @@ class ViewCheck:
             raise WrongUsage(located(self.name, function, error)) from None
         self._watch()
         reached = filter(inspect.isfunction, self._external.objects.values())
-        if any(other.__module__ == "hypothesis.control" for other in reached):
+        if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
 
     def _count_views(self) -> int:

@@ -90,7 +90,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
-    Random runs are not exhaustive, so the verdict is never HOLDS.
+    Random runs are not exhaustive, so the verdict is never HOLDS. If they find nothing, a quarter as many
+    runs follow with wide values for the size bounds that you did not set, such as --terms.
 
     Exit codes: 12 a property is violated; 13 a liveness property is violated; 14 a required witness, property
     or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.

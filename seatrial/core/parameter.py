@@ -43,6 +43,10 @@ class Parameter:
         enables: Properties and action kinds that need not occur if the user sets the parameter to 0.
         label: The name for options, keywords and text reports, if it differs from `name`. Trace ids and JSON
             depend on `name`, so this is how to rename a parameter. `name` remains accepted.
+        wide: For a bound that only keeps an exhaustive search small, a larger value that `Fuzz` and
+            ``simulate`` also try, unless the user sets the parameter. It may be None for no limit, or a
+            function of all values. A value up to the default has no effect.
+        is_fault: Whether the parameter allows a fault. Summaries of random runs list those that are 0.
 
     Example:
         >>> quorum = Parameter("quorum", "votes needed", lambda before: before["servers"] // 2 + 1)
@@ -58,6 +62,8 @@ class Parameter:
     none_means: str | None = None
     enables: tuple[str, ...] = field(default=(), kw_only=True)
     label: str | None = field(default=None, kw_only=True)
+    wide: int | Callable[[Values], int | None] | None = field(default=0, kw_only=True)
+    is_fault: bool = field(default=False, kw_only=True)
 
     @property
     def metavar(self) -> str:

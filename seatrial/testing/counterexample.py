@@ -13,12 +13,14 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.local import PREFIX, LocalName
+from seatrial.render.lines import format_pairs
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.support.atomic import write_atomically
@@ -39,6 +41,8 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     if found:
         origin = "" if found == model.size else f" (first found with {describe(found)})"
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
+    if models.is_wide:
+        notes.append(f"Found with wide values for the unset bounds: {format_pairs(size_bounds(case))}")
     if isinstance(failure, NotRecovered):
         start = () if case.start is None else case.start.actions
         notes.append(render_unmet(evolve(failure.unmet, actions=(*start, *failure.unmet.actions))))

@@ -7,9 +7,12 @@ from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexe
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import Run
+from seatrial.checker.fuzzing.widening import faults_off, size_bounds
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.registry.catalogue import property_name
+from seatrial.render.text.survivor import describe_survivor
 from seatrial.support.text import listed
 from seatrial.testing.models import Model, Models
 from seatrial.testing.sizes import Size, rank, weight
@@ -18,30 +21,75 @@ MAX_SEARCHED_SIZES = 3
 """At how many of the largest sizes a search looks for what no run has exercised."""
 
 
+class Series:
+    """Adds up the runs with the default bounds, or those with the wide ones.
+
+    Attributes:
+        sizes: The number of runs at each size.
+        bounds: The values that each size bound had.
+    """
+
+    def __init__(self) -> None:
+        self.sizes = Counter[Size]()
+        self.steps = 0
+        self.bounds: dict[str, set[int | None]] = {}
+
+    def add(self, model: Model, run: Run) -> None:
+        """Count an example."""
+        self.sizes[model.size] += 1
+        self.steps += run.taken.total()
+        for name, value in size_bounds(model.case).items():
+            self.bounds.setdefault(name, set()).add(value)
+
+    def statistics(self) -> dict[str, Json]:
+        """Return the counts as JSON values."""
+        counts: dict[str, Json] = {"runs": self.sizes.total(), "steps": self.steps}
+        if self.bounds:
+            counts["bounds"] = {name: sorted(values, key=rank) for name, values in self.bounds.items()}
+        return counts
+
+
 class Coverage:
     """Adds up the runs at all sizes.
 
     Attributes:
-        sizes: The number of runs at each size.
+        first: The runs with the default bounds.
+        wide: The runs with wide bounds.
+        survivor: The calls of the mutated rule, if all runs passed.
     """
 
     def __init__(self, models: Models) -> None:
         self._models, fuzz = models, models.fuzz
         self._expected = {*map(property_name, fuzz.reaches)}
         self._optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *self._expected}
-        self.sizes = Counter[Size]()
+        self.first = Series()
+        self.wide = Series()
+        self.survivor: RuleCalls | None = None
+        self._faults_off: list[list[str]] = []
         self._taken, self._recoveries = Counter[str](), Counter[bool]()
         self._reached: set[str] = set()
         self._witnesses: set[str] = set()
         self._kinds: set[str] = set()
 
-    def add(self, model: Model, run: Run) -> None:
+    @property
+    def sizes(self) -> Counter[Size]:
+        """The number of runs at each size."""
+        return self.first.sizes + self.wide.sizes
+
+    def progress(self) -> str:
+        """Describe the runs so far."""
+        stage = " (wide bounds)" if self.wide.sizes else ""
+        return f"{self.sizes.total():,} runs{stage}, {self._taken.total():,} steps"
+
+    def add(self, model: Model, run: Run, *, is_wide: bool) -> None:
         """Count an example."""
         case = model.case
-        if model.size not in self.sizes:
+        series = self.wide if is_wide else self.first
+        if model.size not in series.sizes:
+            self._faults_off.append(faults_off(case))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
-        self.sizes[model.size] += 1
+        series.add(model, run)
         self._reached |= run.witnesses
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
@@ -102,11 +150,13 @@ class Coverage:
             "sizes": {key: values[key] for size in self.sizes for key, _ in size},
             "rejected": models.rejected.total(),
             "first rejected": next(iter(models.rejected), None),
+            "wide": self.wide.statistics() if self.wide.sizes else None,
+            "faults off": [name for name in faults_off(case) if all(name in off for off in self._faults_off)],
+            "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
         }
         return {
             "scenario": name,
-            "runs": self.sizes.total(),
-            "steps": self._taken.total(),
+            **self.first.statistics(),
             "reached": sorted(self._reached),
             "not reached": sorted(self._witnesses - self._reached),
             "taken": sorted(self._taken),

@@ -2,13 +2,14 @@
 
 import sys
 from collections.abc import Callable, Iterable
-from types import SimpleNamespace
 from typing import Any, TypeVar
 
-from hypothesis import HealthCheck, Phase
+from hypothesis import HealthCheck, Phase, reproduce_failure, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
-F = TypeVar("F", bound=Callable[..., None])
+from seatrial.checker.hypothesis_internals import REPRODUCE_FAILURE, SEED
+
+F = TypeVar("F", bound=Callable[..., Any])
 
 SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow, HealthCheck.filter_too_much)
 """An example executes many steps, and rejecting an invalid combination of parameters costs little."""
@@ -21,16 +22,18 @@ class OutOfTime(BaseException):
     """Ends a test at its time budget. Hypothesis would take an `Exception` for a failure."""
 
 
-def hypothesis_test(function: F) -> F:
-    """Make Hypothesis's pytest plugin report the statistics of a test that calls Hypothesis itself."""
-    # For a parametrized test, the plugin stores a database key in `inner_test`.
-    vars(function).update(is_hypothesis_test=True, hypothesis=SimpleNamespace(inner_test=SimpleNamespace()))
-    return function
+def decoration(test: Any, name: str) -> Any:
+    """Return the mark that a decorator of Hypothesis has left on a test's method or class, or else None."""
+    return getattr(test.test_keeps_its_properties, name, getattr(type(test), name, None))
 
 
-def parameter_key(function: Any) -> bytes:
-    """Take the key that tells apart the cases of a parametrized `hypothesis_test`. Other tests have none."""
-    return bytes(vars(function.hypothesis.inner_test).pop("_hypothesis_internal_add_digest", b""))
+def with_decorators(test: object, target: F) -> F:
+    """Apply a test's ``@seed`` and ``@reproduce_failure`` to the function or machine that Hypothesis runs."""
+    if (number := decoration(test, SEED)) is not None:
+        target = seed(number)(target)
+    if (example := decoration(test, REPRODUCE_FAILURE)) is not None:
+        target = reproduce_failure(*example)(target)
+    return target
 
 
 def example_settings(

@@ -5,15 +5,17 @@ reports one that fails.
 """
 
 import sys
-from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import suppress
-from math import inf
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from functools import partial
+from math import ceil, inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
+from unittest import SkipTest
 
-from hypothesis import seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
-from hypothesis.errors import Unsatisfiable
+from hypothesis import strategies as st
+from hypothesis.errors import DidNotReproduce, Unsatisfiable
 from hypothesis.stateful import run_state_machine_as_test
 from hypothesis.strategies import SearchStrategy
 
@@ -25,6 +27,8 @@ from seatrial.checker.fuzzing.state_machine import (
     NotRecovered,
     Run,
 )
+from seatrial.checker.fuzzing.widening import most_deviating
+from seatrial.checker.hypothesis_internals import check_internals, hypothesis_test, parameter_key
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
@@ -33,27 +37,37 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage
-from seatrial.testing.examples import OutOfTime, example_settings, hypothesis_test
+from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
-from seatrial.testing.sizes import Sizes
+from seatrial.testing.progress import show_progress
+from seatrial.testing.settings import FuzzSettings, gather_settings
+from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
-from seatrial.testing.validation import check_spelling, check_types
+from seatrial.testing.validation import check_spelling, check_stray_parameters, check_types
 
 E = TypeVar("E", bound=BaseException)
+
+WIDE_SHARE = 0.16
+"""The examples with wide bounds, as a share of ``max_examples``. Each takes several times as long."""
+
+MIN_WIDE_EXAMPLES = 5
+"""Hypothesis's first examples are very simple. A test with fewer than this still gets only its own number."""
 
 
 class Fuzz(FuzzTest):
     """Base class for a pytest test that fuzzes a scenario with Hypothesis.
 
-    Subclass it under a name that pytest collects, and set the class attributes. Methods with Hypothesis's
-    ``@invariant()`` are checked after every step, and read the state from ``self.cluster``.
+    Subclass it under a name that pytest collects, and set the attributes in the class, a fixture or
+    ``setup_method``. Methods with Hypothesis's ``@invariant()`` are checked after every step, and read the
+    state from ``self.cluster``.
 
     Attributes:
         scenario: The scenario to fuzz, or its name. Required.
         parameters: Values that override the defaults of the scenario or mutant. A value may be a Hypothesis
-            strategy, from which each example draws.
+            strategy, from which each example draws. Size bounds that are not set here are also tried with
+            wide values.
         properties: A list of functions to check besides the scenario's properties, as for `check`.
         start_from: A `Cluster`, a trace, its file or id, or a function that returns one of these. Every run
             continues it. Its parameters and mutant are the defaults.
@@ -122,10 +136,14 @@ SETTINGS = tuple(Fuzz.__annotations__)
 def _fuzz(test: Fuzz, seconds: float | None) -> None:
     """Validate a test and run it. Usage errors are re-raised without Hypothesis's notes."""
     __tracebackhide__ = True
-    fuzz = type(test)
+    check_internals()
     check_spelling(test, SETTINGS)
+    gather_settings(test, SETTINGS)
+    fuzz = FuzzSettings.of(test)
     if fuzz.scenario is None:
-        raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz; set scenario = my_scenario in the class")
+        raise WrongUsage(
+            f"{type(test).__qualname__} has nothing to fuzz; set scenario = my_scenario in the class"
+        )
     start = starting_run(test)
     try:
         sizes = Sizes(fuzz.scenario, fuzz.parameters, fuzz.mutant, own_properties(test), start)
@@ -135,7 +153,8 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
             test, read, listed, lambda: sizes.scenario if sizes.strategy else sizes.case().scenario
         )
         check_types(fuzz)
-        _run(fuzz, Models(fuzz, sizes), seconds)
+        check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
+        _Runner(test, Models(fuzz, sizes), seconds).run()
     except (WrongUsage, BaseExceptionGroup) as failure:
         # Hypothesis reports an impure rule as a flaky test, which is an exception group.
         usage_error = next(_find_exceptions(WrongUsage, failure), None)
@@ -144,61 +163,122 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         raise WrongUsage(str(usage_error)) from None
 
 
-def _run(fuzz: type[Fuzz], models: Models, seconds: float | None) -> None:
-    """Run the state machine, and attach a shrunk trace to each violation that it raises."""
-    __tracebackhide__ = True
-    if models.sizes.strategy is None:
-        models.select(())
-    coverage, failed = Coverage(models), dict[BaseException, Model]()
-    deadline = inf if seconds is None else clock.now() + seconds
+class _Runner:
+    """Runs the examples of a test: first with the default bounds, and then with wide ones."""
 
-    def on_run_end(run: Run) -> None:
-        nonlocal deadline
-        assert models.current is not None
-        coverage.add(models.current, run)
-        if isinstance(error := sys.exception(), Exception | ModelError):
-            failed[error], deadline = models.current, inf  # Hypothesis still has to replay this failure
-        if clock.now() >= deadline:
+    def __init__(self, test: Fuzz, models: Models, seconds: float | None) -> None:
+        self._test = test
+        self._models = models
+        self._coverage = Coverage(models)
+        self._settings = example_settings(models.fuzz.settings, seconds)
+        self._name = _database_name(test)
+        self._seconds = inf if seconds is None else seconds
+        self._started = clock.now()
+        self._failed: dict[BaseException, Model] = {}
+        self._has_wide_values: dict[Size, bool] = {}
+
+    def run(self) -> None:
+        """Run the test, and leave its statistics in the class."""
+        __tracebackhide__ = True
+        models = self._models
+        wide = models.widened()
+        if models.sizes.strategy is None:
+            models.select(())
+        try:
+            self._run_both_series(wide)
+            with self._explaining(models):
+                self._coverage.assert_not_vacuous()
+            self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
+        except (Violated, NotRecovered, BaseExceptionGroup) as failure:
+            raise failure.with_traceback(None) from failure.__cause__
+        finally:
+            type(self._test).fuzzed = self._coverage.statistics()
+        self._coverage.assert_reached()
+
+    def _run_both_series(self, wide: Models) -> None:
+        """Run both series. If only stored examples are to be replayed, one series may have none."""
+        __tracebackhide__ = True
+        try:
+            self._run_series(self._models, self._settings)
+        except (DidNotReproduce, SkipTest):
+            if not self._can_widen():
+                raise
+        if not self._can_widen():
+            return
+        count = self._settings.max_examples
+        count = max(ceil(count * WIDE_SHARE), min(count, MIN_WIDE_EXAMPLES))
+        try:
+            self._run_series(wide, Settings(self._settings, max_examples=count))
+        except SkipTest:
+            if not self._coverage.sizes:
+                raise
+
+    def _can_widen(self) -> bool:
+        if self._has_wide_values:
+            return any(self._has_wide_values.values())
+        # No example has run, as when Hypothesis only replays its database.
+        return any(parameter.wide != 0 for parameter in self._models.sizes.scenario.parameters)
+
+    def _run_series(self, models: Models, settings: Settings) -> None:
+        __tracebackhide__ = True
+        strategy = models.sizes.strategy
+        members = {
+            "sizes": st.none() if strategy is None else strategy,
+            "select": staticmethod(models.draw),
+            "on_run_end": staticmethod(partial(self._on_run_end, models)),
+        }
+        base = Machine if strategy is None and not models.is_wide else DrawingMachine
+        machine = type(f"{self._name}.wide" if models.is_wide else self._name, (base,), members)
+        with self._explaining(models):
+            with suppress(OutOfTime, NoValidSize):
+                run_state_machine_as_test(with_decorators(self._test, machine), settings=settings)
+            models.check_fitted()
+
+    def _on_run_end(self, models: Models, run: Run) -> None:
+        model = models.current
+        assert model is not None
+        self._coverage.add(model, run, is_wide=models.is_wide)
+        error = sys.exception()
+        if isinstance(error, Exception | ModelError):
+            self._failed[error] = model
+        if self._failed or isinstance(error, KeyboardInterrupt):
+            return  # neither may give way to OutOfTime: Hypothesis still has to replay a failure
+        show_progress(self._coverage.progress())
+        if not models.is_wide and model.size not in self._has_wide_values:
+            self._has_wide_values[model.size] = bool(models.sizes.wide_values(model.size, model.case))
+        is_last_series = models.is_wide or not self._can_widen()
+        if clock.now() - self._started >= (self._seconds if is_last_series else self._seconds / 2):
             raise OutOfTime
 
-    try:
+    @contextmanager
+    def _explaining(self, models: Models) -> Iterator[None]:
+        """Attach a shrunk trace to each violation that a block raises."""
+        __tracebackhide__ = True
         try:
-            with suppress(OutOfTime, NoValidSize):
-                run_state_machine_as_test(
-                    _machine(fuzz, models, on_run_end), settings=example_settings(fuzz.settings, seconds)
-                )
-            models.check_fitted()
-            coverage.assert_not_vacuous()
-        except Exception as error:
-            if isinstance(error, Unsatisfiable):
-                models.check_fitted()
-            if not isinstance(error, WrongUsage):
-                models.check_determinism()  # an impure rule may have caused the failure
+            try:
+                yield
+            except Exception as error:
+                if isinstance(error, Unsatisfiable):
+                    models.check_fitted()
+                if not isinstance(error, WrongUsage):
+                    models.check_determinism()  # an impure rule may have caused the failure
+                raise
+            models.check_determinism()
+        except (Violated, NotRecovered, BaseExceptionGroup) as failure:
+            failures: list[Violated | NotRecovered] = [*_find_exceptions(Violated, failure)]
+            failures += _find_exceptions(NotRecovered, failure)
+            for found in failures:
+                assert models.current is not None
+                explain(found, models, self._failed.get(found, models.current), [*self._coverage.sizes])
             raise
-        models.check_determinism()
-    except (Violated, NotRecovered, BaseExceptionGroup) as failure:
-        failures: list[Violated | NotRecovered] = [*_find_exceptions(Violated, failure)]
-        failures += _find_exceptions(NotRecovered, failure)
-        for found in failures:
-            assert models.current is not None
-            explain(found, models, failed.get(found, models.current), [*coverage.sizes])
-        raise failure.with_traceback(None) from failure.__cause__
-    finally:
-        fuzz.fuzzed = coverage.statistics()
-    coverage.assert_reached()
 
 
-def _machine(fuzz: type[Fuzz], models: Models, on_run_end: Callable[[Run], None]) -> type[Machine]:
-    """Return the state machine. Hypothesis stores failing examples under its name."""
-    members = {
-        "sizes": models.sizes.strategy,
-        "select": staticmethod(models.draw),
-        "on_run_end": staticmethod(on_run_end),
-    }
-    base = Machine if models.sizes.strategy is None else DrawingMachine
-    machine = type(f"{fuzz.__module__}.{fuzz.__qualname__}", (base,), members)
-    class_seed = getattr(fuzz, "_hypothesis_internal_use_seed", None)  # set by `@seed`
-    return machine if class_seed is None else seed(class_seed)(machine)
+def _database_name(test: Fuzz) -> str:
+    """Return the name of the state machine, under which Hypothesis stores failing examples."""
+    name = f"{type(test).__module__}.{type(test).__qualname__}"
+    case = parameter_key(Fuzz.test_keeps_its_properties).decode()
+    # Hypothesis deletes a stored example that passes, so cases with different models must not share them.
+    return name + case if vars(test).keys() & {"scenario", "parameters", "mutant"} else name
 
 
 def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:

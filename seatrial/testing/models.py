@@ -1,20 +1,20 @@
 """The models of a `Fuzz` test: one for each size, of which only the latest stay in memory."""
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.plan import check_weights
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
+from seatrial.checker.fuzzing.widening import most_deviating
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core.errors import WrongUsage
+from seatrial.testing.settings import FuzzSettings
 from seatrial.testing.sizes import InvalidCombination, Size, Sizes, describe
 from seatrial.testing.validation import check_fits
-
-if TYPE_CHECKING:
-    from seatrial.testing.fuzz import Fuzz
 
 MAX_MODELS = 8
 """The number of sizes whose models are kept. Together, their tables are limited like a single one."""
@@ -43,16 +43,27 @@ class Models:
         current: The model of the latest example.
         rejected: The number of invalid combinations that were drawn, by the reason.
         evaluated: The names of the properties that were evaluated at any size.
+        is_wide: Whether the bounds that the user did not set have their wide values.
+        rule_calls: The calls of the mutated rule, as of the last check for determinism.
     """
 
-    def __init__(self, fuzz: "type[Fuzz]", sizes: Sizes) -> None:
-        self.fuzz, self.sizes = fuzz, sizes
+    def __init__(self, fuzz: FuzzSettings, sizes: Sizes, *, is_wide: bool = False) -> None:
+        self.fuzz = fuzz
+        self.sizes = sizes
+        self.is_wide = is_wide
+        self.rule_calls: RuleCalls | None = None
         self.current: Model | None = None
         self.rejected = Counter[str]()
         self.evaluated: set[str] = set()
         self._kept: dict[Size, Model] = {}
         self._misfit: WrongUsage | None = None
         self._has_fitted = False
+
+    def widened(self) -> "Models":
+        """Return the models with wide bounds. They have no recovery checks, whose length suits the others."""
+        wide = Models(evolve(self.fuzz, recovery_steps=0), self.sizes, is_wide=True)
+        wide.evaluated = self.evaluated
+        return wide
 
     def draw(self, drawn: Any) -> Target | None:
         """Select the model for a value of the strategy, if any. Return None for an invalid combination."""
@@ -76,12 +87,12 @@ class Models:
         while (
             len(self._kept) > MAX_MODELS or sum(m.target.table.size for m in self._kept.values()) > MAX_SIZE
         ):
-            _check_determinism(self._kept.pop(next(iter(self._kept))))
+            self._inspect_rule(self._kept.pop(next(iter(self._kept))))
         return model
 
     def build(self, size: Size) -> Model:
         """Return a new model. Its runs do not count towards the coverage of the test."""
-        return self._model_of(size, self.sizes.case(size))
+        return self._model_of(size, self.sizes.wide_case(size) if self.is_wide else self.sizes.case(size))
 
     def _model_of(self, size: Size, case: Case) -> Model:
         fuzz = self.fuzz
@@ -103,7 +114,7 @@ class Models:
     def _check_fits(self, case: Case) -> None:
         """Check the names in the settings. It is enough that one size has them."""
         try:
-            if not self._has_fitted:
+            if not self._has_fitted and not self.is_wide:
                 check_fits(self.fuzz, case)
                 self._has_fitted = True
         except WrongUsage as error:
@@ -121,9 +132,9 @@ class Models:
     def check_determinism(self) -> None:
         """Raise WrongUsage if the mutated rule is not pure."""
         for model in self._kept.values():
-            _check_determinism(model)
+            self._inspect_rule(model)
 
-
-def _check_determinism(model: Model) -> None:
-    if model.case.rule_monitor is not None:
-        model.case.rule_monitor.check_determinism()
+    def _inspect_rule(self, model: Model) -> None:
+        if model.case.rule_monitor is not None:
+            model.case.rule_monitor.check_determinism()
+            self.rule_calls = most_deviating(self.rule_calls, model.case.rule_calls())

@@ -8,11 +8,13 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 from __future__ import annotations
 
 import json
+import sys
 from argparse import SUPPRESS, ArgumentTypeError
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from itertools import pairwise
 from math import inf
+from os import environ
 from os.path import exists
 from typing import Any
 
@@ -20,6 +22,7 @@ import pytest
 
 from seatrial._compat import aliases
 from seatrial.support.printable import printable
+from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
 PROPERTY = "seatrial-fuzzed"
@@ -32,6 +35,12 @@ MAX_LISTED = 10
 
 _STARTED = pytest.StashKey[int]()
 """The number of `Fuzz` tests that this process has started."""
+
+_UNREPORTED = pytest.StashKey[list[Any]]()
+"""The statistics of a test that has no report yet. After Ctrl-C, it never gets one."""
+
+_FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
+"""For each test class, the instances on which fixtures with a wider scope may have set attributes."""
 
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
@@ -119,13 +128,56 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> None:
-    """Attach the statistics of a `Fuzz` test to its report."""
-    if call.when != "call" or not isinstance(item, pytest.Function):
+def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> None:
+    """Note the ``self`` of a fixture that outlives a test. pytest runs the test on another instance."""
+    instance = getattr(fixturedef.func, "__self__", None)
+    if request.scope != "function" and isinstance(instance, FuzzTest):
+        request.config.stash.setdefault(_FIXTURE_INSTANCES, {})[type(instance)] = [instance, request.instance]
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
+    """Show the progress of a `Fuzz` test, and attach its statistics to its report."""
+    test = getattr(item, "instance", None)
+    if not isinstance(test, FuzzTest):
+        yield
         return
-    if isinstance(item.instance, FuzzTest) and item.instance.fuzzed is not None:
+    stash = item.config.stash
+    for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
+        vars(test).update(vars(instance) | vars(test))
+    earlier = test.fuzzed
+    line = _progress_line(item.config)
+    token = PROGRESS_LINE.set(line)
+    yield
+    PROGRESS_LINE.reset(token)
+    if line is not None:
+        line.clear()
+    if test.fuzzed is not None and test.fuzzed is not earlier:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
-        item.user_properties.append((PROPERTY, json.loads(json.dumps(item.instance.fuzzed))))
+        statistics = json.loads(json.dumps(test.fuzzed))
+        item.user_properties.append((PROPERTY, statistics))
+        stash[_UNREPORTED] = [statistics]
+
+
+def _progress_line(config: pytest.Config) -> ProgressLine | None:
+    reporter = config.pluginmanager.get_plugin("terminalreporter")
+    capture = config.pluginmanager.get_plugin("capturemanager")
+    if reporter is None or not reporter.isatty or environ.get("TERM") == "dumb":
+        return None
+
+    def write(text: str) -> None:
+        # The reporter would count the text towards the width of its line.
+        with nullcontext() if capture is None else capture.global_and_fixture_disabled():
+            sys.stdout.write(text)
+            sys.stdout.flush()
+
+    return ProgressLine(write)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_makereport(item: pytest.Item) -> None:
+    """Note that the statistics have reached a report."""
+    item.config.stash[_UNREPORTED] = []
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
@@ -138,6 +190,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         for name, value in report.user_properties
         if name == PROPERTY
     ]
+    fuzzed += terminalreporter.config.stash.get(_UNREPORTED, [])
     if fuzzed:
         terminalreporter.section("fuzzed by seatrial")
         scenarios = [value for value in fuzzed if isinstance(value, dict)]
@@ -147,7 +200,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
-    """Merge the statistics of each scenario into one line, in order of first appearance."""
+    """Merge the statistics of each scenario into one line and its details, in order of first appearance."""
     by_scenario: dict[str, list[Mapping[str, Any]]] = {}
     for stats in fuzzed:
         by_scenario.setdefault(stats["scenario"], []).append(stats)
@@ -170,6 +223,34 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
         if unchecked := [] if checks else group[0].get("not checked"):
             parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
         yield "; ".join(parts)
+        yield from (f"  {line}" for line in _describe_scope(group))
+
+
+def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the bounds of the runs, the faults that none allowed, and why a mutant survived."""
+    if bounds := _describe_bounds(group):
+        yield f"bounds: {bounds}"
+    if wide := [stats["wide"] for stats in group if "wide" in stats]:
+        runs = sum(stats["runs"] for stats in wide)
+        steps = sum(stats["steps"] for stats in wide)
+        yield f"wide bounds ({runs:,} more runs, {steps:,} steps): {_describe_bounds(wide)}"
+    faults = [stats.get("faults off", ()) for stats in group]
+    if off := [name for name in faults[0] if all(name in names for names in faults)]:
+        yield f"faults that were off: {', '.join(off)}"
+    yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
+
+
+def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
+    """Return the value or the range of each size bound."""
+    bounds: dict[str, list[float]] = {}
+    for stats in group:
+        for name, values in stats.get("bounds", {}).items():
+            bounds.setdefault(name, []).extend(inf if value is None else value for value in values)
+    texts = []
+    for name, values in bounds.items():
+        ends = ("unlimited" if end == inf else str(end) for end in sorted({min(values), max(values)}))
+        texts.append(f"{name} {' to '.join(ends)}")
+    return ", ".join(texts)
 
 
 def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
+from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.checker.start import recorded_run
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
@@ -74,6 +75,17 @@ class Sizes:
             if not isinstance(drawn[name], int | str | None):
                 raise WrongUsage(f"invalid {name}: {drawn[name]!r}; use a strategy for integers or text")
         return tuple((name, drawn[name]) for name in names)
+
+    def wide_values(self, size: Size, case: Case) -> dict[str, int | None]:
+        """Return wide values for the bounds of a size's `case` that are neither fixed nor drawn."""
+        with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
+            return wide_values(case, values)
+
+    def wide_case(self, size: Size) -> Case:
+        """Like `case`, with the `wide_values`."""
+        case = self.case(size)
+        values = case.scenario.with_defaults(case.parameters) | self.wide_values(size, case)
+        return self._build(values, self._origin)
 
     def case(self, size: Size = ()) -> Case:
         """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""

@@ -7,18 +7,17 @@ from inspect import getattr_static, iscoroutinefunction, isfunction
 
 from hypothesis.stateful import RuleBasedStateMachine
 
+from seatrial.checker.hypothesis_internals import INITIALIZE, INVARIANT, PRECONDITIONS, RULE
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.objects.inspection.instructions import all_instructions, facts_of
 
-INVARIANT, PRECONDITIONS = "hypothesis_stateful_invariant", "hypothesis_stateful_preconditions"
-
 _DECORATORS = {
     INVARIANT: "@invariant",
-    "hypothesis_stateful_rule": "@rule",
-    "hypothesis_stateful_initialize_rule": "@initialize",
+    RULE: "@rule",
+    INITIALIZE: "@initialize",
     PRECONDITIONS: "@precondition",
 }
 """Hypothesis's decorators, by the attribute that each sets on a function."""

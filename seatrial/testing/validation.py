@@ -1,9 +1,10 @@
 """Check the settings of a `Fuzz` class."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from difflib import get_close_matches
+from inspect import isroutine
 from os.path import isfile
-from typing import TYPE_CHECKING, cast
+from typing import cast
 from warnings import warn
 
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
@@ -13,38 +14,75 @@ from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
+from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import property_name
-from seatrial.testing.unchecked import is_invariant, used_names
+from seatrial.testing.attributes import is_read, own_attributes
+from seatrial.testing.settings import FuzzSettings
+from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
 
-if TYPE_CHECKING:
-    from seatrial.testing.fuzz import Fuzz
+SYNONYMS = {"params": "parameters", "bounds": "parameters", "mutation": "mutant", "protocol": "mutant"}
+
+HYPOTHESIS_SETTINGS = ("max_examples", "stateful_step_count", "derandomize", "database", "phases")
 
 NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from")
 """Names that resemble these only get a warning, because subclasses for earlier releases may use them."""
 
 
-def check_spelling(test: "Fuzz", settings: Collection[str]) -> None:
+def check_spelling(test: object, settings: Collection[str]) -> None:
     """Report attributes that are meant as settings, but would have no effect."""
     __tracebackhide__ = True
     fuzz = type(test)
     known = [name for name in settings if name != "properties"]  # `unchecked` finds misspellings of that
-    for name in vars(fuzz):
-        if name in {"max_examples", "stateful_step_count", "derandomize"}:
+    for name, value in own_attributes(test).items():
+        if name in HYPOTHESIS_SETTINGS and _is_unread(test, name, value):
             message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
             warn(message, ModelWarning, stacklevel=1)
-        suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
-        if name in settings or not suggestions or is_invariant(test, name):
+        if name == "seed" and _is_unread(test, name, value):
+            message = f"{fuzz.__name__}.seed has no effect; decorate the class with @hypothesis.seed(…)"
+            warn(message, ModelWarning, stacklevel=1)
+        if name in settings or is_invariant(test, name):
             continue
+        suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
+        if not (suggestions and name in vars(fuzz)):  # it may well be a helper
+            suggestions = get_close_matches(SYNONYMS.get(name, name.lower()), known, n=1, cutoff=0.75)
+            if not suggestions or not _is_unread(test, name, value):
+                continue
         message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
-        if suggestions[0] not in NEWER_SETTINGS or (
-            suggestions == ["start_from"] and _is_script(vars(fuzz)[name])
-        ):
+        if suggestions[0] not in NEWER_SETTINGS or (suggestions == ["start_from"] and _is_script(value)):
             raise WrongUsage(message)
         is_helper = (
-            name in used_names(test) if suggestions == ["start_from"] else callable(getattr(fuzz, name))
+            name in used_names(test)
+            if suggestions == ["start_from"]
+            else callable(getattr(fuzz, name, value))
         )
         if not is_helper:
             warn(message, ModelWarning, stacklevel=1)
+
+
+def check_stray_parameters(
+    test: object, scenario: Scenario, parameters: object, settings: Collection[str]
+) -> None:
+    """Raise WrongUsage for a parameter of the scenario that is written as an attribute, to no effect."""
+    __tracebackhide__ = True
+    names = {name.replace("-", "_") for p in scenario.parameters for name in (p.name, p.label) if name}
+    items = parameters.items() if isinstance(parameters, Mapping) else ()
+    given = [(name.replace("-", "_"), value) for name, value in items]
+    for name, value in own_attributes(test).items():
+        if (
+            name in names
+            and name not in settings
+            and (name, value) not in given
+            and _is_unread(test, name, value)
+        ):
+            raise WrongUsage(
+                f'{type(test).__name__}.{name} has no effect; write parameters = {{"{name}": {value!r}}}'
+            )
+
+
+def _is_unread(test: object, name: str, value: object) -> bool:
+    """Return whether an attribute is a value that nothing reads, rather than a helper."""
+    is_method = (isroutine(value) and not _is_script(value)) or is_fixture(value)
+    return not is_method and not is_read(type(test), name)
 
 
 def _is_script(value: object) -> bool:
@@ -55,7 +93,7 @@ def _is_script(value: object) -> bool:
     )
 
 
-def check_types(fuzz: "type[Fuzz]") -> None:
+def check_types(fuzz: FuzzSettings) -> None:
     """Raise WrongUsage if a setting is invalid for any scenario."""
     if not isinstance(cast("object", fuzz.settings), Settings | None):
         raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
@@ -69,7 +107,7 @@ def check_types(fuzz: "type[Fuzz]") -> None:
         )
 
 
-def check_fits(fuzz: "type[Fuzz]", case: Case) -> None:
+def check_fits(fuzz: FuzzSettings, case: Case) -> None:
     """Raise WrongUsage if a setting names something that the scenario lacks at this size."""
     check_never(case, fuzz.never)
     check_weights(case.whole_system, fuzz.weights, case.name)

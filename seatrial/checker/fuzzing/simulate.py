@@ -1,18 +1,20 @@
 """Run a random simulation and build its report. Used by ``seatrial simulate``.
 
 A failing run is shrunk, and a breadth-first search up to its length then either finds a shorter run or proves
-that there is none. On request, macro-step searches follow the runs.
+that there is none. On request, macro-step searches follow the runs. If these find nothing, further runs have
+wide bounds; see `widening`.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import closing, nullcontext
-from functools import partial
+from functools import cache, partial
+from math import ceil
 from typing import Any
 
 from attrs import evolve, frozen
 
 from seatrial._compat.stored_names import stored_report
-from seatrial.checker.added import AddedProperty
+from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.construction import unbuilt_case, while_building
@@ -27,6 +29,8 @@ from seatrial.checker.fuzzing.plan import (
 )
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.fuzzing.widening import faults_off, most_deviating, wide_values
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -54,6 +58,29 @@ MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
 CONFIRM = Limits(states=3_000_000, seconds=5)
 """Limits for the search for a shorter trace. A violation is already known, so it gets only a few seconds."""
 
+WIDE_SHARE = 0.25
+"""The runs with wide bounds, as a share of the planned runs and of the time limit."""
+
+
+@frozen
+class WideRuns:
+    """The runs in which the size bounds that the user did not set had wide values."""
+
+    case: Case
+    simulation: Simulation
+
+    def as_json(self) -> Json:
+        """Return the parameters and the counts as a JSON object."""
+        return {
+            "parameters": self.case.scenario.display_values(self.case.parameters),
+            "runs": self.simulation.runs,
+            "steps": self.simulation.steps,
+            "seconds": round(self.simulation.seconds, 3),
+            "stopped_by": self.simulation.stopped_by,
+            "witnesses": dict(self.simulation.witnesses),
+            "failed_run": self.simulation.failed_run,
+        }
+
 
 @frozen
 class ShrinkResult:
@@ -77,7 +104,8 @@ class SimulationReport:
     """The outcome of a simulation.
 
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
-    verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance.
+    verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
+    `simulation` describe the first runs, even if the trace comes from the `wide` ones.
     """
 
     case: Case
@@ -88,6 +116,12 @@ class SimulationReport:
     macro_searches: tuple[MacroStepResult, ...] = ()
     unexercised: tuple[str, ...] = ()
     is_vacuous: bool = False
+    wide: WideRuns | None = None
+
+    @property
+    def rule_calls(self) -> RuleCalls | None:
+        """The calls of the mutated rule, if there is one."""
+        return most_deviating(self.case.rule_calls(), self.wide.case.rule_calls() if self.wide else None)
 
     @property
     def verdict(self) -> Verdict:
@@ -113,6 +147,8 @@ class SimulationReport:
 
     @property
     def interrupted(self) -> bool:
+        if self.wide is not None and self.wide.simulation.interrupted:
+            return True
         return self.simulation.interrupted or any(search.interrupted for search in self.macro_searches)
 
     @property
@@ -125,6 +161,7 @@ class SimulationReport:
     def as_json(self) -> Json:
         """Return the report as one JSON object."""
         simulation, shortened = self.simulation, self.shortened
+        calls = self.rule_calls
         report = {
             "verdict": self.verdict.value,
             "scenario": self.case.name,
@@ -165,6 +202,9 @@ class SimulationReport:
             "found_steps": shortened and shortened.found,
             "shrunk_steps": shortened and shortened.shrunk,
             "shortest": shortened and shortened.shortest,
+            "wide": self.wide.as_json() if self.wide else None,
+            "faults_off": faults_off(self.case),
+            "mutant_rule": calls.as_json() if calls else None,
             "trace": self.trace.as_json() if self.trace else None,
         }
         return stored_report(report, self.case.scenario)
@@ -190,27 +230,20 @@ def simulate(
     of `seatrial.checker.check.check`.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
+    build = partial(
+        make_case,
+        scenario,
+        mutant=mutant,
+        property=property,
+        properties=allow_properties(properties),
+        start_from=start_from,
+    )
     try:
-        case = budget.call(
-            partial(
-                make_case, scenario, given, mutant, property, properties=properties, start_from=start_from
-            )
-        )
+        case = budget.call(partial(build, given))
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
-    if plan.recovery_steps:
-        check_has_liveness(case, "--recovery-steps")
-    elif case.liveness and property is not None:
-        raise WrongUsage(
-            f"{property} is a liveness property, which finite runs cannot violate; use seatrial check, "
-            "or add --recovery-steps"
-        )
-    if case.witness is not None:
-        raise WrongUsage(
-            f"{property} is a witness, and simulate only counts the runs that reach it; "
-            "use seatrial check to see such a run"
-        )
+    _check_property(case, plan, property)
     check_never(case, never)
     check_weights(case.system, plan.weights, case.name)
     never = {*never, *disabled_kinds(plan.weights)}
@@ -227,20 +260,27 @@ def simulate(
         **case.scenario.display_values(case.parameters),
         **case.settings(),
     }
+    wide: WideRuns | None = None
+
+    @cache
+    def run_wide() -> WideRuns | None:
+        values = wide_values(case, given) if plan.runs else {}
+        return (
+            _walk_wide(partial(build, {**case.parameters, **values}), plan, on_progress, budget)
+            if values
+            else None
+        )
+
     with (
         deadline,
         case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
+        simulation, searches = _explore(case, plan, on_progress, checkpoint, budget, run_wide=run_wide)
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         found = (case.start.violation if case.start else None) or found
         missing: tuple[str, ...] = ()
-        reached = {name for name, runs in simulation.witnesses.items() if runs}
-        unexercised = find_unexercised(
-            case, never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
-        )
-        unexercised = unexercised if simulation.runs else ()
+        unexercised = _unexercised(case, simulation, never) if simulation.runs else ()
         if (
             found is None
             and simulation.unmet is None
@@ -248,24 +288,75 @@ def simulate(
             and not any(search.interrupted for search in searches)
         ):
             missing, found = confirm_vacuity(case, unexercised, never)
+            wide = run_wide() if found is None else None
+        if wide is not None:
+            still_unexercised = _unexercised(case, wide.simulation, never)
+            unexercised = tuple(name for name in unexercised if name in still_unexercised)
+            missing = tuple(name for name in missing if name in still_unexercised)
+            found = wide.simulation.violation
         if found is not None:
-            violation, shortened = _shorten(case, found, memory) if found.loop is None else (found, None)
-            trace = case.trace_of(violation)
+            failed = case if wide is None else wide.case
+            violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)
+            trace = failed.trace_of(violation)
         if checkpoint is not None:
             checkpoint.record_verdict("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
         assert_replays(trace)
     return SimulationReport(
-        case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing)
+        case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing), wide
     )
 
 
+def _check_property(case: Case, plan: Plan, name: str | None) -> None:
+    """Raise WrongUsage if the plan cannot check the selected property."""
+    if plan.recovery_steps:
+        check_has_liveness(case, "--recovery-steps")
+    elif case.liveness and name is not None:
+        raise WrongUsage(
+            f"{name} is a liveness property, which finite runs cannot violate; use seatrial check, "
+            "or add --recovery-steps"
+        )
+    if case.witness is not None:
+        raise WrongUsage(
+            f"{name} is a witness, and simulate only counts the runs that reach it; "
+            "use seatrial check to see such a run"
+        )
+
+
+def _unexercised(case: Case, simulation: Simulation, never: Collection[str]) -> tuple[str, ...]:
+    reached = {name for name, runs in simulation.witnesses.items() if runs}
+    return find_unexercised(
+        case, never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
+    )
+
+
+def _walk_wide(
+    build: Callable[[], Case], plan: Plan, on_progress: ProgressCallback, budget: Budget
+) -> WideRuns | None:
+    """Perform the wide runs, without recovery checks. Return None if a limit prevents building the model."""
+    try:
+        case = budget.call(build)
+    except LimitReached:
+        return None
+    seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
+    plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds, recovery_steps=0)
+    with case.checking_determinism():
+        return WideRuns(case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory))
+
+
 def _explore(
-    case: Case, plan: Plan, on_progress: ProgressCallback, checkpoint: Checkpoint | None, budget: Budget
+    case: Case,
+    plan: Plan,
+    on_progress: ProgressCallback,
+    checkpoint: Checkpoint | None,
+    budget: Budget,
+    *,
+    run_wide: Callable[[], WideRuns | None],
 ) -> tuple[Simulation, tuple[MacroStepResult, ...]]:
     """Run the random walks, then the macro-step searches.
 
     With a time limit, the searches start after a third of it, and the walks resume if they finish early.
+    Either could use up the time, so the wide runs then come before the searches. `run_wide` runs only once.
     """
     memory = budget.memory
     searches: tuple[MacroStepResult, ...] | None = None
@@ -276,6 +367,9 @@ def _explore(
             return False
         if any(witnesses.get(prop.name) for prop in case.secondary):
             return True  # leave time for the second walk below
+        if (wide := run_wide()) and (wide.simulation.violation or wide.simulation.interrupted):
+            searches = ()
+            return True
         if searches is None:
             searches = _run_macro_searches(case, plan, budget, on_progress)
         return any(search.violation or search.interrupted for search in searches)
@@ -300,7 +394,9 @@ def _explore(
         if name not in case.scenario.independent_properties
     }
     if searches is None and simulation.failed_run is None and not simulation.interrupted:
-        searches = _run_macro_searches(case, plan, budget, on_progress)
+        wide = None if plan.seconds is None or plan.late is None else run_wide()
+        if wide is None or not wide.simulation.interrupted:
+            searches = _run_macro_searches(case, plan, budget, on_progress)
     return evolve(simulation, witnesses=witnesses), searches or ()
 
 

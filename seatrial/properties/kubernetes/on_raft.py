@@ -78,16 +78,17 @@ ON_RAFT = Scenario(
     summary="An API server writes to a Raft group whose members crash and restart.",
     parameters=(
         Parameter("servers", "etcd members", 3, minimum=1, maximum=5),
-        Parameter("terms", "the highest term", 2),
+        Parameter("terms", "the highest term", 2, wide=6),
         Parameter(
             "requests",
             "objects that the user creates",
             1,
             maximum=MAX_SIZE,
             enables=("object-acknowledged", "object-committed-before-ack"),
+            wide=4,
         ),
-        Parameter("crashes", "crashes of members", 1),
-        Parameter("in-flight", "messages in flight at once", 2, minimum=1),
+        Parameter("crashes", "crashes of members", 1, is_fault=True),
+        Parameter("in-flight", "messages in flight at once", 2, minimum=1, wide=50),
     ),
     build=build,
     properties=(

@@ -113,6 +113,11 @@ MAXIMUMS = {
 which merely building the cluster's actions would be slow.
 """
 
+WIDE = {"revisions": 30, "requests": 4}
+"""The values of the size bounds that random runs also try."""
+
+FAULTS = frozenset({"deaths", "crashes", "failures", "cuts", "give-ups", "hangs"})
+
 NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
     "dead": lambda values: topology_of(values).hosts,
 }
@@ -161,6 +166,8 @@ def scenario(
                 MAXIMUMS.get(key),
                 enables=ENABLES.get(key, ()),
                 label=LABELS.get(key),
+                wide=WIDE.get(key, 0),
+                is_fault=key in FAULTS,
             )
             for key, value in defaults.items()
         ),

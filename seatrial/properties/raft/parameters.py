@@ -31,23 +31,30 @@ STEP_PROPERTIES = (
 )
 """Step properties that are never evaluated if the initial leader is never disturbed."""
 
+
+def _wide_in_flight(values: Mapping[str, Any]) -> int | None:
+    """Return no limit or, since a multiset network needs one, room for two messages on every link."""
+    return None if values.get("copies", 1) == 1 else 2 * values.get("servers", 3) ** 2
+
+
 RAFT_PARAMETERS = (
     Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
-    Parameter("terms", "the highest term (terms start at 0)", 2),
-    Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request")),
-    Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1),
+    Parameter("terms", "the highest term (terms start at 0)", 2, wide=6),
+    Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request"), wide=4),
+    Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1, wide=2),
     Parameter("down", "servers that start crashed", 0, maximum=7),
-    Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES),
-    Parameter("crashes", "server crashes; restarts are not limited", 0),
-    Parameter("losses", "messages lost", 0),
-    Parameter("duplicates", "messages that arrive twice", 0),
-    Parameter("cuts", "link failures; repairs are not limited", 0),
+    Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES, wide=6),
+    Parameter("crashes", "server crashes; restarts are not limited", 0, is_fault=True),
+    Parameter("losses", "messages lost", 0, is_fault=True),
+    Parameter("duplicates", "messages that arrive twice", 0, is_fault=True),
+    Parameter("cuts", "link failures; repairs are not limited", 0, is_fault=True),
     Parameter(
         "in-flight",
         "maximum messages in flight; by default servers - 1, enough for one election",
         lambda values: max(1, values["servers"] - 1),
         minimum=1,
         none_means="no limit",
+        wide=_wide_in_flight,
     ),
     Parameter(
         "copies",
@@ -62,7 +69,11 @@ MEMBERSHIP_PARAMETERS = (
     *RAFT_PARAMETERS,
     Parameter("members", "initial voters", lambda values: values["servers"], minimum=1, maximum=7),
     Parameter(
-        "changes", "configuration changes", 1, enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "split-vote")
+        "changes",
+        "configuration changes",
+        1,
+        enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "split-vote"),
+        wide=3,
     ),
     Parameter("learners", "1 allows learners, 0 forbids them", 0, maximum=1),
 )

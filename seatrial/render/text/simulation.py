@@ -7,13 +7,15 @@ from rich.table import Table as Grid
 
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.fuzzing.widening import faults_off, size_bounds
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
-from seatrial.render.lines import format_parameters, paragraph, render_rich, terminal_width
+from seatrial.render.lines import format_pairs, format_parameters, paragraph, render_rich, terminal_width
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.report import scope_lines, suggest_never
+from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import listed
 
@@ -50,6 +52,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
             f"{search.seconds:.2f} s{end}",
             "  ",
         )
+    yield from _scope(report)
     if report.verdict is Verdict.VACUOUS:
         yield from paragraph(
             f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}",
@@ -65,6 +68,26 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
         yield from paragraph(f"{status}: {names}", "  ")
     if report.shortened is not None:
         yield from paragraph(_describe_shrinking(report), "  ")
+
+
+def _scope(report: SimulationReport) -> Iterator[str]:
+    """Describe the wide runs and, if no run failed, what the runs could not have found."""
+    if report.wide is not None:
+        wide = report.wide.simulation
+        runs = "1 more run" if wide.runs == 1 else f"{wide.runs:,} more runs"
+        bounds = format_pairs(size_bounds(report.wide.case))
+        end = f" (stopped: {wide.stopped_by})" if wide.stopped_by else ""
+        yield from paragraph(
+            f"wide bounds: {bounds}; {runs}, {wide.steps:,} steps, {wide.seconds:.2f} s{end}", "  "
+        )
+        first = report.simulation.witnesses
+        if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
+            yield from paragraph(f"witnesses reached only with wide bounds: {', '.join(reached)}", "  ")
+    if report.trace is None and report.simulation.unmet is None:
+        if off := faults_off(report.case):
+            yield from paragraph(f"faults that were off: {', '.join(off)}", "  ")
+        if calls := report.rule_calls:
+            yield from paragraph(describe_survivor(calls), "  ")
 
 
 def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
@@ -86,7 +109,8 @@ def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
         shares = ", ".join(f"{name} in {share:.1%}" for name, share in reached.items())
         names = f"{shares} of the runs" if verbose else ", ".join(reached)
         yield from paragraph(f"witnesses reached: {names}", "  ")
-    missed = [name for name, count in simulation.witnesses.items() if not count]
+    wide = report.wide.simulation.witnesses if report.wide else {}
+    missed = [name for name, count in simulation.witnesses.items() if not count and not wide.get(name)]
     if missed and report.trace is None:
         yield from paragraph(f"witnesses not reached: {', '.join(missed)}", "  ")
 
@@ -107,12 +131,15 @@ def _verdict(report: SimulationReport) -> str:
         where = "a short search after the runs" if run is None else f"run {run}"
         if report.found_by_macro_steps:
             where = "the macro-step search"
+        elif report.wide is not None:
+            where = f"run {report.wide.simulation.failed_run} with wide bounds"
         return f"VIOLATED: {report.trace.property}, in {where}."
     if report.simulation.unmet is not None:
         return f"INCOMPLETE. In run {report.simulation.failed_run}, {report.simulation.unmet}."
     if report.verdict is Verdict.VACUOUS:
         return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.unexercised)}."
-    reason = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""
+    last = report.wide.simulation if report.wide and report.interrupted else report.simulation
+    reason = f" ({last.stopped_by})" if last.stopped_by else ""
     missing = f" Never occurred: {listed(report.unexercised)}." if report.unexercised else ""
     return f"INCOMPLETE{reason}. No run violated a property, but random runs are not exhaustive.{missing}"
 

@@ -1,0 +1,73 @@
+"""Wide values for the size bounds that the user did not set.
+
+A scenario's defaults keep an exhaustive search small, and hide many bugs from random runs, which can afford
+more. So `Fuzz` and ``simulate`` make a second series of runs with each parameter's `wide` value. The first
+series is unaffected, which keeps the results of seeds and stored examples.
+"""
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+
+from seatrial.checker.case import Case
+from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.core.errors import WrongUsage
+from seatrial.core.scenario import Scenario
+
+
+def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
+    """Return the parameters to raise, with their new values. Those named in `given` stay as they are."""
+    scenario = case.scenario
+    values = scenario.with_defaults(case.parameters)
+    raised: dict[str, int | None] = {}
+    for parameter in scenario.parameters:
+        current = values[parameter.name]
+        if parameter.name in given or current is None:
+            continue
+        wide = parameter.wide(values | raised) if callable(parameter.wide) else parameter.wide
+        if wide == 0:
+            continue
+        if wide is not None and case.start is not None:
+            wide += current  # the starting run may have used up its bounds
+        if wide is not None and parameter.maximum is not None:
+            wide = min(wide, parameter.maximum)
+        if wide is None or wide > current:
+            raised[parameter.name] = parameter.validate(wide, values)
+    if _are_valid(scenario, values | raised):
+        return raised
+    valid: dict[str, int | None] = {}
+    for name, value in raised.items():
+        if _are_valid(scenario, values | valid | {name: value}):
+            valid[name] = value
+    return valid
+
+
+def _are_valid(scenario: Scenario, values: Mapping[str, object]) -> bool:
+    with suppress(WrongUsage):
+        scenario.complete(values)
+        return True
+    return False
+
+
+def most_deviating(*statistics: RuleCalls | None) -> RuleCalls | None:
+    """Of a mutated rule's calls under several bounds, return those that tested it best."""
+    return max(filter(None, statistics), key=lambda calls: (calls.deviations, calls.calls), default=None)
+
+
+def size_bounds(case: Case) -> dict[str, int | None]:
+    """Return the values of the parameters that have a wide value, by the names that users see."""
+    values = case.scenario.with_defaults(case.parameters)
+    return {
+        parameter.label or parameter.name: values[parameter.name]
+        for parameter in case.scenario.parameters
+        if parameter.wide != 0
+    }
+
+
+def faults_off(case: Case) -> list[str]:
+    """Return the fault parameters that are 0, by the names that users see."""
+    values = case.scenario.with_defaults(case.parameters)
+    return [
+        parameter.label or parameter.name
+        for parameter in case.scenario.parameters
+        if parameter.is_fault and values[parameter.name] == 0
+    ]

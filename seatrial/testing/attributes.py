@@ -1,0 +1,102 @@
+"""Find the attributes that the source of a test class reads and assigns.
+
+An attribute that resembles a setting is a mistake only if nothing reads it. The name alone does not tell:
+``self.cluster.servers`` does not read ``self.servers``.
+"""
+
+import ast
+import sys
+from collections.abc import Iterator
+from inspect import getsource, isfunction
+from typing import Any
+
+_TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"})
+"""The last name in an expression for a test or its class, such as ``request.cls`` or ``type(self)``."""
+
+
+def own_classes(cls: type) -> list[type]:
+    """Return a test class and the base classes that the user wrote."""
+    library = ("seatrial.testing.", "seatrial.aio.", "seatrial._compat.", "unittest.")
+    return [base for base in cls.__mro__ if base is not object and not base.__module__.startswith(library)]
+
+
+def own_attributes(test: object) -> dict[str, Any]:
+    """Return the attributes that the user gave a test or its classes, without evaluating properties."""
+    owners = [*reversed(own_classes(type(test))), test]
+    return {
+        name: value for owner in owners for name, value in vars(owner).items() if not name.startswith("__")
+    }
+
+
+def is_read(cls: type, name: str) -> bool:
+    """Return whether a test class, a class that shares the attribute, or a function beside them reads it."""
+    classes = own_classes(cls)
+    owner = next((base for base in classes if name in vars(base)), cls)
+    class_names = {base.__name__ for base in classes}
+    for related in (*classes, *type.__subclasses__(owner)):
+        methods = filter(isfunction, vars(related).values())  # a class from `type()` has no source
+        trees = _parse(related) or [tree for method in methods for tree in _parse(method)]
+        if any(name in _reads(tree, class_names | _TEST_NAMES) for tree in trees):
+            return True
+    for module in {base.__module__ for base in classes}:
+        for tree in _parse(sys.modules.get(module)):
+            # In an unrelated class, `self` is another object.
+            names = class_names if isinstance(tree, ast.ClassDef) else class_names | _TEST_NAMES
+            if name in _reads(tree, names):
+                return True
+    return any(name in _class_body_reads(tree) for tree in _parse(owner))
+
+
+def assigned_in(cls: type, method: str) -> list[str]:
+    """Return the attributes of the test that a method assigns, if there is such a method."""
+    return [
+        node.attr
+        for tree in _parse(getattr(cls, method, None))
+        for node in ast.walk(tree)
+        if isinstance(node, ast.Attribute)
+        and isinstance(node.ctx, ast.Store)
+        and _last_name(node.value) in _TEST_NAMES
+    ]
+
+
+def _parse(definition: Any) -> list[ast.stmt]:
+    """Return the statements of a module, or the one that defines a class or function; none without source."""
+    try:
+        source = getsource(definition)
+        # Dedenting would fail on a multi-line string.
+        is_indented = source.startswith((" ", "\t"))
+        statements = ast.parse(f"if True:\n{source}" if is_indented else source).body
+    except (OSError, TypeError, SyntaxError):
+        return []
+    return statements[0].body if is_indented and isinstance(statements[0], ast.If) else statements
+
+
+def _reads(tree: ast.AST, objects: set[str]) -> Iterator[object]:
+    """Yield the attributes that are read from objects with these names."""
+    for node in ast.walk(tree):
+        match node:
+            case (
+                ast.Attribute(value=target, attr=name, ctx=ast.Load())
+                | ast.AugAssign(target=ast.Attribute(value=target, attr=name))
+                | ast.Call(func=ast.Name(id="getattr"), args=[target, ast.Constant(value=str(name)), *_])
+            ) if _last_name(target) in objects:
+                yield name
+
+
+def _class_body_reads(tree: ast.stmt) -> Iterator[str]:
+    """Yield the plain names that a class body reads, outside the bodies of its methods."""
+    for statement in tree.body if isinstance(tree, ast.ClassDef) else ():
+        parts: list[ast.AST] = [statement]
+        if isinstance(statement, ast.FunctionDef | ast.AsyncFunctionDef):
+            parts = [*statement.decorator_list, statement.args]
+        for part in parts:
+            for node in ast.walk(part):
+                if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load):
+                    yield node.id
+
+
+def _last_name(node: ast.expr) -> str | None:
+    match node:
+        case ast.Name(id=name) | ast.Attribute(attr=name) | ast.Call(func=ast.Name(id=name)):
+            return name
+    return None

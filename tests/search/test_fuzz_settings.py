@@ -1,0 +1,220 @@
+"""A setting of `Fuzz` or `FuzzAsyncio` is honoured or refused, however it is set."""
+
+import os
+import subprocess
+import sys
+from contextlib import suppress
+from typing import ClassVar
+
+import hypothesis.stateful
+import pytest
+from hypothesis import settings
+from hypothesis.stateful import invariant
+
+from seatrial import Fuzz, FuzzAsyncio, WrongUsage, operation
+from seatrial.aio.fuzz import define
+from seatrial.checker import hypothesis_internals
+from seatrial.testing import progress
+
+
+class Quick(Fuzz):
+    scenario = "raft-election"
+    parameters: ClassVar = {"servers": 2}
+    settings = settings(max_examples=2, stateful_step_count=3, derandomize=True)
+
+
+class Program(FuzzAsyncio):
+    async def boot(self, host):
+        pass
+
+    @operation
+    async def read(self, host):
+        pass
+
+
+@pytest.fixture(autouse=True)
+def _in_a_temporary_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def on_instance(base, members):
+    test = type("TestMine", (base,), {})()
+    vars(test).update(members)
+    return test
+
+
+def in_base_class(base, members):
+    return type("TestMine", (type("Base", (base,), members),), {})()
+
+
+def in_later_mixin(base, members):
+    return type("TestMine", (base, type("Mixin", (), members)), {})()
+
+
+def as_property(base, members):
+    ((name, value),) = members.items()
+    return type("TestMine", (base,), {name: property(lambda _: value)})()
+
+
+each_way = pytest.mark.parametrize("configure", [on_instance, in_base_class, in_later_mixin, as_property])
+
+
+@each_way
+@pytest.mark.parametrize(
+    ("name", "value", "message"),
+    [
+        ("mutant", "nonsense", "no mutant 'nonsense'"),
+        ("never", ["nonsense"], "nonsense"),
+        ("reaches", ["nonsense"], "no witness 'nonsense'"),
+        ("weights", {"nonsense": 1}, "no action kind 'nonsense'"),
+        ("recovery_steps", -1, "invalid recovery_steps"),
+        ("traces", __file__, "traces must be a directory"),
+        ("mutants", "quorum-half", "did you mean mutant"),
+        ("params", {}, "did you mean parameters"),
+        ("servers", 5, 'servers has no effect; write parameters = {"servers"'),
+        ("in_flight", None, "in_flight has no effect"),
+    ],
+)
+def test_a_wrong_attribute_is_noticed(configure, name, value, message):
+    with pytest.raises(WrongUsage, match=message):
+        configure(Quick, {name: value}).test_keeps_its_properties()
+
+
+@pytest.mark.parametrize("name", ["scenario", "parameters", "settings"])
+def test_the_instance_overrides_the_class(name):
+    with pytest.raises(WrongUsage, match="nonsense"):
+        on_instance(Quick, {name: "nonsense"}).test_keeps_its_properties()
+
+
+@each_way
+def test_asyncio_settings(configure):
+    assert len(define(configure(Program, {"hosts": 5})).hosts) == 5
+    with pytest.raises(WrongUsage, match="no setting 'nodes'; did you mean hosts"):
+        define(configure(Program, {"nodes": 5}))
+
+
+def test_before_run_is_too_late_for_a_setting():
+    class Late(Program):
+        def before_run(self):
+            self.hosts = 5
+
+    with pytest.raises(WrongUsage, match="before_run sets hosts after the settings are read"):
+        define(Late())
+
+
+def test_a_setup_method_that_pytest_does_not_run_is_refused():
+    class Nose(Quick):
+        def setup(self):
+            self.mutant = "quorum-half"
+
+    with pytest.raises(WrongUsage, match="setup sets mutant, but pytest does not run it"):
+        Nose().test_keeps_its_properties()
+
+
+def test_an_attribute_that_something_reads_is_allowed():
+    class Reads(Quick):
+        servers = 2
+        crashes = 1
+        parameters: ClassVar = {"servers": crashes + 1}
+        terms = 99
+
+        @invariant()
+        def terms_are_low(self):
+            assert all(server.term < self.terms for server in self.cluster.servers)
+
+    Reads().test_keeps_its_properties()
+    assert Reads.fuzzed["runs"] == 2
+
+
+def test_reading_the_clusters_servers_is_not_reading_the_attribute():
+    class Stray(Quick):
+        servers = 5
+
+        @invariant()
+        def has_servers(self):
+            assert self.cluster.servers
+
+    with pytest.raises(WrongUsage, match="servers has no effect"):
+        Stray().test_keeps_its_properties()
+
+
+@pytest.mark.parametrize("scope", ["function", "class"])
+@pytest.mark.slow
+def test_a_fixture_plants_a_bug(scope, tmp_path):
+    (tmp_path / "test_it.py").write_text(f"""
+import pytest, seatrial
+class TestIt(seatrial.Fuzz):
+    scenario = "raft"
+    @pytest.fixture(autouse=True, scope="{scope}")
+    def plant(self):
+        self.mutant = "quorum-half"
+""")
+    result = subprocess.run([sys.executable, "-m", "pytest"], capture_output=True, text=True, check=False)
+    assert "Violated: election-safety" in result.stdout
+
+
+# Hypothesis's private names
+
+
+@pytest.mark.parametrize("base", [Quick, Program])
+@pytest.mark.parametrize("marker", ["INVARIANT", "PRECONDITIONS", "RULE", "INITIALIZE_RULE"])
+def test_a_renamed_marker_fails_the_test(base, marker, monkeypatch):
+    monkeypatch.setattr(hypothesis.stateful, f"{marker}_MARKER", "renamed")
+    with pytest.raises(WrongUsage, match=f"has changed hypothesis_stateful_{marker.lower()}.*pip install"):
+        base().test_keeps_its_properties()
+
+
+@pytest.mark.parametrize("name", ["SEED", "REPRODUCE_FAILURE", "IS_TEST", "DIGEST", "CONTROL_MODULE"])
+def test_every_other_private_name_is_probed(name, monkeypatch):
+    monkeypatch.setattr(hypothesis_internals, name, "outdated")
+    with pytest.raises(WrongUsage, match="has changed outdated, so"):
+        hypothesis_internals.check_internals()
+
+
+# Progress
+
+
+def test_progress_waits_and_is_erased(monkeypatch):
+    monkeypatch.setattr(progress, "monotonic", iter([0, 1, 3, 3.1]).__next__)
+    written = []
+    line = progress.ProgressLine(written.append)
+    for text in ("early", "due", "too soon"):
+        line.update(text)
+    line.clear()
+    assert written == ["\x1b7\x1b[K\x1b[?7l due, 3 s\x1b[?7h\x1b8", "\x1b[K"]
+
+
+INTERRUPTED = """
+from seatrial.testing import fuzz, progress
+
+progress.DELAY = progress.INTERVAL = 0
+
+def interrupt(text):
+    progress.show_progress(text)
+    if text.startswith("2 runs"):
+        raise KeyboardInterrupt
+
+fuzz.show_progress = interrupt
+
+class TestIt(fuzz.Fuzz):
+    scenario = "raft"
+"""
+
+
+@pytest.mark.slow
+def test_a_terminal_shows_progress_and_statistics_after_an_interrupt(tmp_path):
+    pty = pytest.importorskip("pty", reason="needs a pseudo-terminal")
+    (tmp_path / "test_it.py").write_text(INTERRUPTED)
+    reader, writer = pty.openpty()
+    output = b""
+    with subprocess.Popen(
+        [sys.executable, "-m", "pytest"], stdout=writer, env=os.environ | {"TERM": "xterm"}
+    ):
+        os.close(writer)
+        with suppress(OSError):  # how Linux reports the end
+            while chunk := os.read(reader, 4096):
+                output += chunk
+    os.close(reader)
+    assert b"\x1b[?7l 2 runs, " in output
+    assert b"raft: 2 runs, " in output
+    assert b"KeyboardInterrupt" in output

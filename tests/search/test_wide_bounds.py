@@ -1,0 +1,193 @@
+"""`Fuzz` and ``simulate`` also try wide values for the size bounds that the user did not set."""
+
+import os
+import shutil
+import subprocess
+import sys
+from itertools import count
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from attrs import evolve
+from hypothesis import Phase, settings
+from hypothesis import strategies as st
+from hypothesis.database import InMemoryExampleDatabase
+from toys import below, counters
+
+from seatrial import CheckFailed, Fuzz, replay
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.fuzzing.widening import wide_values
+from seatrial.core import Parameter, Scenario
+from seatrial.model.raft.rules import Raft
+from seatrial.render.text.simulation import render_simulation
+from seatrial.testing.pytest_plugin import summary
+from seatrial.testing.time_budget import TIME_BUDGET
+
+QUICK = settings(max_examples=3, stateful_step_count=5, derandomize=True)
+PLAN = Plan(runs=20, late=None)
+
+COUNTER = Scenario(
+    "counter",
+    "A counter must stay below 4, which its default limit guarantees.",
+    (Parameter("limit", "the highest count", 2, wide=5), Parameter("resets", "unused", 0, is_fault=True)),
+    lambda values, _: counters(values["limit"]),
+    (below(4),),
+)
+SAFE_COUNTER = evolve(COUNTER, properties=(below(9),))
+
+
+@pytest.fixture(autouse=True)
+def _in_a_temporary_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def fuzz(**members):
+    test = type("TestMine", (Fuzz,), {"scenario": COUNTER, "settings": QUICK, **members})()
+    test.test_keeps_its_properties()
+    return test.fuzzed
+
+
+def test_fuzz_finds_a_bug_beyond_the_defaults():
+    with pytest.raises(CheckFailed, match="wide values for the unset bounds: limit 5") as failed:
+        fuzz()
+    trace = failed.value.trace
+    assert trace.parameters == {"limit": 5, "resets": 0}
+    assert replay(trace).finding == trace.finding
+
+
+def test_simulate_finds_a_bug_beyond_the_defaults():
+    report = simulate(COUNTER, {}, PLAN)
+    assert report.trace.parameters == {"limit": 5, "resets": 0}
+    assert (report.exit_code, report.as_json()["runs"]) == (12, 20)
+    assert "with wide bounds." in render_simulation(report)
+    assert simulate(COUNTER, {"limit": 2}, PLAN).wide is None
+
+
+@pytest.mark.parametrize("parameters", [{"limit": 2}, {"limit": st.integers(1, 3)}, st.just({"limit": 2})])
+def test_a_given_bound_is_obeyed(parameters):
+    assert "wide" not in fuzz(parameters=parameters)
+
+
+def test_wide_values_suit_the_given_ones():
+    given = {"terms": 1, "copies": 2}
+    assert wide_values(make_case("raft", given), given) == {
+        "entries": 4,
+        "batch": 2,
+        "requests": 6,
+        "in-flight": 18,
+    }
+
+
+def test_a_wide_value_that_the_scenario_refuses_is_dropped():
+    strict = evolve(COUNTER, check_parameters=lambda values: "too high" if values["limit"] > 3 else None)
+    assert "wide" not in fuzz(scenario=strict)
+
+
+def test_the_summary_has_the_bounds_and_the_faults_that_were_off():
+    statistics = fuzz(scenario=SAFE_COUNTER)
+    _, *details = summary([statistics])
+    assert details == [
+        "  bounds: limit 2",
+        f"  wide bounds (3 more runs, {statistics['wide']['steps']} steps): limit 5",
+        "  faults that were off: resets",
+    ]
+    assert "faults off" not in fuzz(scenario=SAFE_COUNTER, parameters={"resets": 1})
+    assert "faults that were off: resets" in render_simulation(simulate(SAFE_COUNTER, {}, PLAN))
+
+
+def test_both_series_share_a_time_budget(monkeypatch):
+    monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    token = TIME_BUDGET.set(8)
+    try:
+        statistics = fuzz(scenario=SAFE_COUNTER)
+    finally:
+        TIME_BUDGET.reset(token)
+    assert (statistics["runs"], statistics["wide"]["runs"]) == (4, 4)
+
+
+class NeverCalled(Raft):
+    def after_restart(self):
+        return super().after_restart()
+
+
+class Agrees(Raft):
+    def campaign_term(self, current_term):
+        return current_term + 1
+
+
+class Differs(Raft):
+    def campaign_term(self, current_term):
+        return current_term + (2 if current_term > 2 else 1)  # only beyond the default bound
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("mutant", "text"),
+    [(NeverCalled, "was never called"), (Agrees, "always agreed"), (Differs, "differed from")],
+)
+def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
+    statistics = fuzz(scenario="raft-election", parameters={"servers": 2}, mutant=mutant)
+    assert text in list(summary([statistics]))[-1]
+    assert text in render_simulation(simulate("raft-election", {"servers": 2}, PLAN, mutant=mutant))
+
+
+def test_a_failure_with_wide_bounds_is_replayed_from_the_database():
+    options = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=20)
+    for phases in ([Phase.generate], [Phase.reuse]):
+        with pytest.raises(CheckFailed, match="wide values"):
+            fuzz(settings=settings(options, phases=phases))
+
+
+STORED = """
+import base64, sys
+from pathlib import Path
+import hypothesis
+from hypothesis import Phase, settings, strategies as st
+from hypothesis.database import DirectoryBasedExampleDatabase
+from seatrial import CheckFailed, Fuzz
+
+class Database(DirectoryBasedExampleDatabase):
+    def save(self, key, value):
+        super().save(key, value)
+        if len(key) == 48:  # the digest of a test, under which its simplest failure is stored
+            (self.path / "last.example").write_bytes(value)
+
+def fail(name, parameters, decorate=lambda cls: cls, **options):
+    options = settings(derandomize=False, report_multiple_bugs=False, **options)
+    members = {"scenario": "raft", "mutant": "vote-twice", "parameters": parameters, "settings": options}
+    try:
+        decorate(type(name, (Fuzz,), members))().test_keeps_its_properties()
+    except CheckFailed as failure:
+        return failure.trace.id
+
+for name, parameters in {"Fixed": {}, "Drawn": {"servers": st.integers(3, 4)}}.items():
+    database = Database(name)
+    if sys.argv[1] == "store":
+        fail(name, parameters, database=database)
+        found = fail(name, parameters, database=database, phases=[Phase.reuse])
+        print(found, found)
+    else:
+        example = Path(name, "last.example")
+        blob = base64.b64encode(b"\\0" + example.read_bytes())
+        decorate = hypothesis.reproduce_failure(hypothesis.__version__, blob)
+        print(
+            fail(name, parameters, database=database, phases=[Phase.reuse]),
+            fail(name, parameters, decorate, database=None, phases=[Phase.reuse]),
+        )
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(shutil.which("git") is None, reason="needs git")
+def test_examples_stored_by_release_0_3_reproduce(tmp_path):
+    archive = ["git", "archive", "-o", tmp_path / "old.zip", "c1399734", "seatrial"]
+    if subprocess.run(archive, cwd=Path(__file__).parent.parent.parent, check=False).returncode:
+        pytest.skip("needs the history of the repository")
+    shutil.unpack_archive("old.zip", "old")
+    command = [sys.executable, "-c", STORED]
+    stored = subprocess.check_output([*command, "store"], env=os.environ | {"PYTHONPATH": "old"}, text=True)
+    assert stored.count("ST-") == 4
+    assert subprocess.check_output([*command, "replay"], text=True) == stored
