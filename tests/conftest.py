@@ -13,7 +13,6 @@ from typing import Any
 
 import pytest
 from hypothesis import HealthCheck, settings
-from xdist.scheduler import LoadGroupScheduling
 
 from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.checker.search import budget
@@ -44,25 +43,17 @@ settings.register_profile("deep", max_examples=1000, stateful_step_count=100, de
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
 
 
-SPLIT_FILES = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")
-"""Files with slow tests that share no cached state."""
-
-
-class FileScheduling(LoadGroupScheduling):
-    """Send each file or marked group to one worker, so that its tests share in-process caches.
-
-    The tests in `SPLIT_FILES` run last and are scheduled individually, to balance the workers.
-    """
-
-    def _split_scope(self, nodeid: str) -> str:
-        scope = super()._split_scope(nodeid)
-        file = nodeid.partition("::")[0]
-        return file if scope == nodeid and not file.endswith(SPLIT_FILES) else scope
+def pytest_configure(config: pytest.Config) -> None:
+    """Register the marker of pytest-xdist, which is optional."""
+    if not config.pluginmanager.hasplugin("xdist"):
+        config.addinivalue_line("markers", "xdist_group(name): with pytest-xdist, run on the same worker")
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> FileScheduling:
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Any:
     """Install the scheduler."""
+    from scheduling import FileScheduling  # noqa: PLC0415  # needs pytest-xdist
+
     return FileScheduling(config, log)
 
 

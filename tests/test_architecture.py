@@ -14,6 +14,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from prerequisites import required_module
 
 ROOT = Path(__file__).parents[1]
 FILES = sorted(path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial").rglob("*.py"))
@@ -243,6 +244,7 @@ def test_rules_do_not_read_history() -> None:
 @pytest.mark.slow
 def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     """A lower layer cannot evade ``make lint`` by naming a higher one in a string."""
+    required_module("importlinter")
     for name in ("seatrial", "tools"):
         shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("traces", "__pycache__"))
     shutil.copy(ROOT / "pyproject.toml", tmp_path)

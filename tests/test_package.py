@@ -11,6 +11,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from prerequisites import require_build_backend
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("package")]  # the wheel is built once
 
@@ -59,6 +60,7 @@ class TestMine(Fuzz):
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the wheel from a copy without the repository's top-level links."""
+    require_build_backend()
     source, dist = tmp_path_factory.mktemp("source"), tmp_path_factory.mktemp("dist")
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE"):

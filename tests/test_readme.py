@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from console import assert_usage_error, run_in_process
+from prerequisites import require_build_backend
 
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
@@ -30,6 +31,7 @@ def usage_commands():
 
 def install_wheel(directory):
     """Build the wheel and install it in a new environment that borrows this one's libraries."""
+    require_build_backend()
     source, environment = directory / "source", directory / "venv"
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE"):

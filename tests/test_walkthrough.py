@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from prerequisites import require_build_backend
 
 ROOT = Path(__file__).parents[1]
 DOCS = ROOT / "docs"
@@ -97,6 +98,7 @@ def test_writing_a_lesson(directory):
 
 @pytest.mark.slow
 def test_writing_a_plugin(directory):
+    require_build_backend()
     pytest.importorskip("pip")
     assert [0, 12, 0] == follow("development/plugins.md", directory)
 

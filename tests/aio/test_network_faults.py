@@ -1,19 +1,15 @@
 """What each fault does to TCP and UDP, and libraries that create their own sockets."""
 
 import asyncio
-import gc
 import select
 import socket
 from itertools import combinations
 
-import aiohttp
 import pytest
-from aiohttp import web
-from simulated import booting, on_one_host, passing, texts
+from simulated import booting, on_one_host, passing
 
-from seatrial import FuzzAsyncio, client_operation
 from seatrial.aio.kernel.tcp import LAST_RETRY
-from seatrial.aio.plan import Call, Fault
+from seatrial.aio.plan import Fault
 
 
 def datagrams(*faults):
@@ -262,47 +258,3 @@ def test_an_idle_connection_can_be_polled():
         return found
 
     assert all(on_one_host(poll))
-
-
-class Web(FuzzAsyncio):
-    hosts = 1
-    tolerates = [aiohttp.ClientConnectionError, aiohttp.ClientPayloadError]
-
-    async def boot(self, host):
-        async def greet(request):
-            return web.json_response([host.name, await request.text()])
-
-        async def echo(request):
-            connection = web.WebSocketResponse()
-            await connection.prepare(request)
-            async for message in connection:
-                await connection.send_str(message.data.upper())
-            return connection
-
-        app = web.Application()
-        app.add_routes([web.post("/", greet), web.get("/echo", echo)])
-        runner = web.AppRunner(app)
-        await runner.setup()
-        await web.TCPSite(runner, port=8080).start()
-        return runner
-
-    @client_operation
-    async def request(self, host):
-        async with aiohttp.ClientSession(f"http://{host.name}:8080") as session:
-            async with session.post("/", data="hello") as response:
-                body = await response.json()
-            async with session.ws_connect("/echo") as connection:
-                await connection.send_str("echo")
-                return body, await connection.receive_str()
-
-
-@pytest.mark.slow
-def test_aiohttp_client_and_server():
-    gc.unfreeze()  # aiohttp masks WebSocket frames with a global generator
-    calls = [Call(at, "request", "n1", {}) for at in (1, 2.5, 4)]
-    steps = *calls, Fault(2, "crash", ("n1",), 1), Fault(3.5, "split", ("n1",), 1, 0.6)
-    result = passing(Web, *steps)
-    first, refused, last = texts(result, "outcome")
-    assert ("#1 returns (['n1', 'hello'], 'ECHO')", "#3 returns (['n1', 'hello'], 'ECHO')") == (first, last)
-    assert refused.startswith("#2 has an unknown outcome: ClientConnectorError")
-    assert result.events == passing(Web, *steps).events

@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
+from prerequisites import require_build_backend
 
 from probe import ANY, PARTS, part_of, read_lines
 
@@ -61,6 +62,7 @@ def python(*arguments, aliases=None, cwd=ROOT):
 @pytest.fixture(scope="module")
 def aliases(tmp_path_factory):
     """Build the wheel of seatrial-compat, and return the directory that it is unpacked in."""
+    require_build_backend()
     source = shutil.copytree(ROOT / "compat", tmp_path_factory.mktemp("compat") / "source")
     built = python("-c", "from setuptools.build_meta import build_wheel; build_wheel('.')", cwd=source)
     assert built.returncode == 0, built.stderr
@@ -73,7 +75,7 @@ def aliases(tmp_path_factory):
 def probes():
     for release in EXPECTED:
         for part in PARTS:
-            is_quick = (release, part) == ("2a64200", "api")  # the first release needs the wheel
+            is_quick = (release, part) == ("c1399734", "api")  # the first release needs the wheel
             marks = [] if is_quick else [pytest.mark.deep if part == "deep" else pytest.mark.slow]
             yield pytest.param(release, part, marks=marks)
 

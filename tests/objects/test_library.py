@@ -1,7 +1,10 @@
 """Model checking an unmodified third-party library: the HTTP parser h11."""
 
-import h11
 import pytest
+from prerequisites import required_module
+
+h11 = required_module("h11")
+
 from systems.exchange import exchange
 
 from seatrial import check

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import dining
-import pydot
 import pytest
 from approved import assert_approved
 from attrs import evolve
@@ -30,7 +29,7 @@ from narratives import (
     zoo_narrative,
     zoo_replay,
 )
-from prerequisites import required_program
+from prerequisites import required_module, required_program
 
 from seatrial.checker.case import make_case
 from seatrial.checker.narration.narrator import narrate
@@ -276,7 +275,7 @@ def test_dot_escapes_special_characters() -> None:
 def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
     narrative = zoo_narrative(name)
     source = trace_dot(narrative)
-    (graph,) = pydot.graph_from_dot_data(source) or ()
+    (graph,) = required_module("pydot").graph_from_dot_data(source) or ()
     nodes, edges = parse_dot(source)
     parsed_nodes = [node for node in graph.get_nodes() if node.get_name() not in {"node", "edge"}]
     assert nodes == [node.get_name() for node in parsed_nodes]

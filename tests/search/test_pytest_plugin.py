@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from prerequisites import required_module
 
 from seatrial.testing import pytest_plugin
 from seatrial.testing.time_budget import share
@@ -154,6 +155,7 @@ def test_invalid_time_is_a_usage_error(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["load", "loadfile", "loadscope", "loadgroup", "worksteal", "each"])
 def test_no_worker_exceeds_the_time(mode, tmp_path):
+    required_module("xdist")
     run(tmp_path, {"test_mine.py": RECORDS_BUDGET}, "-n", "2", "--dist", mode, "--fuzz-time", "8")
     workers = [list(map(float, worker)) for worker in budgets(tmp_path)]
     assert {8} == {sum(worker) for worker in workers}

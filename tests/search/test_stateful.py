@@ -15,6 +15,7 @@ from attrs import evolve
 from hypothesis import Phase, seed, settings
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import RuleBasedStateMachine
+from prerequisites import required_module
 from sampling import sample
 from test_fuzz import large_bounds
 from tiers import slow
@@ -391,6 +392,7 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
             check=False,
         )
 
+    required_module("xdist")
     out = run("pytest", "-n", "1", "-W", "error", "--hypothesis-show-statistics", "test_mine.py").stdout
     assert "4 failed, 1 passed in" in out
     for line in (

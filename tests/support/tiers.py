@@ -79,7 +79,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Say how to run the other"""
+    """Say how to run the other tiers."""
     if config.getoption("markexpr"):
         return []
     return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]
