@@ -35,6 +35,14 @@ class Begin:
     workload: str | None
     cordoned: int  # an index into the schedule; trace ids depend on the name
 
+    def is_well_formed(self) -> bool:
+        """Return whether the problem is consistent, and has this workload and this stage."""
+        return (
+            self.problem.is_well_formed()
+            and self.workload in {None, *(target.name for target in self.problem.workloads)}
+            and 0 <= self.cordoned <= self.problem.last_stage
+        )
+
 
 @frozen
 class Snapshot(Opaque):
@@ -215,7 +223,7 @@ def _decode(actions: Sequence[Json]) -> tuple[Begin, list[Step]]:
             Step(Verb(verb), int(replica), int(node), *(tuple(map(int, victims)) for victims in more))
             for verb, replica, node, *more in others
         ]
-        if begin.problem.is_well_formed() and all(_fits(begin.problem, step) for step in steps):
+        if begin.is_well_formed() and all(_fits(begin.problem, step) for step in steps):
             return begin, steps
     except (cattrs.BaseValidationError, LookupError, TypeError, ValueError, OverflowError):
         pass

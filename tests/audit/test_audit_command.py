@@ -2,13 +2,17 @@
 
 import json
 import re
+from contextlib import suppress
+from functools import reduce
 from itertools import cycle
+from operator import getitem
 
 import pytest
 from audit_helpers import HARBOR, audit, two_nodes
 from audit_mutation import paths, replaced
 from audit_objects import HOST, REQUIRED, budget, container, node, term, workload, write_dump
 from console import assert_usage_error, run_in_process, start_subprocess, wait_for_exit
+from trace_files import edited_trace
 
 from seatrial import CheckFailed, NotPossible, WrongUsage, audit_cluster, replay
 
@@ -152,22 +156,30 @@ def test_every_saved_trace_replays(capsys, tmp_path):
     assert [12] * 5 == [run_in_process(capsys, "replay", path).code for path in tmp_path.iterdir()]
 
 
+NOT_AN_AUDIT = "its steps are not those of an audit"
+BEGIN = ("actions", 0, "parts", 0, 1)
+
+
 @pytest.mark.parametrize(
-    ("path", "value"),
+    ("path", "value", "message"),
     [
-        (("actions",), []),
-        (("actions", 0, "parts"), []),
-        (("actions", 0, "parts", 0, 1, "problem", "nodes", "names"), []),
-        (("actions", 0, "parts", 0, 1, "problem", "replicas", 0, "spec"), 99),
-        (("actions", -1, "parts", 0, 1), ["bind", 99, 0]),
-        (("finding",), "all is well"),
+        (("actions",), [], NOT_AN_AUDIT),
+        (("actions", 0, "parts"), [], NOT_AN_AUDIT),
+        ((*BEGIN, "problem", "nodes", "names"), [], NOT_AN_AUDIT),
+        ((*BEGIN, "problem", "replicas", 0, "spec"), 99, NOT_AN_AUDIT),
+        ((*BEGIN, "problem", "specs", 0, "candidates"), -7, NOT_AN_AUDIT),
+        ((*BEGIN, "workload"), "unknown", NOT_AN_AUDIT),
+        ((*BEGIN, "cordoned"), 99, NOT_AN_AUDIT),
+        (("actions", -1, "parts", 0, 1), ["bind", 99, 0], NOT_AN_AUDIT),
+        (("finding",), "all is well", "all is well"),
     ],
 )
-def test_damaged_trace(capsys, saved, path, value):
-    saved.write_text(
-        json.dumps(replaced(json.loads(saved.read_text("utf-8"))["trace"], path, value)), "utf-8"
-    )
-    assert_usage_error(run_in_process(capsys, "replay", saved))
+def test_damaged_trace(capsys, saved, path, value, message):
+    trace = json.loads(saved.read_text("utf-8"))["trace"]
+    saved.write_text(json.dumps(edited_trace(replaced(trace, path, value))), "utf-8")
+    result = run_in_process(capsys, "replay", saved)
+    assert_usage_error(result)
+    assert message in result.err
 
 
 def constrained():
@@ -180,13 +192,31 @@ def constrained():
     return [node("a"), node("b", cpu=0), *web, budget("web", {"app": "web"}, maxUnavailable=1)]
 
 
-def test_no_damaged_field_of_a_trace_goes_unnoticed(tmp_path):
+NAMES = {"key", "name", "names", "resources"}
+QUANTITIES = {"desired", "domains", "fixed", "free", "max_excess", "needed", "too_few_from"}
+
+
+def describes_another_cluster(path, old, new):
+    """Return whether an edit only renames something or changes an amount."""
+    field = next(key for key in reversed(path) if isinstance(key, str))
+    is_amount = field in QUANTITIES or (field == "requests" and path[-1] == 1)
+    return type(old) is type(new) and not isinstance(old, list) and (field in NAMES or is_amount)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("value", [99, -7, "x", [[9]], 2**70], ids=str)
+def test_no_damaged_field_of_a_trace_goes_unnoticed(tmp_path, value):
+    """The id is recomputed, or its check would reject every edit before the audit reads it."""
     trace = json.loads(json.dumps(audit(tmp_path, constrained(), drain="a").trace.as_json()))
-    for path, value in zip(
-        paths(trace["actions"], ("actions",)), cycle([99, -7, "x", [[9]], 2**70]), strict=False
-    ):
-        with pytest.raises((WrongUsage, NotPossible)):
-            replay(replaced(trace, path, value))
+    reasons = f"{NOT_AN_AUDIT}|expected an object|unknown kind|there is no (such action|process)"
+    for path in paths(trace["actions"], ("actions",)):
+        damaged = edited_trace(replaced(trace, path, value))
+        if describes_another_cluster(path, reduce(getitem, path, trace), value):
+            with suppress(NotPossible):  # the steps need not be possible there
+                replay(damaged)
+        else:
+            with pytest.raises(WrongUsage, match=reasons):
+                replay(damaged)
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from audit_helpers import audit, case_of, find, summary
 from audit_mutation import replaced
 from audit_objects import HOST, REQUIRED, ZONE, budget, container, node, term, workload
 from audit_oracle import Oracle
+from trace_files import edited_trace
 
 from seatrial import NotPossible, WrongUsage, replay
 from seatrial.audit import auditor
@@ -115,8 +116,11 @@ def test_trace_of_a_preemption_replays_and_is_checked(tmp_path):
     assert "it is preempted" in replay(trace).finding
     stored = json.loads(json.dumps(trace.as_json()))
     (number,) = (index for index, action in enumerate(stored["actions"]) if action["kind"] == "preempt")
-    with pytest.raises((WrongUsage, NotPossible)):
-        replay(replaced(stored, ("actions", number, "parts", 0, 1, 3), [1]))
+    victims = ("actions", number, "parts", 0, 1, 3)
+    with pytest.raises(NotPossible, match=rf"step {number + 1} is not enabled \(.* preempts"):
+        replay(edited_trace(replaced(stored, victims, [1])))
+    with pytest.raises(WrongUsage, match="its steps are not those of an audit"):
+        replay(edited_trace(replaced(stored, victims, [99])))
 
 
 def test_victim_that_tolerates_the_cordon_may_move_to_the_drained_node(tmp_path):

@@ -316,6 +316,7 @@ class Problem:
             (size, [*self.drain, *self.surge, *(node for tally in self.tallies for node, _ in tally.fixed)]),
             (size + 1, [replica.node + 1 for replica in replicas]),
             (1 << size, masks),
+            (1 << size, [spec.candidates for spec in specs]),
             (resources, [resource for spec in specs for resource, _ in spec.requests]),
             (resources, [resource for replica in replicas for resource, _ in replica.first_requests or ()]),
             (size + 1, [self.batch]),
