@@ -85,6 +85,7 @@ class Receive:
     """The event that `message` arrives at its destination.
 
     Example:
+        >>> from seatrial.core.system import Action
         >>> def deliver(message):
         ...     return Action("deliver", ((message.destination, Receive(message)),), message)
         >>> deliver(Message("a", "b", "ping")).parts[0][1].message.payload
@@ -99,6 +100,7 @@ class Passed:
     """A placeholder event in a joint action, replaced by ``Outcome.passes`` of the preceding part.
 
     Example:
+        >>> from seatrial.core.system import Action
         >>> read = Action("read", ((ProcessId("store"), "get"), (ProcessId("client"), Passed())))
     """
 

@@ -122,7 +122,7 @@ def mutant(name: str, *, cites: str) -> Callable[[C], C]:
         >>> from seatrial.model.raft.rules import Raft
         >>> @mutant("any-log", cites="")
         ... class AnyLog(Raft):
-        ...     def is_up_to_date(self, *arguments):
+        ...     def log_is_up_to_date(self, last_log_index, last_log_term, log):
         ...         return True
     """
 

@@ -328,10 +328,12 @@ class Scenario:
         WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
 
     Example:
+        >>> from seatrial.core.process import Outcome
+        >>> from seatrial.core.property import Shape, always
+        >>> from seatrial.core.system import Action, ActionKind, System
         >>> def build(values, protocol):
         ...     tick = ActionKind("tick", "the clock ticks", (Action("tick", (("clock", "tick"),)),))
         ...     return System(("clock",), (0,), lambda _, n, e: Outcome((n + 1) % values["hours"]), (tick,))
-        >>> from seatrial.core.property import Shape, always
         >>> @always(Shape.ONE, int, cites="")
         ... def in_range(hour):
         ...     return None if hour < 12 else f"the hour is {hour}"
@@ -418,7 +420,7 @@ class Scenario:
         found = exact or tuple(prop for prop in self.liveness if prop.family == name)
         return found if found or current_property(name) == name else self.named(current_property(name))
 
-    def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:  # noqa: ARG002  # for subclasses
+    def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
         """Return what need not have occurred, given the number of actions taken of each kind."""
         return self.not_required(values)
 
