@@ -218,7 +218,7 @@ def _explain(operations: list[Operation], initial: Any) -> str | None:
 
 def _freeze(instance: Any, processes: dict[str, Any]) -> Any:
     """Return the snapshot of a specification, and add the processes that it refers to."""
-    freezer = Freezer()
+    freezer = Freezer(keeps_order=True)
     snapshot = freezer.freeze(instance, type(instance).__name__)
     processes.update(freezer.processes)
     return snapshot

@@ -29,7 +29,7 @@ from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import is_passing_self
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import PLAIN, copy_default
-from seatrial.objects.state.values import Named
+from seatrial.objects.state.values import Named, get_fields
 from seatrial.objects.threads.thread import make_thread
 from seatrial.support.annotations import class_annotations
 
@@ -114,7 +114,7 @@ MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 RESERVED = frozenset({
     "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
     "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "borrowed_", "shown_",
-    "snapshots_of_",
+    "snapshots_of_", "field_order_",
 })  # fmt: skip
 """The attributes of every process and of its frozen state."""
 
@@ -252,7 +252,7 @@ def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[in
     clone = Participant.__new__(type(process))
     if memo is not None:
         memo[id(process)] = clone
-    vars(clone).update(copy_fields(vars(process)))
+    get_fields(clone).update(copy_fields(get_fields(process)))
     return clone
 
 
@@ -416,19 +416,23 @@ def fill_default(process: Participant, name: str) -> None:
     cls = type(process)
     options, defaults = fields_of(cls)[name].options, object.__getattribute__(process, "defaults_")
     if options is not None and options.default_factory is not MISSING:
-        vars(process)[name] = options.default_factory()
+        get_fields(process)[name] = options.default_factory()
         return
     if not defaults:  # copied together, so that aliases among them are kept
         defaults.update(defaults_of(cls))
         if not all(type(value) in {*PLAIN, bool} for value in defaults.values()):
             defaults.update(copy_default(cls, dict(defaults)))
     if name in defaults:
-        vars(process)[name] = defaults[name]
+        get_fields(process)[name] = defaults[name]
 
 
 def _read_new(process: Participant, name: str) -> Any:
     """Read an attribute of a process under construction, filling in its default on first use."""
     cls, values = type(process), object.__getattribute__(process, "__dict__")
+    if name in WHOLE_OBJECT:
+        for field in fields_of(cls):
+            if values.get(field) is UNKNOWN:
+                fill_default(process, field)
     if name in fields_of(cls) and values.get(name, UNKNOWN) is UNKNOWN:
         fill_default(process, name)
         if values.get(name, UNKNOWN) is UNKNOWN:
@@ -446,7 +450,7 @@ def _write_new(process: Participant, name: str, value: Any) -> None:
         cls = type(process)
         raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
     if value is UNKNOWN:
-        vars(process).setdefault(name, value)
+        get_fields(process).setdefault(name, value)
     else:
         object.__setattr__(process, name, value)
 

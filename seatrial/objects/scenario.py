@@ -30,7 +30,7 @@ from seatrial.objects.process import MUTANT, Process, handler_names
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
-from seatrial.objects.steps.actions import compile_system
+from seatrial.objects.steps.actions import ANY_ACTION, compile_system, kind_names
 from seatrial.objects.steps.anonymous import Mailbox
 from seatrial.objects.steps.events import Dequeue, Do, With, call_of
 from seatrial.objects.steps.start import Unstarted
@@ -302,6 +302,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         scope=system.scope,
         is_ordered=system.ordered,
         classes={name: type(process) for name, process in system.participants.items()},
+        action_kinds=frozenset(kind_names(system).values()),
         impossible_kinds=impossible_kinds,
         peerless_kinds=kinds_without_peers(system),
         expects_messages=cache(partial(expects_messages, system, [source.make, *_functions_of(source)])),
@@ -317,13 +318,24 @@ class _Compiled(CoreScenario):
     is_ordered: bool = field(default=False, eq=False)
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
+    action_kinds: Collection[str] = field(default=(), eq=False)
     impossible_kinds: tuple[str, ...] = field(default=(), eq=False)
     peerless_kinds: Collection[str] = field(default=(), eq=False)
     expects_messages: Callable[[], bool] = field(default=bool, eq=False)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
-        unexpected = () if self.expects_messages() else ("deliver",)
+        unexpected = set() if self.expects_messages() else {"deliver"}
+        if not self.action_kinds:
+            unexpected.add(ANY_ACTION)
         return super().not_required(values).union(self.impossible_kinds, self.peerless_kinds, unexpected)
+
+    def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
+        """A lack of peers or handlers is no excuse if the model takes no step at all."""
+        steps = (*self.action_kinds, "deliver") if self.action_kinds else taken
+        if any(taken.get(kind) for kind in steps):
+            return self.not_required(values)
+        required = set(self.action_kinds or ["deliver", ANY_ACTION]) - super().not_required(values)
+        return self.not_required(values) - required
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:  # noqa: ARG002  # compiled for them
         return [

@@ -47,7 +47,7 @@ from seatrial.objects.state.borrowed import Borrowed
 from seatrial.objects.state.scope import SCOPE, per_check
 from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.survey import register_model
-from seatrial.objects.state.values import At, Named, Unset
+from seatrial.objects.state.values import At, Unset, get_fields, set_fields
 from seatrial.objects.threads.thread import DONE, link_threads
 
 Read = tuple[Any, Any]
@@ -71,6 +71,9 @@ class State:
 
     snapshots_of_: ClassVar[Callable[["State"], tuple[Any, ...]]]
     """Returns the snapshots of those fields."""
+
+    field_order_: ClassVar[tuple[str, ...]] = ()
+    """The order of the fields, if it is not `System.field_order`; see `_reordered_class`."""
 
     place_: ProcessId
     is_stopped_: bool
@@ -97,6 +100,17 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
     return cls
 
 
+@cache
+def _reordered_class(base: type[State]) -> Callable[..., State]:
+    """Return the class of the states in which a step has changed the order of the fields.
+
+    They set `has_aliases_`, so that nothing is memoized by single fields.
+    """
+    return attrs.make_class(
+        base.__name__, ["field_order_"], (base,), frozen=True, cache_hash=True, slots=True
+    )
+
+
 def value_of(state: Any, field: str) -> Any:
     """Return the frozen value of a field for display, with aliases of other fields expanded."""
     if not state.has_aliases_ or field not in state.names_:
@@ -106,6 +120,8 @@ def value_of(state: Any, field: str) -> Any:
 
 def with_links(state: State, links: Any) -> State:
     """Return a state with other links."""
+    if state.field_order_:
+        return attrs.evolve(state, links_=links)
     return type(state)(
         state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_,
         *state.snapshots_of_(),
@@ -207,14 +223,16 @@ class System:
         self._aliased_fields = self._find_aliased_fields()
         if self.faults["crashes"]:
             check_durable_syntax(list(dict.fromkeys(map(type, self.participants.values()))))
+        self.optional = {
+            name: tuple(optional_fields(type(process))) for name, process in self.participants.items()
+        }
+        self.field_order = {name: self._field_order(name) for name in self.participants}
+        """The order of the fields in ``vars(process)``, unless a step changes it."""
         self.resets: dict[str, Reset] = {}
         for name, process in self.participants.items():
             if self.budgets.allows("crashes", name) and not isinstance(process, Shared):
                 check_can_crash(process)
-                self.resets[name] = Reset(process)
-        self.optional = {
-            name: tuple(optional_fields(type(process))) for name, process in self.participants.items()
-        }
+                self.resets[name] = Reset(process, self.field_order[name])
         self._initial = {name: vars(process) for name, process in self.participants.items()}
         self.borrowed = Borrowed(self.participants.__getitem__)
         self.start = {name: self._initial_state(name) for name in self.participants}
@@ -291,6 +309,12 @@ class System:
                     wired[field] = snapshot
         return wired
 
+    def _field_order(self, name: str) -> tuple[str, ...]:
+        constructed = [
+            field for field in vars(self.participants[name]) if field not in self.wired_peers[name]
+        ]
+        return tuple(dict.fromkeys([*constructed, *self.wired_peers[name], *self.optional[name]]))
+
     def _shared_by(self, name: str) -> tuple[str, ...]:
         """Return the shared objects that a process reaches, directly or through other shared objects."""
         found, pending = {name}, [name]
@@ -336,6 +360,10 @@ class System:
                 raise WrongUsage(f"{field!r} is not a valid field name; use a dict{class_location(cls)}")
         freezer = Freezer()
         snapshots = [freezer.freeze(value) for value in values.values()]
+        try:
+            self._check_dictionaries(name, freezer)
+        except ModelError as error:
+            raise WrongUsage(f"{error}{class_location(cls)}") from None
         named_after = mutant_base(cls) if cls is MUTANT.get() else cls
         state_class = _state_class(named_after.__name__, tuple(values))
         borrowed = self.borrowed.numbers_in(freezer)
@@ -400,7 +428,8 @@ class System:
             if values.get(field) is Unset.UNSET:
                 del values[field]
         values.update(wired)
-        set_fields(process, values)
+        order = state.field_order_ or self.field_order[name]
+        set_fields(process, {field: values[field] for field in order if field in values})
         object.__setattr__(process, "is_stopped", state.is_stopped_)
 
     def freeze(self, process: Participant, before: State, others: dict[str, Freezer] | None = None) -> State:
@@ -427,18 +456,39 @@ class System:
             value = values[field]
             snapshots.append(value if type(value) in PLAIN else freezer.freeze(value, f"{name}.{field}"))
         if others is not None:
-            for other, earlier in others.items():
-                if common := set(freezer.object_ids()).intersection(earlier.object_ids()):
-                    raise ModelError(
-                        f"{self._holder(name, common)} and {self._holder(other, common)} now share a mutable "
-                        "object; store a copy, or keep such objects in a list of the Shared object and refer "
-                        "to them by index"
-                    )
+            self._check_dictionaries(name, freezer)
+            self._check_unshared(name, freezer, others)
             others[name] = freezer
         borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
-        return type(before)(
-            name, is_stopped(process), before.links_, borrowed, self, freezer.has_aliases, *snapshots
-        )
+        cls = type(self.start[name])
+        common = name, is_stopped(process), before.links_, borrowed, self
+        if self.is_reordered(name, get_fields(process)):
+            return _reordered_class(cls)(*common, True, *snapshots, tuple(get_fields(process)))  # noqa: FBT003  # a record
+        return cls(*common, freezer.has_aliases, *snapshots)
+
+    def is_reordered(self, name: str, values: Mapping[str, Any]) -> bool:
+        """Return whether the fields of a process are not in their usual order, and the model could tell."""
+        if not self.scope.observes_order:
+            return False
+        return [*values] != [field for field in self.field_order[name] if field in values]
+
+    def _check_unshared(self, name: str, freezer: Freezer, others: Mapping[str, Freezer]) -> None:
+        for other, earlier in others.items():
+            if common := set(freezer.object_ids()).intersection(earlier.object_ids()):
+                raise ModelError(
+                    f"{self._holder(name, common)} and {self._holder(other, common)} now share a mutable "
+                    "object; store a copy, or keep such objects in a list of the Shared object and refer "
+                    "to them by index"
+                )
+
+    def _check_dictionaries(self, name: str, freezer: Freezer) -> None:
+        """Raise ModelError if a state holds the ``__dict__`` of a process, which would become a copy."""
+        identities = set(freezer.identities())
+        for owner, process in self.participants.items():
+            if id(get_fields(process)) in identities:
+                raise ModelError(
+                    f"{name} keeps the __dict__ of {owner} between steps; keep a copy, or call vars() again"
+                )
 
     def _holder(self, name: str, objects: set[int]) -> str:
         """Name the field or variable through which an acting process reaches one of some objects, by id."""
@@ -532,7 +582,6 @@ class System:
         return views
 
 
-get_fields, set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict__"].__set__
 is_stopped, set_stopped = vars(Participant)["is_stopped"].__get__, vars(Participant)["is_stopped"].__set__
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 

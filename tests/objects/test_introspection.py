@@ -7,7 +7,6 @@ from outcomes import search
 from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import System, WrongUsage
-from seatrial.checker.search.engines import REFERENCE
 
 # ruff: noqa: F811  # the fixture
 
@@ -104,7 +103,7 @@ def plain_results(body):
 
 
 def search_node(module, **properties):
-    return search(lambda: System(node=module.Node()), engines=[REFERENCE], **properties)
+    return search(lambda: System(node=module.Node()), **properties)
 
 
 @pytest.mark.slow_except("return isinstance(self, HasB)", "return weakref.proxy(self).a")

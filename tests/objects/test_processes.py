@@ -34,7 +34,7 @@ class Box:
 CELLS = count()
 
 
-def run(source, system="p=P()", engine=REFERENCE, **options):
+def run(source, system="p=P()", engine=COMPILED, **options):
     """Check a model as a notebook would define it: its names cannot be imported."""
     source, file = (
         f"{PRELUDE}{dedent(source)}\ndef model(): return System({system})\n",

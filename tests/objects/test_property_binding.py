@@ -8,7 +8,6 @@ import pytest
 
 from seatrial import InFlight, ModelWarning, Process, System, WrongUsage, may, require, scenario, will
 from seatrial.checker.check import check
-from seatrial.checker.search.engines import REFERENCE, Engine
 
 
 class Counting:
@@ -47,7 +46,7 @@ def service(limit=1):
 def verdict(kind, function, make=service, **options):
     model = scenario()(make)
     getattr(model, kind)(**options)(function)
-    return check(model, engine=Engine(REFERENCE)).verdict
+    return check(model).verdict
 
 
 @pytest.mark.slow_except("Counting")
@@ -102,7 +101,7 @@ def test_parameters(kind, function, expected):
 def test_trigger(goal, after, expected):
     model = scenario(service)
     model.eventually(goal, after=after)
-    assert expected == check(model, engine=Engine(REFERENCE)).verdict
+    assert expected == check(model).verdict
 
 
 @pytest.mark.parametrize(

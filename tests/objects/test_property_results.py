@@ -10,7 +10,6 @@ import pytest
 
 from seatrial import Process, Scenario, System, WrongUsage, require, will
 from seatrial.checker.check import check
-from seatrial.checker.search.engines import REFERENCE, Engine
 
 HELPERS = """
 def same(a, b):
@@ -55,7 +54,7 @@ def verdict(kind, body, decorator=lambda function: function):
     model = Scenario(lambda: System(p=Counter()))
     model.never = ["deliver"]
     getattr(model, kind)(decorator(namespace["prop"]))
-    return check(model, engine=Engine(REFERENCE)).verdict
+    return check(model).verdict
 
 
 @pytest.mark.slow_except(

@@ -136,7 +136,7 @@ def test_is_with_a_copy_of_an_outside_object_is_rejected():
             assert self.row is None or self.row is row
             self.row = row
 
-    with pytest.raises(WrongUsage):
+    with pytest.raises(WrongUsage, match="`is` compares two equal list objects"):
         states(lambda: System(reader=Reader()))
 
 

@@ -73,7 +73,7 @@ def run_engines(program, depth, engines=ENGINES):
         return [_check(module, limits, engine) for engine in engines]
 
 
-def run_seatrial(program, depth=None, engine=ENGINES[0]):
+def run_seatrial(program, depth=None, engine=ENGINES[1]):
     return run_engines(program, depth, [engine])[0]
 
 

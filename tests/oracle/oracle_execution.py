@@ -60,7 +60,11 @@ def describe(value, seen):
 
 
 def _describe_attributes(value, seen):
-    return tuple((name, describe(item, seen)) for name, item in sorted(attributes(value).items()))
+    """Attribute order counts for helpers. The programs vary it only where they also observe it."""
+    pairs = attributes(value).items()
+    if isinstance(value, Member):
+        pairs = sorted(pairs)
+    return tuple((name, describe(item, seen)) for name, item in pairs)
 
 
 @cache

@@ -224,6 +224,26 @@ class Log:
         updates=["self.shown = True", "self._n = 1 - self._n", "self.name = 'environment'"],
         conditions=["self.shown", "self._n > self.n", "self.name != ''"],
     ),
+    "instance dictionaries": Feature(
+        module="""
+import copy
+class Registry:
+    def first(self):
+        return next(iter(vars(self)), None)""",
+        fields={"registry": "Registry()"},
+        init="self.front = 0; self.back = 0",
+        members="def seats(self):\n    return [name for name in vars(self) if name in ('back', 'front')]",
+        updates=[
+            "setattr(self.registry, 'aba'[self.n], 1)",
+            "self.registry.b = 1; self.registry.a = 1",
+            "self.registry.a = vars(self.registry).pop('a', 1); self.registry.b = 1",
+            "require(not self.back); setattr(self, self.seats()[0], 1)",
+            "self.n = int(type(vars(self)) is dict)",
+            "self.back = 1 - copy.copy(self.__dict__)['back']",
+        ],
+        values=["self.seats()", "list(self.registry.__dict__)"],
+        conditions=["self.registry.first() == 'b'", "self.front > self.back"],
+    ),
     "slots": Feature(
         members="__slots__ = ('mark',)\nSTEP: ClassVar[int] = 1",
         init="self.mark = 0",

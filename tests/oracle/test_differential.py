@@ -91,6 +91,12 @@ def test_random_programs_with_branches_and_queues():
     compare(programs(features, [{}] * len(links) + links), 20, 0)
 
 
+@pytest.mark.slow
+def test_random_programs_with_instance_dictionaries():
+    for program in sample(programs(["instance dictionaries"], [{}, {"crashes": 1}]), 15):
+        assert_agreement(program)
+
+
 @pytest.mark.deep
 @pytest.mark.parametrize(
     "shard", [pytest.param(n, marks=pytest.mark.xdist_group(f"oracle{n}")) for n in range(len(ENVIRONMENTS))]

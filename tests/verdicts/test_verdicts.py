@@ -25,6 +25,7 @@ both_engines = pytest.mark.parametrize(
 VERDICTS = {
     "after_other_process": (HOLDS, 3),
     "assert_in_helper": (HOLDS, 2),
+    "attribute_order_helper": (VIOLATED, 7, "b-never-wins", 3),
     "cached_property_field": (HOLDS, 2),
     "dataclass_in_log_line": (HOLDS, 2),
     "deadlock_with_faults --deadlock": (DEADLOCK, 12, "deadlock", 2),
@@ -80,6 +81,8 @@ VERDICTS = {
     "thread_dict_race_missed": (VIOLATED, 11, "no-failure", 4),
     "thread_self_in_comprehension": (HOLDS, 3),
     "underscore_twin": (HOLDS, 2),
+    "vars_order_first_free": (VIOLATED, 2, "no-child-in-front", 1),
+    "vars_type_deepcopy": (VIOLATED, 2, "not-overdrawn", 1),
     "will_with_idle_choice": (LIVENESS, 2, "done", 0),
     "will_with_idle_choice --count 1": (LIVENESS, 4, "done", 2),
     "wrapped_choose": (VIOLATED, 3, "never-nine", 1),

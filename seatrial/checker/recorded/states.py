@@ -42,7 +42,7 @@ class States:
         """Return the number of the state that an instance is in."""
         stored = self._pickle(instance) if self._is_plain else None
         if stored is None:
-            stored = Freezer().freeze(instance, self._class.__name__)
+            stored = Freezer(keeps_order=True).freeze(instance, self._class.__name__)
         number = self._numbers.setdefault(stored, len(self._stored))
         if number == len(self._stored):
             self._stored.append(stored)

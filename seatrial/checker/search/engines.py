@@ -10,6 +10,7 @@ from seatrial.checker.search import reference
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
 from seatrial.core.errors import WrongUsage
+from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
@@ -60,7 +61,8 @@ class Engine:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
         if self.name == REFERENCE or system.quotient is not None:
             self._reject_compiled_options()
-            result = reference.search(system, properties, limits, on_progress, until)
+            with fast_paths(enabled=self.name != REFERENCE):
+                result = reference.search(system, properties, limits, on_progress, until)
         else:
             result = self._load_backend().search(system, properties, limits, on_progress, until)
         return _without_placeholder(system, result)
@@ -82,7 +84,8 @@ class Engine:
             from seatrial.checker.search import graph  # noqa: PLC0415  # SciPy is slow to import
 
             result = self.search(system, properties, limits, on_progress)
-            return graph.with_graph(result, limits, partial(graph.explore, system))
+            with fast_paths(enabled=self.name != REFERENCE):
+                return graph.with_graph(result, limits, partial(graph.explore, system))
         result, found = self._load_backend().explore(system, properties, limits, on_progress)
         return _without_placeholder(system, result), found
 

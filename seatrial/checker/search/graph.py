@@ -14,6 +14,7 @@ from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.runs import normalizer
 from seatrial.checker.search.verdict import Limits, Result, Verdict
+from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.system import Action, Stutter, System
 
@@ -38,6 +39,7 @@ class Graph:
         pruned: A (state, label) row for each transition pruned by a bound (int64).
         evaluate: Returns the mask of the states in which a goal or trigger returns None.
         stuttering: The states in which each `Stutter` is possible, once one property has needed them.
+        has_fast_paths: Whether the model used its fast paths for the search, and so does for the goals.
     """
 
     system: System
@@ -49,6 +51,7 @@ class Graph:
     actions: Sequence[Action]
     evaluate: GoalEvaluator
     stuttering: dict[Stutter, Array] = Factory(dict)
+    has_fast_paths: bool = Factory(FAST_PATHS.get)
 
     @property
     def size(self) -> int:

@@ -2,7 +2,7 @@
 
 import ast
 from collections import ChainMap, deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 from inspect import getsource
 from types import FunctionType, ModuleType
@@ -145,7 +145,8 @@ def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, An
 class Reset:
     """Returns the volatile fields of a process to the values that they have when this is created."""
 
-    def __init__(self, process: Participant) -> None:
+    def __init__(self, process: Participant, order: Sequence[str]) -> None:
+        self._order = order
         self._names = durable_fields(type(process))
         freezer, values = Freezer(), vars(process).items()
         self._durable = {name: freezer.freeze(value) for name, value in values if name in self._names}
@@ -161,4 +162,4 @@ class Reset:
             thawer.substitute(_survivors(initial, kept))
         kept |= {name: thawer.thaw(value) for name, value in self._volatile.items()}
         values.clear()
-        values.update(kept)
+        values.update({name: kept[name] for name in self._order if name in kept})

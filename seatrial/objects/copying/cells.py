@@ -125,6 +125,10 @@ class Cells:
         self._mutable_ids.clear()
         self._freezer = None
 
+    def reserve(self, value: object) -> None:
+        """Make `end` treat any occurrence of an object as an alias."""
+        self._mutable_ids.append(id(value))
+
     def end(self, external_ids: AbstractSet[int]) -> None:
         """Raise NoCellError if an object recognized since `begin` has an alias, or also exists outside."""
         ids = self._mutable_ids

@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
 from seatrial.objects.state.snapshot import PLAIN
-from seatrial.objects.state.values import Unset
-from seatrial.objects.system import State, System, get_fields, is_stopped
+from seatrial.objects.state.values import Unset, get_fields
+from seatrial.objects.system import State, System, is_stopped
 
 MAX_IMAGES = 1 << 16
 """How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""
@@ -34,9 +34,8 @@ class Copier:
         self._system, self._name, self.cells = system, name, cells
         self._size = len(system.start[name].names_)
         self._wired = tuple(system.wired[name].values())
-        self.everything = {
-            field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
-        }
+        stored = (*system.start[name].names_, *system.wired[name])
+        self.everything = {field: stored.index(field) for field in system.field_order[name]}
         self.optional = system.optional[name]
         self._watched = {field for field in self.everything if system.is_watched(name, field)}
         self.images: dict[int, Image] = {}
@@ -69,6 +68,12 @@ class Copier:
     def is_watched(self, field: str) -> bool:
         """Return whether a change to a field needs the general path."""
         return field in self._watched and self._system.is_watched(self._name, field)
+
+    def check_dictionary(self, values: dict[str, Any]) -> None:
+        """Reject a step that has reordered the dictionary of the process or, in `Cells.end`, stored it."""
+        self.cells.reserve(values)
+        if self._system.is_reordered(self._name, values):
+            raise NoCellError
 
     def fill(self, values: dict[str, Any], parts: Sequence[Part], selection: Selection) -> None:
         """Put copies of some fields into a dict."""

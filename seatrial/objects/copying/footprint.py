@@ -12,7 +12,8 @@ from seatrial.objects.copying.cells import Cell, NoCellError, Part
 from seatrial.objects.copying.copier import Changes, Copier, Selection
 from seatrial.objects.copying.items import Items
 from seatrial.objects.inspection.instructions import CONTAINS, SUBSCRIPT, use_of_attribute
-from seatrial.objects.process import WHOLE_OBJECT
+from seatrial.objects.process import WHOLE_OBJECT, set_reader
+from seatrial.objects.state.values import set_fields
 
 Parts = Sequence[Part]
 
@@ -22,14 +23,18 @@ _OUTLINE = itemgetter(0)
 class Fields(dict[str, Any]):
     """The instance dictionary of an acting process. Its ``__getitem__`` reads any attribute, a field in C.
 
+    The model never sees it: a step that uses all fields, as with ``vars``, gets a plain dict instead.
+
     Attributes:
+        installed: The instance dictionary of this run: this object, or that plain dict.
         selection: The fields that are loaded whole.
         split: The fields of which this run has used only single items, the keys or the length.
     """
 
-    __slots__ = ("_can_split", "copier", "footprint", "parts", "read_all", "selection", "split")
+    __slots__ = ("_can_split", "copier", "footprint", "installed", "parts", "read_all", "selection", "split")
 
     footprint: "StepFootprint"
+    installed: dict[str, Any]
     parts: Parts
     selection: Selection
 
@@ -44,8 +49,16 @@ class Fields(dict[str, Any]):
                 return operand
             self.select(name)
         elif name in WHOLE_OBJECT:
-            self.select(*self.copier.everything)
+            self._install_plain_dict()
         return self.read_all(name)
+
+    def _install_plain_dict(self) -> None:
+        """Load all fields, and move them to a dict in the order in which Python would have them."""
+        self.select(*self.copier.everything)
+        self.installed = {name: self.pop(name) for name in self.copier.everything if name in self}
+        self.installed.update(self)  # attributes that are not fields
+        set_fields(self.copier.process, self.installed)
+        set_reader(self.copier.process, self.read_all)
 
     def _operand(self, name: str, frame: FrameType) -> Any:
         """Return what can replace a field for the instruction that consumes it, or None."""
@@ -76,7 +89,9 @@ class Fields(dict[str, Any]):
 
     def changes(self) -> Changes:
         """Return how a run has changed the fields. Raises NoCellError or KeyError."""
-        if len(self) != len(self.selection) or self.copier.optional:
+        if self.installed is not self:
+            self.copier.check_dictionary(self.installed)
+        elif len(self) != len(self.selection) or self.copier.optional:
             self.select(*self)  # those that it assigned without reading
         changes = self.copier.changes(self.parts, self.selection)
         for name in sorted(self.split) if self.split else ():

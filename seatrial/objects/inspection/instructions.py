@@ -250,17 +250,22 @@ def _use_of(ops: Sequence[Instruction], load: int) -> str:
         return CONTAINS
     if ops[load + 1].kind in {Op.PREPARE_CALL, Op.CALL}:
         return _callee_of(ops, load) if ops[load + 1].value == 1 else ""
+    return SUBSCRIPT if is_subscripted(ops, load) else ""
+
+
+def is_subscripted(ops: Sequence[Instruction], load: int) -> bool:
+    """Return whether the result of an instruction is only used to read, assign or delete one item."""
     above = 0
     for index, op in enumerate(ops[load + 1 :], load + 1):
         if above == 1 and (
             op.kind is Op.CHANGE_ITEM or op.is_subscript or _is_augmented(ops[index : index + 3])
         ):
-            return SUBSCRIPT
+            return True
         name, after = op.opname, above + op.stack_effect
         if not (name.startswith(_PUSHES) or (name in _OPERATIONS and min(above, after) > 0)):
             break
         above = after
-    return ""
+    return False
 
 
 def _is_augmented(ops: Sequence[Instruction]) -> bool:
@@ -294,6 +299,7 @@ class Facts:
         """The attributes that it reads, assigns or deletes."""
         self.names: set[str] = set()
         """All global variables, attributes and modules that it names."""
+        self.imports: set[str] = set()
         self.qualified_reads: set[str] = set()
         """Attributes read from a global or enclosing variable, such as ``Server.LIMIT``."""
         self.stored_attributes: set[str] = set()
@@ -317,6 +323,7 @@ class Facts:
         self.names.update(code.co_names)
         ops = instructions_of(code)
         self.kinds.update(op.kind for op in ops)
+        self.imports.update(op.value for op in ops if op.kind is Op.IMPORT)
         self.has_set_literal |= any(op.kind is Op.MAKE_SET or type(op.value) is frozenset for op in ops)
         for index, op in enumerate(ops):
             previous = ops[index - 1]

@@ -6,6 +6,7 @@ from itertools import product
 from operator import attrgetter, call, or_
 from typing import Any
 
+from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.property import PropertyResult
 from seatrial.objects.predicates.binding import AFTER, BEFORE, MESSAGE, MESSAGES, NETWORKS, Binding
 from seatrial.objects.predicates.footprint import LINKS, UNSEEN, describe_state, describe_step, fields_read
@@ -61,6 +62,8 @@ class Check:
 
     def result(self, states: States) -> Result:
         """Return whether the function is satisfied, and its own message."""
+        if not FAST_PATHS.get():
+            return self._evaluate(states, can_cache=False)[0]
         has_aliases = any(map(_has_aliases, states.values()))
         key = self._key(states, has_aliases)
         if (found := self._memo.get(key)) is None:
@@ -206,4 +209,4 @@ def only_links_differ(before: object, after: object) -> bool:
 
 
 def _visible(state: State) -> tuple[Any, ...]:
-    return state.is_stopped_, *state.snapshots_of_()
+    return state.is_stopped_, state.field_order_, *state.snapshots_of_()

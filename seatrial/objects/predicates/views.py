@@ -18,8 +18,8 @@ from seatrial.objects.state.identity import is_same
 from seatrial.objects.state.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import PLAIN
-from seatrial.objects.state.values import Unset
-from seatrial.objects.system import Read, State, System, as_position, set_fields
+from seatrial.objects.state.values import Unset, set_fields
+from seatrial.objects.system import Read, State, System, as_position
 
 MAX_VIEWS = 1 << 12
 """How many values of one process keep their copies, for each property."""

@@ -7,7 +7,7 @@ from typing import Any, TypeVar, cast
 
 from attrs import Factory, define
 
-from seatrial.objects.state.values import Constant
+from seatrial.objects.state.values import Constant, Object
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -26,10 +26,16 @@ class Scope:
     """Enums that share their ``__name__`` with another."""
     reassigned: dict[type, set[str]] = Factory(dict)
     """For each shared class, the fields that the model may reassign."""
+    properties: list[object] = Factory(list)
+    """The functions of the scenario's properties and triggers."""
+    observes_order: bool = False
+    """Whether the model could observe the order in which the attributes of an object were created."""
+    sent_orders: dict[Object, tuple[str, ...]] = Factory(dict)
+    """If so, the order of each object in a message or a choice so far."""
 
     def derive(self) -> "Scope":
         """Return a scope for another build of the same model, in which constants remain constants."""
-        return Scope(dict(self.constants), dict(self.external_objects))
+        return Scope(dict(self.constants), dict(self.external_objects), properties=list(self.properties))
 
 
 SCOPE = ContextVar("scope", default=Scope())  # noqa: B039  # for processes created outside a scenario

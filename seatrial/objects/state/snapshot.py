@@ -47,6 +47,7 @@ from seatrial.objects.state.values import (
     Number,
     Object,
     Octets,
+    OrderedObject,
     Reference,
     Truth,
     Tuple,
@@ -66,12 +67,17 @@ _FIELDS_SET = "__pydantic_fields_set__"
 
 
 class Freezer:
-    """Takes the snapshots of one state or one `message`, and tracks the aliases between them."""
+    """Takes the snapshots of one state or one `message`, and tracks the aliases between them.
 
-    def __init__(self, *, message: bool = False) -> None:
+    The order of an object's attributes counts with `keeps_order`, or in a state whose model could observe it.
+    """
+
+    def __init__(self, *, message: bool = False, keeps_order: bool = False) -> None:
+        scope = SCOPE.get()
+        self._keeps_order = keeps_order or (scope.observes_order and not message)
         self._is_message = message
         self._keeps_causes = not message  # a deep copy drops them
-        self._constants = SCOPE.get().constants
+        self._constants = scope.constants
         self._where = "it"
         self._owners: dict[int, object] = {}  # numbered instances, by the id of their __dict__
         self._earlier: list[Any] = []  # the objects from before `restart_numbering`
@@ -137,6 +143,7 @@ class Freezer:
         fork = Freezer(message=message)
         fork._where, fork.processes = self._where, self.processes
         fork._checks_constants, fork._keeps_causes = self._checks_constants, self._keeps_causes
+        fork._keeps_order = self._keeps_order
         return fork
 
     def _number(self, value: object) -> None:
@@ -405,7 +412,9 @@ class Freezer:
                 part = _FREEZERS[type(part)](self, part)
             frozen.append((name, part))
         self._where = where
-        return Object(
+        order = () if names == [*attributes] else tuple(attributes)
+        record = OrderedObject if order and self._keeps_order else Object
+        snapshot = record(
             call[0],
             call[1:],
             tuple(frozen),
@@ -413,8 +422,20 @@ class Freezer:
             self._each(items) if items else (),
             self._pairs(pairs) if pairs else (),
             can_change,
-            () if names == [*attributes] else tuple(attributes),
+            order,
         )
+        if self._is_message and len(names) > 1:
+            self._check_sent_order(snapshot)
+        return snapshot
+
+    def _check_sent_order(self, snapshot: Object) -> None:
+        """Refuse an object that the model could tell from an earlier one, although a trace could not."""
+        scope = SCOPE.get()
+        if scope.observes_order and scope.sent_orders.setdefault(snapshot, snapshot.order) != snapshot.order:
+            raise ModelError(
+                f"{self._where} is {snapshot}, which also occurs with its attributes in another order; "
+                "assign them all in __init__, or use a dict"
+            )
 
     def _with_namespace(self, value: object, attributes: dict[str, Any]) -> dict[str, Any]:
         """Return the attributes to record: ``__dict__`` itself in place of its items, if it has an alias."""
@@ -622,6 +643,7 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
     Dict: Thawer._dict,
     Unordered: Thawer._dict,
     Object: Thawer._instance,
+    OrderedObject: Thawer._instance,
 }
 
 

@@ -1,7 +1,9 @@
 """Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
 
+import pickle
+from argparse import Namespace
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from enum import Enum, IntEnum
 from functools import cached_property, partial, partialmethod
@@ -9,13 +11,14 @@ from inspect import isroutine
 from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
+from seatrial.objects.inspection.attribute_order import may_format, may_observe_order
 from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
-from seatrial.objects.inspection.origin import original_code
+from seatrial.objects.inspection.origin import is_generated, original_code
 from seatrial.objects.runtime.sets import original
 from seatrial.objects.state import constants
 from seatrial.objects.state.layout import is_library, layout_of
 from seatrial.objects.state.scope import SCOPE
-from seatrial.objects.state.values import Named
+from seatrial.objects.state.values import Named, get_fields
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
 _WRAPPERS = (staticmethod, classmethod, property, cached_property, partial, partialmethod, MethodType)
@@ -78,6 +81,18 @@ class ModelSurvey:
         """Return the user's functions that were found."""
         found = (value for value, _, _ in self._found.values() if isinstance(value, FunctionType))
         return {function for function in found if not _is_foreign(function.__globals__.get("__name__"))}
+
+    def observes_order(self) -> bool:
+        """Return whether the code could observe the order in which attributes were created."""
+        if any(id(function) in self._found for function in (vars, pickle.dump, pickle.dumps, pickle.Pickler)):
+            return True
+        originals = (original_code(function.__code__) for function in self.functions())
+        codes = [code for code in originals if not is_generated(code)]
+        if not all(_is_foreign(module) for code in codes for module in facts_of(code).imports):
+            return True  # the survey does not follow an import inside a function
+        classes = (value if isinstance(value, type) else type(value) for value, _, _ in self._found.values())
+        has_namespace = any(issubclass(cls, SimpleNamespace | Namespace) for cls in classes)
+        return any(map(may_observe_order, codes)) or (has_namespace and any(map(may_format, codes)))
 
     def register(self, *, is_new_model: bool = False) -> None:
         """Make constants of the objects whose identity matters."""
@@ -193,21 +208,24 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
     elif isinstance(value, list | tuple | deque | set | frozenset):
         yield from ((f"{name}[{index}]", item) for index, item in enumerate(layout.native.__iter__(value)))
     if isinstance(value, SimpleNamespace) or not _is_foreign_class(type(value)):
-        yield from (vars(value) if isinstance(value, Named) else layout.attributes(value)).items()
+        yield from (get_fields(value) if isinstance(value, Named) else layout.attributes(value)).items()
     elif layout.is_library:
         for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):
             with suppress(AttributeError):  # bypass __getattr__, which may invent objects without end
                 yield name, object.__getattribute__(value, attribute)
 
 
-def register_model(processes: Iterable[object]) -> ModelSurvey:
+def register_model(processes: Collection[object]) -> ModelSurvey:
     """Register the constants of a system in a new scope. Call this before freezing its processes."""
     SCOPE.set(SCOPE.get().derive())
     survey = ModelSurvey(processes)
     survey.register(is_new_model=True)
+    scope = SCOPE.get()
+    scope.observes_order = ModelSurvey([*processes, *scope.properties]).observes_order()
     return survey
 
 
 def register_function(function: object) -> None:
     """Register the constants that a property mentions."""
     ModelSurvey([function], Reach.MENTIONED).register()
+    SCOPE.get().properties.append(function)

@@ -23,6 +23,10 @@ class Named:
     name_: str
 
 
+get_fields = vars(Named)["__dict__"].__get__
+set_fields = vars(Named)["__dict__"].__set__
+
+
 @frozen(cache_hash=True)
 class Who(Opaque):
     """A process reference, distinct from the string with its name."""
@@ -231,6 +235,13 @@ class Object(Opaque):
         parts += [f"{name}={format_value(value)}" for name, value in attributes if not name.startswith("__")]
         parts += [format_value(part) for part in (state, self.items, self.pairs) if part]
         return f"{str(cls).rpartition('.')[2]}({', '.join(parts)})"
+
+
+@frozen(cache_hash=True)
+class OrderedObject(Object):
+    """An `Object` whose `order` counts, because the model could observe it."""
+
+    order: tuple[str, ...] = ()
 
 
 def _generated_state(cls: Any, state: Any) -> tuple[tuple[str, Any], ...]:

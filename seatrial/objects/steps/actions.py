@@ -30,6 +30,7 @@ from seatrial.objects.steps.reaction import Reactions
 from seatrial.objects.steps.start import with_initial_states
 from seatrial.objects.system import State, System
 
+ANY_ACTION = "any-action"
 RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
 
 
@@ -55,6 +56,8 @@ def compile_system(system: System) -> core.System:
             ),
         )
     kinds += faults_of(system)
+    if not kinds:  # nothing can happen, and the verdict needs a name for what is missing
+        kinds.append(ActionKind(ANY_ACTION, "a method marked @may, @will or @timeout runs", required=True))
     reactions.branch_of = Branches(kinds, stutters).branch_of
     react = with_batches(reactions.react, reactions.react_all)
     compiled = core.System(

@@ -18,6 +18,7 @@ from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled, set_reader
 from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.state.scope import SCOPE
+from seatrial.objects.state.values import get_fields, set_fields
 from seatrial.objects.steps.events import Crash, Stop
 from seatrial.objects.steps.step import (
     Choices,
@@ -29,7 +30,7 @@ from seatrial.objects.steps.step import (
     branches_after,
     is_too_large,
 )
-from seatrial.objects.system import System, get_fields, set_fields, set_stopped
+from seatrial.objects.system import System, set_stopped
 
 T = TypeVar("T")
 
@@ -96,7 +97,12 @@ class DirectPath:
         # Without a proof, the code might reach the operands of an instruction through its frame.
         can_split = isinstance(runner, ProvenRunner)
         fields = {name: Fields(copier, can_split=can_split) for name, copier in self._copiers.of.items()}
-        is_lazy = {name: system.has_plain_fields(name) for name in fields}
+        # Assigning a field that was absent changes the order, which only a whole dictionary shows.
+        is_lazy = {
+            name: system.has_plain_fields(name)
+            and not (system.scope.observes_order and system.optional[name])
+            for name in fields
+        }
         self._actors = {
             name: _Actor(
                 stepper, [*map(fields.__getitem__, stepper.names)], [*map(is_lazy.__getitem__, stepper.names)]
@@ -205,6 +211,7 @@ class DirectPath:
     ) -> tuple[_Delta | None, list[Choices]]:
         """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
         (invocation, footprint), step, runner = call, self._step, self.runner
+        was_partial = False
         for (fields, selection, reader), image in zip(footprint.members, images):  # noqa: B905  # as above
             fields.clear()
             fields.footprint, fields.selection, fields.parts, fields.split = (
@@ -213,9 +220,15 @@ class DirectPath:
                 image[1],
                 {},
             )
-            fields.copier.fill(fields, image[1], selection)
+            if reader is fields.read_all:
+                fields.installed = {}
+                fields.copier.fill(fields.installed, image[1], fields.copier.everything)
+            else:
+                fields.installed = fields
+                fields.copier.fill(fields, image[1], selection)
+                was_partial = True
             process = fields.copier.process
-            set_fields(process, fields)
+            set_fields(process, fields.installed)
             set_reader(process, reader)
             set_stopped(process, False)  # noqa: FBT003  # a slot
         step["is_disabled"], step["choices"], step["options"] = False, [*choices[::-1]], []
@@ -223,13 +236,15 @@ class DirectPath:
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
         has_items = False
         for fields in actor.fields:
-            if get_fields(fields.copier.process) is not fields:  # the step has assigned ``__dict__``
+            if (
+                get_fields(fields.copier.process) is not fields.installed
+            ):  # the step has assigned ``__dict__``
                 raise DetourError
             has_items = has_items or bool(fields.split)
-        if runner.attempt.may_bypass_attributes:  # it may have missed a field that was not loaded
-            were_partial = [fields.select(*fields.copier.everything) for fields in actor.fields]
-            if any(were_partial):
-                raise DetourError
+        if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
+            for fields in actor.fields:
+                fields.select(*fields.copier.everything)
+            raise DetourError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
         if has_items:
             footprint.add_items(choices)

@@ -71,4 +71,11 @@ def _version(system: System) -> object:
     """Count the records that the guard compares with later calls. They only grow during a search."""
     constants = system.scope.constants.values()
     sentinels = sum(constant.reference.contents is not None for constant in constants)
-    return count_cached_results(), len(constants), sentinels, system.count_constants_read(), len(sys.modules)
+    return (
+        count_cached_results(),
+        len(constants),
+        sentinels,
+        system.count_constants_read(),
+        len(system.scope.sent_orders),
+        len(sys.modules),
+    )

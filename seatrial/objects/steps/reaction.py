@@ -8,6 +8,7 @@ from itertools import islice
 from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.guard import Refusal
 from seatrial.core.network import Messages
 from seatrial.core.parallel import RunJob
@@ -128,6 +129,8 @@ class Reactions:
         return parts
 
     def _direct_path(self) -> DirectPath | None:
+        if not FAST_PATHS.get():
+            return None
         runner = runner_for(self._roots)
         if self._path is None or self._path.runner is not runner:
             self._path = DirectPath(self._system, self._steppers, runner)

@@ -39,6 +39,7 @@ from seatrial.checker.search.liveness.validation import LivenessStatus, validate
 from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
+from seatrial.core.fast_paths import fast_paths
 from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator, shortcut_of
 
 UNDECIDED_ON_QUOTIENT = (
@@ -62,7 +63,8 @@ def check_liveness(
     budget, stopped_by = Budget(limits), None
     try:
         for index, prop in enumerate(liveness):
-            parts[index] = budget.call(partial(_check_property, graph, prop))
+            with fast_paths(enabled=graph.has_fast_paths):
+                parts[index] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
         stopped_by = f"{error}, during liveness analysis"
     outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {}
