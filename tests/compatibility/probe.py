@@ -10,6 +10,7 @@ import io
 import json
 import os
 import re
+import runpy
 import shlex
 import shutil
 import sys
@@ -80,6 +81,10 @@ def run_command(main, words):
     if words[0] == "pytest":
         with redirect_stdout(sys.stderr):
             return {"exit": int(pytest.main(["-q", "--assert=plain", "--tb=short", *words[1:]]))}
+    if words[0] == "python":
+        with redirect_stdout(io.StringIO()) as stdout:
+            runpy.run_path(words[1])
+        return {"stdout": summarize_output(stdout.getvalue())}
     before = set(Path().iterdir())
     with (
         redirect_stdout(io.TextIOWrapper(io.BytesIO(), encoding="utf-8")) as stdout,

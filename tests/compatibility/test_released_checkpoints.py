@@ -14,8 +14,8 @@ from seatrial.checker.search.compiled.expansion import Expansion
 CHECK = "check tickets:office"
 
 COMMANDS = {
-    "raft": "check raft",
-    "symmetry": "check raft --symmetry",
+    "raft": "check raft --no-deepen",
+    "symmetry": "check raft --symmetry --no-deepen",
     "liveness": "check raft-learner",
     "mutant": "check raft --mutant vote-twice --property election-safety",
     "process": CHECK,
@@ -26,7 +26,9 @@ COMMANDS = {
 }
 
 FORMAT_1_ONLY = {"mutant", "finished", "cluster"}
-"""Release 2a64200 has no such checkpoint, or one that needs a cluster to continue."""
+"""Later releases have no such checkpoint, or one that needs a cluster to continue."""
+
+FORMAT_2_VERSIONS = {"2a64200": "0.2.0", "c1399734": "0.3.0"}
 
 RENAMING = {"Dispenser": "Machine", "issued": "count", "Client": "Customer", "No two": "Never do two"}
 
@@ -74,14 +76,32 @@ def test_format_1_resumes(name, tmp_path, run):
     assert not (path / "data-2").exists()
 
 
-@pytest.mark.slow_except("process")
+@pytest.mark.slow_except("process-c1399734")
+@pytest.mark.parametrize("release", FORMAT_2_VERSIONS)
 @pytest.mark.parametrize("name", [name for name in COMMANDS if name not in FORMAT_1_ONLY])
-def test_format_2_resumes(name, tmp_path, run):
+def test_format_2_resumes(name, release, tmp_path, run):
     """The report is that of an uninterrupted run, and no result is set aside."""
-    path = copy_released_checkpoint(f"2a64200/{name}", tmp_path)
-    assert "0.2.0" == run("status", path).json["run"]["version of seatrial"]
+    path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
+    assert FORMAT_2_VERSIONS[release] == run("status", path).json["run"]["version of seatrial"]
     assert outcome(run(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
     assert not list(path.glob("superseded-*"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "command"),
+    [
+        ("raft", "check raft"),
+        ("membership", "check raft-joint --no-deepen"),
+        ("raft-simulation", "simulate raft --runs 8 --steps 50"),
+    ],
+)
+def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run):
+    resumed = run(command, "--resume", copy_released_checkpoint(f"c1399734/{name}", tmp_path))
+    fresh = run(command)
+    assert fresh.code == resumed.code, resumed.err
+    for key in ("verdict", "states", "runs"):
+        assert fresh.json.get(key) == resumed.json.get(key)
 
 
 def test_status_has_the_keys_of_format_1(tmp_path, run, current):

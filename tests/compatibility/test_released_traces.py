@@ -1,8 +1,9 @@
 """Traces written by earlier releases open, replay and can be cited under the same id.
 
 ``traces/RELEASE.jsonl`` holds the traces that a release shipped. ``traces/RELEASE-walks.jsonl`` holds random
-runs that it recorded of its scenarios, which cover more kinds of action. For 2a64200, the first file has
-only the new traces, and ``2a64200-programs.jsonl`` has those of its programs. Never regenerate these files.
+runs that it recorded of its scenarios, which cover more kinds of action. From 2a64200 on, the first file
+has only the new traces. ``-programs`` and ``-stories`` have those of the release's programs. In the runs of
+``-removed-leaders``, a leader goes on leading after its removal is committed. Never regenerate these files.
 """
 
 import json
@@ -18,26 +19,27 @@ from seatrial.registry.modules import load_module
 
 PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
 
-QUICK_SAMPLE = 25
-"""One in this many traces of each file is in the quick tier."""
+QUICK_SAMPLE = 50
+"""One in this many traces of each file is in the quick tier, except whole clusters."""
 
 
 def stored(suffix, releases=("f8a2c34", "34ba862")):
     for release in releases:
         file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
         for index, trace in enumerate(map(json.loads, file.read_text(encoding="utf-8").splitlines())):
-            marks = [pytest.mark.slow] if index % QUICK_SAMPLE else []
+            is_whole_cluster = trace["scenario"] in {"kubernetes-stacked", "kubernetes-external"}
+            marks = [pytest.mark.slow] if index % QUICK_SAMPLE or is_whole_cluster else []
             yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}", marks=marks)
 
 
-@pytest.mark.parametrize("trace", list(stored("", ["f8a2c34", "34ba862", "2a64200"])))
+@pytest.mark.parametrize("trace", list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734"])))
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
-@pytest.mark.parametrize("trace", list(stored("-walks")))
+@pytest.mark.parametrize("trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734"])))
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
@@ -54,8 +56,21 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 
 
-def test_an_audit_report_opens():
-    file = PROGRAMS.with_name("audit-report.json")
+@pytest.mark.parametrize(
+    "trace", [*stored("-stories", ["c1399734"]), *stored("-removed-leaders", ["c1399734"])]
+)
+def test_a_story_replays_and_can_be_cited(trace):
+    story = read(trace, "trace")
+    result = replay(story)
+    assert (len(result.run), result.trace.property) == (len(story.actions), story.property)
+    assert (result.trace.title, result.trace.captions) == (story.title, story.captions)
+    assert make_citation(story, Path("trace")).id == trace["id"]
+
+
+@pytest.mark.slow_except("c1399734")
+@pytest.mark.parametrize("release", ["2a64200", "c1399734"])
+def test_an_audit_report_opens(release):
+    file = Path(__file__).with_name(release) / "audit-report.json"
     report = json.loads(file.read_text(encoding="utf-8"))
     assert (1, 3) == (report["format_version"], report["trace"]["format_version"])
     assert report["trace"]["id"] == replay(file).trace.id == make_citation(load(file), file).id
