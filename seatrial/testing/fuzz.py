@@ -154,7 +154,10 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         )
         check_types(fuzz)
         check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
-        _Runner(test, Models(fuzz, sizes), seconds).run()
+        models = Models(fuzz, sizes)
+        if sizes.strategy is None:
+            models.select(())
+        _Runner(test, models, seconds).run()
     except (WrongUsage, BaseExceptionGroup) as failure:
         # Hypothesis reports an impure rule as a flaky test, which is an exception group.
         usage_error = next(_find_exceptions(WrongUsage, failure), None)
@@ -182,8 +185,6 @@ class _Runner:
         __tracebackhide__ = True
         models = self._models
         wide = models.widened()
-        if models.sizes.strategy is None:
-            models.select(())
         try:
             self._run_both_series(wide)
             with self._explaining(models):

@@ -123,7 +123,7 @@ def test_a_mixin_that_is_listed_after_fuzz_counts():
 
 
 def test_an_invariant_reads_attributes_of_the_instance():
-    test = make_test(FirstTerm, cluster="something else")
+    test = make_test(FirstTerm, cluster="something else", parameters={"terms": 2})
     test.limit = 2
     test.test_keeps_its_properties()
     assert (["stays-in-the-first-term"], "something else") == (test.fuzzed["own properties"], test.cluster)

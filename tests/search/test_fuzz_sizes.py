@@ -206,7 +206,7 @@ for decorator, derandomize in ((seed(7), False), (lambda cls: cls, True)):
             test.test_keeps_its_properties()
         except CheckFailed as failure:
             print(failure.trace and failure.trace.id)
-        print(test.fuzzed)
+        print([test.fuzzed[key] for key in ("scenario", "runs", "steps", "recoveries", "inconclusive")])
 
 class TestStored(Fuzz):
     scenario, mutant = "lease-lock", "trusting"

@@ -145,7 +145,7 @@ STORED = """
 import base64, sys
 from pathlib import Path
 import hypothesis
-from hypothesis import Phase, settings, strategies as st
+from hypothesis import Phase, Verbosity, settings, strategies as st
 from hypothesis.database import DirectoryBasedExampleDatabase
 from seatrial import CheckFailed, Fuzz
 
@@ -156,7 +156,7 @@ class Database(DirectoryBasedExampleDatabase):
             (self.path / "last.example").write_bytes(value)
 
 def fail(name, parameters, decorate=lambda cls: cls, **options):
-    options = settings(derandomize=False, report_multiple_bugs=False, **options)
+    options = settings(derandomize=False, report_multiple_bugs=False, verbosity=Verbosity.quiet, **options)
     members = {"scenario": "raft", "mutant": "vote-twice", "parameters": parameters, "settings": options}
     try:
         decorate(type(name, (Fuzz,), members))().test_keeps_its_properties()

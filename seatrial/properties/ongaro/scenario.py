@@ -15,16 +15,17 @@ NEEDS_ENTRIES = ("entry-committed", "commit-index-goes-back", "append-entry", "r
 
 PARAMETERS = (
     Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
-    Parameter("terms", "the highest term (terms start at 1)", 2, minimum=1),
-    Parameter("entries", "maximum log length", 1, enables=NEEDS_ENTRIES),
+    Parameter("terms", "the highest term (terms start at 1)", 2, minimum=1, wide=6),
+    Parameter("entries", "maximum log length", 1, enables=NEEDS_ENTRIES, wide=4),
     Parameter(
         "values",
         "distinct client values; each can be submitted repeatedly",
         1,
         maximum=MAX_SIZE,
         enables=NEEDS_ENTRIES,
+        wide=2,
     ),
-    Parameter("in-flight", "maximum messages in flight, including copies", 1, minimum=1),
+    Parameter("in-flight", "maximum messages in flight, including copies", 1, minimum=1, wide=20),
     Parameter("copies", "copies of one message in flight", 1, minimum=1),
     Parameter(
         "restarts",
@@ -32,6 +33,7 @@ PARAMETERS = (
         1,
         maximum=1,
         enables=("commit-index-goes-back",),
+        is_fault=True,
     ),
 )
 

@@ -48,11 +48,12 @@ _CLUSTER = (
         1,
         minimum=1,
         none_means="all servers",
+        wide=None,
     ),
     Parameter("severed", "1 drops all messages between n1 and n2", 0, maximum=1),
 )
 _RETRIES = Parameter(
-    "retries", "requests that are sent again, or arrive late", 1, enables=("retry-committed",)
+    "retries", "requests that are sent again, or arrive late", 1, enables=("retry-committed",), is_fault=True
 )
 
 
@@ -115,8 +116,8 @@ def _scenario(
 _READ_PARAMETERS = (
     *with_defaults(_CLUSTER, entries=3, batch=2),
     # Each write has its own letter as its value, hence the maximum.
-    Parameter("writes", "writes of the client c1", 1, maximum=26, enables=("write-observed",)),
-    Parameter("reads", "clients that each read once", 1, minimum=1, maximum=8),
+    Parameter("writes", "writes of the client c1", 1, maximum=26, enables=("write-observed",), wide=2),
+    Parameter("reads", "clients that each read once", 1, minimum=1, maximum=8, wide=2),
     _RETRIES,
     Parameter(
         "forwarding",
@@ -154,7 +155,7 @@ LEASE_READS = _scenario(
     _writer_and_readers,
     parameters=(
         *with_defaults(_READ_PARAMETERS, retries=0, forwarding=0),
-        Parameter("leases", "leases that a leader asks for in its term", 1, minimum=1),
+        Parameter("leases", "leases that a leader asks for in its term", 1, minimum=1, wide=2),
     ),
     properties=_LEADER_READS,
     mutation_tests=(
@@ -170,8 +171,8 @@ CLIENTS = _scenario(
     _appends_and_gets,
     parameters=(
         *with_defaults(_CLUSTER, entries=4, batch=4),
-        Parameter("clients", "clients", 1, minimum=1, maximum=5),
-        Parameter("operations", "operations of each client", 2, minimum=1, maximum=5),
+        Parameter("clients", "clients", 1, minimum=1, maximum=5, wide=2),
+        Parameter("operations", "operations of each client", 2, minimum=1, maximum=5, wide=3),
         Parameter("keys", "keys in the store", 1, minimum=1, maximum=len(_KEYS)),
         _RETRIES,
     ),
