@@ -75,7 +75,6 @@ class WideRuns:
             "parameters": self.case.scenario.display_values(self.case.parameters),
             "runs": self.simulation.runs,
             "steps": self.simulation.steps,
-            "seconds": round(self.simulation.seconds, 3),
             "stopped_by": self.simulation.stopped_by,
             "witnesses": dict(self.simulation.witnesses),
             "failed_run": self.simulation.failed_run,
