@@ -3,6 +3,7 @@
 Equal states share a node, so a run that revisits a state is drawn as a cycle.
 """
 
+import re
 from collections.abc import Iterator
 
 from seatrial.checker.narration.narrative import Moment, Narrative
@@ -111,6 +112,7 @@ def _step_label(moment: Moment) -> str:
 
 def quoted(text: str, end: str = "") -> str:
     """Return a DOT string literal. `end` is the escape that terminates and aligns each line."""
+    text = re.sub(r"&(?=#?\w+;)", "&amp;", text)  # Graphviz decodes HTML entities
     lines = [line.replace("\\", "\\\\").replace('"', '\\"') for line in printable(text).split("\n")]
     label = end.join(lines) + end if end else "\\n".join(lines)
     return f'"{label}"'

@@ -161,12 +161,13 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
 
 def escaped(text: str, language: str = ENGLISH) -> str:
     """Translate text, and escape it so that Markdown displays it literally, on one line."""
-    plain = re.sub(r"([\\`*_\[\]<>#&|~])", r"\\\1", printable(" ".join(localize(text, language).split())))
+    plain = re.sub(r"([\\`*_\[\]<>#&|~$])", r"\\\1", printable(" ".join(localize(text, language).split())))
     return re.sub(r"^([-+=]|\d+[.)])", _escape_block_marker, plain)
 
 
 def code(text: str) -> str:
     """Return a code span, delimited by more backticks than the text contains in a row."""
+    text = text.replace("\n", " ")  # the next line could start another block
     longest = max(map(len, re.findall(r"`+", text)), default=0)
     fence, padding = "`" * (longest + 1), " " if text[:1] == "`" or text[-1:] == "`" else ""
     return f"{fence}{padding}{printable(text)}{padding}{fence}"

@@ -20,6 +20,9 @@ RESERVED_WORDS = {
 }
 """Reserved words, which cannot be participant ids."""
 
+ENTITIES = {"<": "#lt;", ">": "#gt;", **{char: f"#{ord(char)};" for char in "#;%$&`"}}
+"""The characters of tags, entities, statement separators, directives, mathematics and code fences."""
+
 
 def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
     """Return a narrative as a sequence diagram."""
@@ -129,6 +132,9 @@ def _span(participants: list[str]) -> str:
 
 
 def escaped(text: str, language: str = ENGLISH) -> str:
-    """Translate a text, escape statement separators and HTML tags, and join the lines."""
-    entities = {"#": "#35;", ";": "#59;", "<": "#lt;", ">": "#gt;"}
-    return "".join(entities.get(char, char) for char in " ".join(localize(text, language).split()))
+    """Translate a text, join its lines, and escape whatever Mermaid would interpret."""
+    line = " ".join(localize(text, language).split())
+    line = "".join(ENTITIES.get(char, char) for char in line)
+    # Mermaid reads a leading "wrap:" as an option, and "style…:#…;" as CSS, whose semicolon it removes.
+    line = re.sub(r"(?i)^(:?(?:no)?wrap):", r"\1#58;", line)
+    return re.sub(r":(?=\S*#)", "#58;", line)

@@ -192,6 +192,8 @@ def current_outcome(name: str, kind: PropertyKind | None, reason: str | None) ->
 def sentence(text: str, language: str = ENGLISH) -> str:
     """Translate a text, add a full stop, and capitalize it unless it starts with an identifier."""
     english, text = text, localize(text, language)
+    if not text.strip():
+        return text
     if text != english and re.search(HAN, text):
         return text if text.endswith(("。", "！", "？", "。」")) else f"{text}。"  # noqa: RUF001  # Chinese marks
     first = text.split(maxsplit=1)[0]
