@@ -10,6 +10,7 @@ from typing import Any, get_args
 import attrs
 from attrs import frozen
 
+from seatrial.checker.abridging import format_abridged, format_in_full
 from seatrial.core.encoding import Opaque, format_value
 
 
@@ -30,14 +31,17 @@ class FieldChange:
         return f"{self.process}: {self.field} {self.before} → {self.after}"
 
 
-def changes(process: str, before: object, after: object) -> tuple[FieldChange, ...]:
+def changes(process: str, before: object, after: object, *, abridge: bool = False) -> tuple[FieldChange, ...]:
     """Return the fields in which two local states of a process differ."""
-    return tuple(FieldChange(process, *changed) for changed in _changes((), before, after))
+    format_pair = format_abridged if abridge else format_in_full
+    return tuple(
+        FieldChange(process, field, *format_pair(old, new)) for field, old, new in _changes((), before, after)
+    )
 
 
 def _changes(
     path: tuple[str, ...], before: Any, after: Any, *, as_unit: bool = False
-) -> Iterator[tuple[str, str, str]]:
+) -> Iterator[tuple[str, Any, Any]]:
     """Yield (field, before, after). With `as_unit`, show a record as one value if its text differs."""
     if before == after:
         return
@@ -45,7 +49,7 @@ def _changes(
     if isinstance(before, Opaque):
         yield from _opaque_changes(path, before, after)
     elif as_unit and format_value(before) != format_value(after):
-        yield ".".join(path), format_value(before), format_value(after)
+        yield ".".join(path), before, after
     elif type(before) is type(after) and attrs.has(type(before)):
         for field in attrs.fields(type(before)):
             if field.eq and not field.name.endswith("_"):  # a trailing underscore marks an internal field
@@ -58,19 +62,19 @@ def _changes(
             yield from _changes((*path[:-1], f"{''.join(path[-1:])}[{name}]"), old, new)
     elif isinstance(before, frozenset) and isinstance(after, frozenset) and before - after and after - before:
         # Show only the replaced members.
-        yield ".".join(path), format_value(before - after), format_value(after - before)
+        yield ".".join(path), before - after, after - before
     else:
-        yield ".".join(path), format_value(before), format_value(after)
+        yield ".".join(path), before, after
 
 
-def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterator[tuple[str, str, str]]:
+def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterator[tuple[str, Any, Any]]:
     """Compare two opaque values part by part if they have the same parts, and otherwise as a whole."""
     parts, new_parts = before.named(), after.named() if isinstance(after, Opaque) else {}
     if parts and parts.keys() == new_parts.keys():
         for name, old in parts.items():
             yield from _changes((*path, name), old, new_parts[name])
     else:
-        yield ".".join(path), format_value(before), format_value(after)
+        yield ".".join(path), before, after
 
 
 def _record_ids(value: object) -> tuple[str, ...]:

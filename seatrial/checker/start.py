@@ -4,7 +4,7 @@ The engines get a system whose initial state is that of the run's end. Traces be
 they replay on the scenario as it is.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -122,16 +122,17 @@ def follow(system: System, run: Sequence[Action]) -> tuple[Action, ...]:
     Bounds are ignored. A budget of 0 may remove a guard from an action, so its description identifies it too.
     """
     state, actions = system.initial(), []
+    static = {action: action for listed, _ in system.action_table for action in listed}
     for step in run:
-        candidates: Mapping[Action, None] = dict.fromkeys(system.candidates(state))
-        similar = [step] if step in candidates else []
-        similar = similar or [
-            action for action in candidates if (action.kind, str(action)) == (step.kind, str(step))
-        ]
+        same = static.get(step) or next((other for other in system.candidates(state) if other == step), None)
+        candidates = [same] if same else system.candidates(state)
+        similar = (
+            action for action in candidates if same or (action.kind, str(action)) == (step.kind, str(step))
+        )
         results = ((action, system.step(state, action)) for action in similar)
         action, result = next((pair for pair in results if pair[1] is not None), (step, None))
         if result is None:
             break
         state = result[0]
-        actions.append(next(other for other in candidates if other == action))
+        actions.append(action)
     return tuple(actions)

@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Protocol
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Cut, Heal, Partition, Reunite
-from seatrial.core.process import ANONYMOUS, Message
+from seatrial.core.process import ANONYMOUS, Event, Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.support.text import listed
 
@@ -47,6 +47,9 @@ class Script(Protocol):
 
     def candidates(self, *kinds: str) -> list[Action]:
         """Return the actions of some kinds, or of all, enabled or not. Those of older messages come first."""
+
+    def with_event(self, event: Event) -> Sequence[Action]:
+        """Return the actions that give a process this event and need no message, enabled or not."""
 
     def try_take(self, action: Action) -> bool:
         """Take an action if it is enabled, and return whether it was."""

@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from copy import copy
+from functools import lru_cache
 from typing import Any, Self
 
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution, Violated
-from seatrial.checker.fuzzing.table import Move, Table
+from seatrial.checker.fuzzing.table import Move, Node, Table
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.scripting.bounds import (
     INITIAL_BUDGET,
@@ -23,7 +24,7 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
-from seatrial.core.process import Message
+from seatrial.core.process import Event, Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.support.printable import printable
 
@@ -48,6 +49,13 @@ class Run:
         self.system: System = without_bounds(self.case.system)
         self._execution = Execution(Table(self.system, self.case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
+        self._by_event: dict[Event, list[Action]] = {}
+        for action in self._static:
+            for _, event in action.parts:
+                self._by_event.setdefault(event, []).append(action)
+        project = self.case.scenario.description.cluster_view.project
+        memoize = lru_cache(2 * len(self.system.processes))  # the states before and after a step
+        self._project: Callable[[Node], Any] = memoize(lambda node: project(node.value))
         self._snapshots, earlier = [self._execution.snapshot()], self.actions
         self.actions = [*follow(self.system, earlier)]
         assert len(self.actions) == len(earlier), "a larger budget disabled a step"
@@ -77,7 +85,7 @@ class Run:
     @property
     def view(self) -> Any:
         view = self.case.scenario.description.cluster_view
-        found = view.of(self.system.processes, tuple(map(view.project, self._locals)))
+        found = view.of(self.system.processes, tuple(map(self._project, self._execution.nodes)))
         if found is None:
             raise self.impossible("read the state", "the model has several initial states; take() one first")
         return found
@@ -103,6 +111,9 @@ class Run:
         moves = [move for index in indexes for move in self._execution.candidates(index)]
         ages = {packet: age for age, packet in enumerate(self._execution.in_flight)}
         return [move.action for move in sorted(moves, key=lambda move: ages.get(move.packet, -1))]  # type: ignore[arg-type]  # None has no age
+
+    def with_event(self, event: Event) -> Sequence[Action]:
+        return self._by_event.get(event, ())
 
     def enabled(self) -> list[Action]:
         """Return the actions that can be taken now, with one for each result of a choice."""

@@ -16,7 +16,9 @@ from typing import TYPE_CHECKING, Any, get_args
 import attrs
 from attrs import frozen
 
-from seatrial._compat.stored_names import comparable, swap_trace_property
+from seatrial._compat.stored_names import swap_trace_property
+from seatrial._compat.two_names import comparable
+from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.library import find_trace, is_trace_id
@@ -32,11 +34,14 @@ from seatrial.support.printable import printable_json
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 4
+FORMAT_VERSION = 5
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
 """A trace that uses none of these fields is written as version 3, which more readers accept."""
+
+MAX_UNABRIDGED_STEPS = 200
+"""A longer trace is abridged if it has long values, which needs version 5."""
 
 ASYNCIO_FORMAT = "asyncio failure"
 """The ``format`` of the files that `seatrial.aio.saved` reads."""
@@ -69,6 +74,7 @@ class Trace:
         fair: False if the counterexample was found with ``--no-fairness``.
         property_source: The ``module:name`` of the property, if the user has added it to the scenario.
         unbounded: Whether the steps may exceed the scenario's bounds, as those of a script may.
+        abridged: Whether the changes in `steps` omit the unchanged items of long values.
     """
 
     id: str
@@ -86,16 +92,19 @@ class Trace:
     captions: tuple[Caption, ...] = ()
     property_source: str | None = None
     unbounded: bool = False
+    abridged: bool = False
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
         unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
+        version = 3 if len(unused) == len(SINCE_VERSION_4) else 4
+        if self.abridged:
+            version = 5
+        else:
+            unused.append("abridged")
         omitted = unused if self.loop is not None else ["loop", "returns", "fair", *unused]
         fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
-        return {
-            "format_version": 3 if len(unused) == len(SINCE_VERSION_4) else 4,
-            **swap_trace_property(fields),
-        }
+        return {"format_version": version, **swap_trace_property(fields)}
 
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays, or None if the model cannot replay it."""
@@ -141,6 +150,8 @@ def make_trace(
 ) -> Trace:
     """Return the trace of a violation."""
     actions = tuple(encode_action(action) for action in violation.actions)
+    is_long = len(actions) > MAX_UNABRIDGED_STEPS
+    steps = steps_of(system, violation.actions, abridge=is_long)
     return Trace(
         id=trace_id(scenario, parameters, mutant, actions),
         scenario=scenario,
@@ -149,10 +160,11 @@ def make_trace(
         property=violation.property,
         finding=violation.message,
         actions=actions,
-        steps=steps_of(system, violation.actions),
+        steps=steps,
         loop=violation.loop,
         returns=violation.returns,
         fair=fair,
+        abridged=is_long and any(OMISSION.search(change.before) for step in steps for change in step.changes),
     )
 
 
@@ -256,6 +268,10 @@ def structure_trace(content: Json) -> Trace:
         raise WrongUsage(
             f"its id is {trace.id}, but its scenario, parameters, mutant and actions hash to {actual_id}"
         )
+    if any(not caption.text.strip() for caption in trace.captions):
+        raise WrongUsage("one of its captions is blank; give it some text, or remove it")
+    if trace.title is not None and not trace.title.strip():
+        return attrs.evolve(trace, title=None)
     return trace
 
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -227,7 +228,8 @@ def _replay_system(
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
-    replayed = Replay(evolve(trace, steps=steps_of(system, run)), scenario, system, run, None, None)
+    steps = steps_of(system, run, abridge=trace.abridged)
+    replayed = Replay(evolve(trace, steps=steps), scenario, system, run, None, None)
     if isinstance(prop, LivenessProperty):
         return _replay_liveness(replayed, prop)
     if trace.loop is not None:
@@ -247,8 +249,10 @@ def _decode_run(
 ) -> tuple[tuple[Action, ...], list[GlobalState]]:
     """Return the actions that a trace names, and the states between them. Errors quote its `steps`."""
     run, states = [], [system.initial()]
+    static_actions = cache(partial(_static_actions, system))
     for number, encoded in enumerate(actions, start=1):
-        action = _find_action(scenario, system, states[-1], encoded)
+        static = static_actions(str(encoded.get("kind"))).get(canonical(encoded))
+        action = static or _find_action(scenario, system, states[-1], encoded)
         result = None if action is None else system.step(states[-1], action)
         after, exceeded_bounds = result or (None, ())
         if action is None or after is None or (exceeded_bounds and is_bounded):
@@ -270,6 +274,16 @@ def _decode_run(
         run.append(action)
         states.append(after)
     return tuple(run), states
+
+
+def _static_actions(system: System, kind: str) -> dict[str, Action]:
+    """Return the actions of a kind that are candidates in every state, by their canonical JSON."""
+    found: dict[str, Action] = {}
+    for static, _ in system.action_table:
+        for action in static:
+            if action.kind == kind:
+                found.setdefault(canonical(encode_action(action)), action)
+    return found
 
 
 def _find_action(

@@ -25,8 +25,8 @@ class Step:
     sent: tuple[str, ...] = ()
 
 
-def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
-    """Return the steps of a run, each action of which must be enabled."""
+def steps_of(system: System, run: Sequence[Action], *, abridge: bool = False) -> tuple[Step, ...]:
+    """Return the steps of a run, each action of which must be enabled. `abridge` shortens long values."""
     steps, senders = [], _Senders(system)
     for action, (before, after) in zip(run, pairwise(states_of(system, run)), strict=True):
         locals_ = zip(system.processes, before.locals, after.locals, strict=True)
@@ -35,7 +35,7 @@ def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
             for process, old, new in locals_
             # The environment always starts without faults.
             if not (action.starts and (isinstance(new, Environment) or process == action.bookkeeper))
-            for change in changes(process, old, new)
+            for change in changes(process, old, new, abridge=abridge)
         ]
         remaining = Counter(before.messages)
         if action.message is not None and action.consumes:

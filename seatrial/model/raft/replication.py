@@ -3,6 +3,8 @@
 Handlers delegate every decision to `rules`, so that a subclass can override it.
 """
 
+from functools import lru_cache
+
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import (
     ChangeRequest,
@@ -13,15 +15,19 @@ from seatrial.model.raft.events import (
 )
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Committed, Configuration, Entry, Log, Progress, Server, ServerId
+from seatrial.model.raft.state import Committed, Configuration, Entry, Progress, Server, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
+
+# Equal records are usually one object, so that long logs are compared by identity.
+_entry = lru_cache(2**16, typed=True)(Entry)
+_committed = lru_cache(2**16, typed=True)(Committed)
 
 
 def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outcome | None:
     durable, volatile = server.durable, server.volatile
     if volatile is None or not rules.accepts_requests(volatile.role):
         return None
-    entry = Entry(durable.current_term, event.value)
+    entry = _entry(durable.current_term, event.value)
     log = rules.log_after_request(durable.log, entry)
     return Outcome(advance_commit(rules, replace(server, durable=replace(durable, log=log))))
 
@@ -121,17 +127,14 @@ def record_committed(server: Server) -> Server:
     commit_index = server.running().commit_index
     if not commit_index:
         return server
-    recorded = {(committed.index, committed.entry) for committed in history.committed}
+    known = len(history.committed) if history.commits_only.is_prefix_of(durable.log) else 0
+    recorded = {(committed.index, committed.entry) for committed in history.committed[known:]}
     new = tuple(
-        Committed(index, entry, durable.current_term)
-        for index, entry in _entries_up_to(durable.log, commit_index)
+        _committed(index, entry, durable.current_term)
+        for index, entry in enumerate(durable.log[known:commit_index], start=known + 1)
         if (index, entry) not in recorded
     )
     return replace(server, history=replace(history, committed=(*history.committed, *new))) if new else server
-
-
-def _entries_up_to(log: Log, index: int) -> list[tuple[int, Entry]]:
-    return list(enumerate(log[:index], start=1))
 
 
 def respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:

@@ -6,6 +6,7 @@ must not change.
 
 from collections.abc import Iterable
 from enum import Enum
+from functools import cached_property
 
 from attrs import frozen
 
@@ -152,6 +153,21 @@ class History:
     elected: tuple[int, ...] = ()
     committed: tuple[Committed, ...] = ()
     pre_votes_as_leader: tuple[int, ...] = ()
+
+    @cached_property
+    def commits_only(self) -> "History":
+        """This history without the elections. Projections share it, and so its `committed_log`."""
+        return History(committed=self.committed)
+
+    @cached_property
+    def committed_log(self) -> Log | None:
+        """The committed entries as a log, or None unless their indexes are 1, 2, 3 and so on."""
+        entries = [item.entry for index, item in enumerate(self.committed, start=1) if item.index == index]
+        return tuple(entries) if len(entries) == len(self.committed) else None
+
+    def is_prefix_of(self, log: Log) -> bool:
+        """Return whether a log starts with `committed_log`. This is much faster than a loop over entries."""
+        return log[: len(self.committed)] == self.committed_log
 
 
 @frozen(cache_hash=True)

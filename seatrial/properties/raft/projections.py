@@ -22,12 +22,12 @@ def log(server: Server) -> Server:
 
 def commits(server: Server) -> Server:
     """Keep the history of committed entries."""
-    return Server(server.id, history=_committed(server))
+    return Server(server.id, history=server.history.commits_only)
 
 
 def log_and_commits(server: Server) -> Server:
     """Keep the log and the history of committed entries."""
-    return Server(server.id, Durable(log=server.durable.log), history=_committed(server))
+    return Server(server.id, Durable(log=server.durable.log), history=server.history.commits_only)
 
 
 def leader_log_and_commits(server: Server) -> Server:
@@ -35,17 +35,13 @@ def leader_log_and_commits(server: Server) -> Server:
     durable, volatile = _leadership(server)
     if server.leads():
         durable = Durable(current_term=durable.current_term, log=server.durable.log)
-    return Server(server.id, durable, volatile, _committed(server))
+    return Server(server.id, durable, volatile, server.history.commits_only)
 
 
 def vote(server: Server) -> Server:
     """Keep the term and the vote."""
     durable = server.durable
     return Server(server.id, Durable(durable.current_term, durable.voted_for))
-
-
-def _committed(server: Server) -> History:
-    return History(committed=server.history.committed)
 
 
 def _leadership(server: Server) -> tuple[Durable, Volatile]:

@@ -40,6 +40,8 @@ def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is overwritten."""
     if before.volatile is None or after.volatile is None:
         return None
+    if after.durable.log[: len(before.durable.log)] == before.durable.log:
+        return None
     for index, (old, new) in enumerate(zip(before.durable.log, after.durable.log, strict=False), start=1):
         if old != new:
             return say("{} overwrites {} with {} at index {}", after.id, old, new, index)

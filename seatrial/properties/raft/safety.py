@@ -44,9 +44,9 @@ def log_matching(a: Server, b: Server) -> PropertyResult:
     log_a, log_b = a.durable.log, b.durable.log
     for index in range(min(len(log_a), len(log_b)), 0, -1):
         if term_at(log_a, index) == term_at(log_b, index):
-            mismatch = next((i for i in range(index) if log_a[i] != log_b[i]), None)
-            if mismatch is None:
+            if log_a[:index] == log_b[:index]:
                 return None
+            mismatch = next(i for i in range(index) if log_a[i] != log_b[i])
             return say(
                 "the logs of {} and {} both have an entry of term {} at index {}, but at index {} {} has {} "
                 "and {} has {}",
@@ -77,7 +77,7 @@ def leader_completeness(a: Server, b: Server) -> PropertyResult:
     The given term is the one in which the entry was committed, not created. A stale leader of a term
     between the two need not have the entry.
     """
-    if not b.leads():
+    if not b.leads() or a.history.is_prefix_of(b.durable.log):
         return None
     for committed in a.history.committed:
         if committed.term < b.durable.current_term and not _has_entry(
@@ -102,6 +102,10 @@ def state_machine_safety(a: Server, b: Server) -> PropertyResult:
 
     This includes the same server after a restart. The model treats committed entries as applied.
     """
+    if a.history.is_prefix_of(b.history.committed_log or ()):
+        return None
+    if b.history.is_prefix_of(a.history.committed_log or ()):
+        return None
     for commit_a in a.history.committed:
         for commit_b in b.history.committed:
             if commit_a.index == commit_b.index and commit_a.entry != commit_b.entry:
@@ -120,6 +124,8 @@ def state_machine_safety(a: Server, b: Server) -> PropertyResult:
 def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
     """A committed entry is on the disks of a majority."""
     for server in servers:
+        if sum(server.history.is_prefix_of(peer.durable.log) for peer in servers) >= majority(len(servers)):
+            continue
         for committed in server.history.committed:
             holders = [
                 peer.id for peer in servers if _has_entry(peer.durable.log, committed.index, committed.entry)

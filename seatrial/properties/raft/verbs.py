@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Sequence
 
+from seatrial.core.faults import Ask, Environment
 from seatrial.core.process import Message
 from seatrial.core.system import Action
 from seatrial.core.verbs import Verbs
@@ -53,7 +54,7 @@ class RaftVerbs(Verbs):
     def request(self, name: str | None = None) -> str:
         """Ask a leader, by default the latest, to store a new value. Return the value, such as ``"v1"``."""
         leader = self._leader(name, "send a request to")
-        self.script.take_first(self._at(leader, "request"), f"send a request to {leader}")
+        self.script.take_first(self._requests(leader), f"send a request to {leader}")
         log = self._view[leader].log
         return log[-1].value if log else ""
 
@@ -95,6 +96,17 @@ class RaftVerbs(Verbs):
 
     def _routine(self) -> Iterable[Action]:
         return self.script.candidates("send", "leave")
+
+    def _requests(self, leader: str) -> Iterable[Action]:
+        """Return the requests to try. If they are numbered, only the next one can be enabled."""
+        numbered = [
+            action
+            for local in self.script.state.locals
+            if isinstance(local, Environment)
+            for action in self.script.with_event(Ask(local.requests + 1))
+            if action.kind == "request" and leader in dict(action.parts)
+        ]
+        return numbered or self._at(leader, "request")
 
     def _peers(self, names: Collection[str] | None, verb: str) -> Collection[str]:
         servers = self._view.members()
