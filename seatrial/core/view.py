@@ -1,7 +1,9 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
 from abc import ABC
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
+from enum import Enum
 from typing import Any, ClassVar, Self, TypeVar
 
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -42,12 +44,13 @@ class ClusterView:
 
     def __getitem__(self, name: str) -> Any:
         members = self.members()
+        name = name_of(name)
         if name not in members:
             raise unknown_name("member", str(name), members, owner="the cluster")
         return members[name]
 
     def __contains__(self, name: object) -> bool:
-        return name in self.members()
+        return name_of(name) in self.members()
 
     __iter__ = None  # or Python would iterate with view[0], view[1], …
 
@@ -67,14 +70,54 @@ class Label(str):
     values: ClassVar[Sequence[str]]
 
     def __eq__(self, other: object) -> bool:
-        if type(other) is str and other not in self.values:
-            raise unknown_name(self.noun, other, self.values, owner="the model")
+        if isinstance(other, Enum):
+            other = other.value
+        if isinstance(other, str) and str(other) not in self.values:
+            raise unknown_name(self.noun, str(other), self.values, owner="the model")
         return str.__eq__(self, other)
 
     def __ne__(self, other: object) -> bool:
         return not self == other
 
     __hash__ = str.__hash__
+
+
+class Items(tuple[T, ...]):
+    """A tuple in a view. It equals a list of the same items, so ``log != []`` is not always true."""
+
+    __slots__ = ()
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, tuple | list):
+            return tuple.__eq__(self, tuple(other))
+        if isinstance(other, str | int | AbstractSet | Member):
+            raise WrongUsage(
+                f"{self!r} is compared with {other!r}, but is a sequence; use in, len() or set()"
+            )
+        return NotImplemented
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    __hash__ = tuple.__hash__
+
+    def __getitem__(self, index: Any) -> Any:
+        found = tuple.__getitem__(self, index)
+        return type(self)(found) if isinstance(index, slice) else found
+
+
+class Part:
+    """An attrs record in a view that shows something which changes over time, such as a server."""
+
+    __slots__ = ()
+
+    _identified_by: ClassVar[tuple[str, ...]] = ("name",)
+    """The fields that tell it from others of its class, in any state."""
+
+
+def identity_of(part: Part) -> Hashable:
+    """Return a key that is the same for all states of a part."""
+    return part.__class__, *(getattr(part, name) for name in part._identified_by)  # noqa: SLF001  # hidden from users
 
 
 class Member(ABC):  # `as_member` registers the subclasses
@@ -90,7 +133,30 @@ def as_member(cls: type[T]) -> type[T]:
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
             raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
+        if other.__class__ is not cls and isinstance(other, Member) and other.name == self.name:
+            raise WrongUsage(f"{self!r} is compared with {other!r}, which is of another kind; compare .name")
         return equals(self, other)
 
     cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
     return Member.register(cls)
+
+
+def hashed_by_name(cls: type[T]) -> type[T]:
+    """Hash a member like its name, so that ``server in {"n1"}`` reaches the comparison, which refuses it.
+
+    All states of the member then collide, so a record that contains it should use `hash_states`.
+    """
+    member: Any = cls
+    member._hash_state = cls.__hash__  # noqa: SLF001  # hidden from users
+    member.__hash__ = lambda self: hash(self.name)
+    return cls
+
+
+def hash_states(members: Iterable[Any]) -> int:
+    """Return a hash of all fields of some members that are `hashed_by_name`."""
+    return hash(tuple([member._hash_state() for member in members]))  # noqa: SLF001
+
+
+def name_of(value: Any) -> Any:
+    """Return the name of a member, and any other value unchanged."""
+    return value.name if isinstance(value, Member) else value

@@ -15,13 +15,14 @@ from seatrial.checker.case import make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.bounds import with_capacity
 from seatrial.checker.scripting.run import MAX_LISTED, Impossible, Run
+from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace, serialize
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
 from seatrial.core.system import Action
-from seatrial.core.view import Member
+from seatrial.core.view import Items, Label, name_of
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.support.atomic import write_atomically
 from seatrial.support.cleanup import with_cleanup
@@ -57,7 +58,7 @@ class Cluster:
         <n2: follower, term 1, voted for n1, log [1:v1], commit 1>
     """
 
-    __slots__ = ("_captions", "_run", "_verbs")
+    __slots__ = ("_captions", "_run", "_verbs", "_watcher")
 
     @with_cleanup
     def __init__(
@@ -80,6 +81,7 @@ class Cluster:
         with parameter_values(resolved, parameters) as values:
             self._run = Run(build(with_capacity(resolved, defaults | values)), build)
         self._verbs, self._captions = verbs(self._run), list[Caption]()
+        self._watcher = Watcher(self._run)
 
     def copy(self) -> Self:
         """Return an independent run with the same steps and phases.
@@ -89,6 +91,7 @@ class Cluster:
         other = object.__new__(type(self))
         other._run, other._captions = self._run.fork(), [*self._captions]
         other._verbs = type(self._verbs)(other._run)
+        other._watcher = Watcher(other._run)
         return other
 
     __copy__ = copy
@@ -103,7 +106,7 @@ class Cluster:
     @property
     def in_flight(self) -> Sequence[Message]:
         """The messages in flight, oldest first, each with ``source``, ``destination`` and ``payload``."""
-        return self._run.in_flight
+        return _Messages(self._run.in_flight)
 
     @property
     def steps(self) -> list[str]:
@@ -116,7 +119,7 @@ class Cluster:
         return [find_function(prop.source) for prop in self._run.given.scenario.all_properties if prop.source]
 
     def __getitem__(self, name: str) -> Any:
-        return self.view[name]
+        return self._watcher.watch(self.view[name])
 
     def __contains__(self, name: object) -> bool:
         return name in self.view
@@ -130,7 +133,7 @@ class Cluster:
             verb = getattr(self._verbs, name)
             return wraps(verb)(partial(self._do, verb))
         if name in dir(view := self.view):
-            return getattr(view, name)
+            return self._watcher.watch(getattr(view, name))
         raise AttributeError(
             f"{self._run.case.name} has no verb or field {name!r} ({suggest_name(name, dir(self))})"
         )
@@ -270,11 +273,22 @@ class Cluster:
         return figure_of(self.trace)
 
 
+class _Messages(list[Message]):
+    """Messages in flight. Looking for a name or a class among them is an error, and not just false."""
+
+    def __contains__(self, message: object) -> bool:
+        is_found = super().__contains__(message)
+        if not is_found and isinstance(message, str | type):
+            raise WrongUsage(f"{message!r} is not a message; test the .payload of each message in flight")
+        return is_found
+
+
 def _named(value: Any) -> Any:
     """Replace the views of members by their names, also within a collection."""
-    if type(value) in {list, tuple, set, frozenset}:
+    if type(value) in {list, tuple, set, frozenset, Items}:
         return type(value)(map(_named, value))
-    return value.name if isinstance(value, Member) else value
+    name = name_of(value)
+    return str(name) if isinstance(name, Label) else name
 
 
 def _outside_main(value: Any) -> Any:

@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 from seatrial.core.faults import Partition
 from seatrial.core.process import Message
 from seatrial.core.system import Action
+from seatrial.core.view import Label
 from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.api.requests import Create, Result
 from seatrial.model.kubernetes.events import CutMember, Submit
@@ -16,6 +17,12 @@ from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine
 from seatrial.properties.kubernetes.view import host_of
 from seatrial.support.text import listed
+
+
+class _ResultLabel(Label):
+    __slots__ = ()
+    noun = "result"
+    values = tuple(result.value for result in Result)
 
 
 class KubernetesVerbs(Routine):
@@ -76,7 +83,7 @@ class KubernetesVerbs(Routine):
         self._require_api("send a request")
         if not submissions:
             raise self.script.impossible("send a request", "the scenario's user has none to send now")
-        return self._submit(submissions, "send a request").value
+        return _ResultLabel(self._submit(submissions, "send a request").value)
 
     def _submissions(self) -> Iterator[tuple[Action, Submit]]:
         """Yield the ways to send each user's next request to the load balancer or a serving API server."""

@@ -1,12 +1,12 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, Self, cast
+from typing import Any, Self, cast
 
-from attrs import frozen
+from attrs import astuple, frozen
 
 from seatrial.core.faults import Environment
-from seatrial.core.view import ClusterView
+from seatrial.core.view import ClusterView, Items, hash_states
 from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -20,6 +20,8 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_o
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.view_parts import (
+    Addresses,
+    ComponentLabel,
     ComponentView,
     EtcdView,
     HostView,
@@ -31,6 +33,7 @@ from seatrial.properties.kubernetes.view_parts import (
     SandboxState,
     SandboxView,
     StateLabel,
+    TaintLabel,
 )
 from seatrial.support.text import say
 
@@ -72,19 +75,19 @@ class KubernetesView(ClusterView):
     @property
     def sandboxes(self) -> tuple[SandboxView, ...]:
         """The pods that are really on the workers, which the API may not know."""
-        return tuple([sandbox for host in self.hosts for sandbox in host.sandboxes])
+        return Items([sandbox for host in self.hosts for sandbox in host.sandboxes])
 
     @property
     def running(self) -> tuple[str, ...]:
         """The sorted names of the `sandboxes` whose containers are all running."""
-        return tuple(sorted(sandbox.pod for sandbox in self.sandboxes if sandbox.state == "running"))
+        return Items(sorted(sandbox.pod for sandbox in self.sandboxes if sandbox.state == "running"))
 
     @property
     def serving(self) -> tuple[str, ...]:
         """The control-plane nodes whose API server is up and reaches a quorum of etcd."""
         connected = self.etcd.connected if self.etcd.has_quorum else ()
         hosts = (host for host in self.control_planes if connected and host.runs("apiserver"))
-        return tuple([host.name for host in hosts if host.member is None or host.member in connected])
+        return Items([host.name for host in hosts if host.member is None or host.member in connected])
 
     @property
     def outage(self) -> str | None:
@@ -107,12 +110,12 @@ class KubernetesView(ClusterView):
             case Component():
                 return _Process(_component(local.id, is_up=local.memory is not None, is_leader=local.leads))
             case Kubelet():
-                sandboxes = tuple(_sandbox(sandbox, local.node) for sandbox in in_order(local.sandboxes))
+                sandboxes = Items(_sandbox(sandbox, local.node) for sandbox in in_order(local.sandboxes))
                 return _Process(_component(local.id, is_up=local.memory is not None), sandboxes)
             case Proxy():
                 return _Process(_component(local.id, is_up=local.is_up), routes=_sorted(local.backends))
             case Balancer():
-                return _Pool(tuple(map(host_of, local.pool)))
+                return _Pool(Items(map(host_of, local.pool)))
             case Faults():
                 return _Faults(local.dead, frozenset(map(host_of, local.cut)))
             case Server():
@@ -132,7 +135,7 @@ class KubernetesView(ClusterView):
         for process in (part for part in parts if type(part) is _Process):
             by_host.setdefault(process.component.host, []).append(process)
         for member in members:
-            component = ComponentView("etcd", member.name, member.is_up, member.is_leader)
+            component = ComponentView(ComponentLabel("etcd"), member.name, member.is_up, member.is_leader)
             by_host.setdefault(member.name, []).append(_Process(component))
         member_on, node_on = ({item.name: item for item in items} for items in (members, store.nodes))
         hosts = (
@@ -140,9 +143,9 @@ class KubernetesView(ClusterView):
                 name,
                 is_up=name not in faults.dead,
                 is_cut_off=name in faults.cut or (name in member_on and member_on[name].is_cut_off),
-                components=tuple([process.component for process in by_host[name]]),
-                sandboxes=tuple([sandbox for process in by_host[name] for sandbox in process.sandboxes]),
-                routes=tuple([route for process in by_host[name] for route in process.routes]),
+                components=Items([process.component for process in by_host[name]]),
+                sandboxes=Items([sandbox for process in by_host[name] for sandbox in process.sandboxes]),
+                routes=Addresses([route for process in by_host[name] for route in process.routes]),
                 member=member_on.get(name),
                 node=node_on.get(name),
             )
@@ -150,11 +153,15 @@ class KubernetesView(ClusterView):
         )
         balancer = single[_Pool].hosts if _Pool in single else None
         return cls(
-            tuple(hosts), EtcdView(members), store.nodes, store.pods, store.endpoints, store.objects, balancer
+            Items(hosts), EtcdView(members), store.nodes, store.pods, store.endpoints, store.objects, balancer
         )
 
     def members(self) -> Mapping[str, HostView | PodView]:
         return {item.name: item for item in (*self.hosts, *self.pods)}  # type: ignore[attr-defined,misc]  # mypy joins them to object
+
+    def __hash__(self) -> int:
+        members = (*self.hosts, *self.etcd.members, *self.nodes, *self.pods)
+        return hash((hash_states(members), self.endpoints, self.objects, self.balancer))
 
     def __repr__(self) -> str:
         lists = {"nodes": self.nodes, "pods": self.pods, "endpoints": self.endpoints, "objects": self.objects}
@@ -162,7 +169,7 @@ class KubernetesView(ClusterView):
         return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
 
     def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
-        return tuple([host for host in self.hosts if any(item.name in names for item in host.components)])
+        return Items([host for host in self.hosts if any(item.name in names for item in host.components)])
 
 
 def host_of(process: str) -> str:
@@ -178,10 +185,14 @@ def committed(store: Store) -> Data:
 # The projections of local states
 
 
-class _Process(NamedTuple):
+@frozen
+class _Process:
     component: ComponentView
     sandboxes: tuple[SandboxView, ...] = ()
     routes: tuple[str, ...] = ()
+
+    def __hash__(self) -> int:
+        return hash((hash_states([self.component]), *map(astuple, self.sandboxes), self.routes))
 
 
 @frozen
@@ -191,6 +202,9 @@ class _Store:
     pods: tuple[PodView, ...]
     endpoints: tuple[str, ...]
     objects: tuple[str, ...]
+
+    def __hash__(self) -> int:
+        return hash((hash_states((*self.members, *self.nodes, *self.pods)), self.endpoints, self.objects))
 
 
 @frozen
@@ -220,14 +234,14 @@ def _store(store: Store) -> _Store:
     data, is_abstract = committed(store), not isinstance(store, ReplicatedStore)
     leaders = {store.leader, *store.unaware} if is_abstract else ()
     return _Store(
-        tuple(
+        Items(
             MemberView(item.id, item.is_up, item.is_cut, item.id in leaders, item.term if is_abstract else 0)
             for item in store.members
         ),
-        tuple(map(_node, data.values(Node))),
-        tuple(map(_pod, data.values(Pod))),
+        Items(map(_node, data.values(Node))),
+        Items(map(_pod, data.values(Pod))),
         _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
-        tuple(thing.name for thing in data.values(Thing)),
+        Items(thing.name for thing in data.values(Thing)),
     )
 
 
@@ -237,7 +251,7 @@ def _with_raft(
     def is_cut_off(index: int) -> bool:
         return 0 < sum(server_of(index) in link for link in links.cut) == len(members) - 1
 
-    return tuple(
+    return Items(
         MemberView(member.name, member.is_up, is_cut_off(index), server.leads, server.term)
         for index, (member, server) in enumerate(zip(members, servers, strict=True))
     )
@@ -245,13 +259,12 @@ def _with_raft(
 
 def _component(process: str, *, is_up: bool, is_leader: bool = False) -> ComponentView:
     name, _, host = process.partition("-")
-    return ComponentView(name, host, is_up, is_leader)
+    return ComponentView(ComponentLabel(name), host, is_up, is_leader)
 
 
 def _node(node: Node) -> NodeView:
-    return NodeView(
-        str(node.name), node.capacity, ("NoSchedule",) * node.tainted + ("NoExecute",) * node.no_execute
-    )
+    taints = ("NoSchedule",) * node.tainted + ("NoExecute",) * node.no_execute
+    return NodeView(str(node.name), node.capacity, Items(map(TaintLabel, taints)))
 
 
 def _pod(pod: Pod) -> PodView:
@@ -267,4 +280,4 @@ def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
 
 
 def _sorted(addresses: Iterable[str]) -> tuple[str, ...]:
-    return tuple(sorted(map(str, addresses)))
+    return Addresses(sorted(map(str, addresses)))

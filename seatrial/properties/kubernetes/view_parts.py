@@ -2,10 +2,10 @@
 
 from typing import Literal, get_args
 
-from attrs import frozen
+from attrs import astuple, frozen
 
-from seatrial.core.errors import unknown_name
-from seatrial.core.view import Label, as_member
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.view import Items, Label, Member, Part, as_member, hashed_by_name
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
 
@@ -39,9 +39,37 @@ class StateLabel(Label):
     noun, values = "sandbox state", get_args(SandboxState)
 
 
+class TaintLabel(Label):
+    """A taint of a node."""
+
+    __slots__ = ()
+    noun = "taint"
+    values = ("NoSchedule", "NoExecute")
+
+
+class ComponentLabel(Label):
+    """The name of a component."""
+
+    __slots__ = ()
+    noun = "component"
+    values = COMPONENTS
+
+
+class Addresses(Items[str]):
+    """IP addresses of pods. Looking for a pod or its name among them is an error."""
+
+    __slots__ = ()
+
+    def __contains__(self, address: object) -> bool:
+        if address is not None and not (isinstance(address, str) and "/" in address):
+            raise WrongUsage(f"{address!r} is not an address, such as 'w1/1'; use a pod's .address")
+        return super().__contains__(address)
+
+
 @as_member
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
-class ComponentView:
+class ComponentView(Part):
     """A program on a host.
 
     Attributes:
@@ -57,13 +85,16 @@ class ComponentView:
     is_up: bool
     is_leader: bool = False
 
+    _identified_by = ("name", "host")
+
     def __repr__(self) -> str:
         return f"<{self.name} on {self.host}: {'leader' if self.is_leader else _status(is_up=self.is_up)}>"
 
 
 @as_member
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
-class MemberView:
+class MemberView(Part):
     """An etcd member.
 
     Attributes:
@@ -86,7 +117,7 @@ class MemberView:
 
 
 @frozen(repr=False)
-class EtcdView:
+class EtcdView(Part):
     """The etcd cluster.
 
     Attributes:
@@ -94,6 +125,8 @@ class EtcdView:
     """
 
     members: tuple[MemberView, ...]
+
+    _identified_by = ()
 
     @property
     def leader(self) -> MemberView | None:
@@ -110,7 +143,7 @@ class EtcdView:
     def connected(self) -> tuple[MemberView, ...]:
         """The members that are up, and not cut off from any others."""
         is_alone = len(self.members) == 1
-        return tuple(
+        return Items(
             [member for member in self.members if member.is_up and (is_alone or not member.is_cut_off)]
         )
 
@@ -139,8 +172,9 @@ class EtcdView:
 
 
 @as_member
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
-class NodeView:
+class NodeView(Part):
     """A Node object.
 
     Attributes:
@@ -163,8 +197,9 @@ class NodeView:
 
 
 @as_member
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
-class PodView:
+class PodView(Part):
     """A Pod object. It has what was last reported; `SandboxView` has what really runs.
 
     Attributes:
@@ -185,8 +220,8 @@ class PodView:
         return f"<pod {self.name}: {self.phase}{f' on {self.node}' if self.node else ''}>"
 
 
-@frozen(repr=False, cache_hash=True)
-class SandboxView:
+@frozen(repr=False, eq=False)
+class SandboxView(Part):
     """The containers of a pod on a worker, whatever the API says about them.
 
     Attributes:
@@ -201,13 +236,26 @@ class SandboxView:
     state: SandboxState
     address: str
 
+    _identified_by = ("pod", "host", "address")
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, SandboxView):
+            return astuple(self) == astuple(other)
+        if isinstance(other, str | Member):
+            raise WrongUsage(f"{self!r} is compared with {other!r}; compare its .pod with a pod's name")
+        return NotImplemented
+
+    def __hash__(self) -> int:
+        return hash(self.pod)
+
     def __repr__(self) -> str:
         return f"<sandbox of {self.pod} on {self.host}: {self.state}>"
 
 
 @as_member
+@hashed_by_name
 @frozen(repr=False)
-class HostView:
+class HostView(Part):
     """A machine.
 
     Attributes:
@@ -233,11 +281,11 @@ class HostView:
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""
-        if name not in COMPONENTS and not name[-1:].isdigit():  # the name of every pod has a number
+        if name in COMPONENTS:
+            return any(component.name == name and component.is_up for component in self.components)
+        if not name[-1:].isdigit():  # the name of every pod has a number
             raise unknown_name("component", name, COMPONENTS, owner="the model")
-        return any(component.name == name and component.is_up for component in self.components) or any(
-            sandbox.pod == name and sandbox.state == "running" for sandbox in self.sandboxes
-        )
+        return any(sandbox.pod == name and sandbox.state == "running" for sandbox in self.sandboxes)
 
     def __repr__(self) -> str:
         status = _status(is_up=self.is_up) + ", cut off" * self.is_cut_off

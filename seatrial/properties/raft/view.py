@@ -1,12 +1,24 @@
 """The state of a Raft cluster, as users' properties and scripts see it."""
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
+from functools import lru_cache
 from typing import Any, Literal, Self, cast, get_args
 
 from attrs import frozen
 
+from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Environment
-from seatrial.core.view import ClusterView, Label, as_member
+from seatrial.core.view import (
+    ClusterView,
+    Items,
+    Label,
+    Part,
+    as_member,
+    hash_states,
+    hashed_by_name,
+    name_of,
+)
+from seatrial.model.raft.state import Entry
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
 
@@ -16,9 +28,20 @@ class _Role(Label):
     noun, values = "role", get_args(RoleName)
 
 
-@frozen(repr=False, cache_hash=True)
+class _Links(Items[tuple[str, ...]]):
+    """Links have no direction, so ``in`` takes the two ends in any order."""
+
+    __slots__ = ()
+
+    def __contains__(self, link: object) -> bool:
+        if isinstance(link, str) or not isinstance(link, Collection) or len(link) != 2:
+            raise WrongUsage(f"{link!r} is not a link; give its two ends, as in ('n1', 'n2')")
+        return super().__contains__(tuple(sorted(map(name_of, link))))
+
+
+@frozen(repr=False, eq=False)
 class EntryView:
-    """A log entry.
+    """A log entry. It also equals its value, so ``"v1" in server.committed`` works.
 
     Attributes:
         term: The term in which a leader received it.
@@ -28,13 +51,26 @@ class EntryView:
     term: int
     value: str
 
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, EntryView):
+            return self.term == other.term and self.value == other.value
+        if isinstance(other, str) and other != repr(self):
+            return self.value == other
+        if isinstance(other, str | int | tuple | list | Entry):
+            raise WrongUsage(f"the entry {self!r} is compared with {other!r}; compare its .term or .value")
+        return NotImplemented
+
+    def __hash__(self) -> int:
+        return hash(self.value)
+
     def __repr__(self) -> str:
         return f"{self.term}:{self.value}"
 
 
 @as_member
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
-class ServerView:
+class ServerView(Part):
     """A Raft server. One that is down has what is on its disk, and the commit index 0.
 
     Attributes:
@@ -74,6 +110,16 @@ class ServerView:
         return f"<{self.name}: {self.role}, term {self.term}{vote}, {log}>"
 
 
+@frozen
+class _Server:
+    """The projection of a server. Results are memoized by it, so its hash covers the server's state."""
+
+    view: ServerView
+
+    def __hash__(self) -> int:
+        return hash((hash_states([self.view]), *[entry.term for entry in self.view.log]))
+
+
 @frozen(repr=False)
 class RaftView(ClusterView):
     """A Raft cluster. ``view["n1"]`` is a server.
@@ -84,12 +130,12 @@ class RaftView(ClusterView):
     """
 
     servers: tuple[ServerView, ...]
-    cut_links: tuple[tuple[str, ...], ...] = ()
+    cut_links: tuple[tuple[str, ...], ...] = _Links()
 
     @property
     def leaders(self) -> tuple[ServerView, ...]:
         """The servers that act as leaders. One that was replaced may not know it yet."""
-        return tuple([server for server in self.servers if server.is_leader])
+        return Items([server for server in self.servers if server.is_leader])
 
     @property
     def leader(self) -> ServerView | None:
@@ -104,16 +150,19 @@ class RaftView(ClusterView):
     @staticmethod
     def project(local: Any) -> Hashable:
         if isinstance(local, Environment):
-            return tuple(sorted(tuple(sorted(map(str, link))) for link in local.cut_links))
-        return server_view(local) if hasattr(local, "durable") else None
+            return _Links(sorted(Items(sorted(map(str, link))) for link in local.cut_links))
+        return _Server(server_view(local)) if hasattr(local, "durable") else None
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
-        servers = tuple([part for part in parts if type(part) is ServerView])
-        return cls(servers, *[part for part in parts if type(part) is tuple])
+        servers = Items([part.view for part in parts if type(part) is _Server])
+        return cls(servers, *[part for part in parts if type(part) is _Links])
 
     def members(self) -> Mapping[str, ServerView]:
         return {server.name: server for server in self.servers}
+
+    def __hash__(self) -> int:
+        return hash((hash_states(self.servers), self.cut_links))
 
     def __getitem__(self, name: str) -> ServerView:
         return super().__getitem__(name)  # type: ignore[no-any-return]
@@ -131,6 +180,11 @@ def server_view(server: Any) -> ServerView:
         role=cast("RoleName", _Role("down" if volatile is None else volatile.role.value)),
         term=durable.current_term,
         vote=durable.voted_for and str.__str__(durable.voted_for),
-        log=tuple(EntryView(entry.term, str.__str__(str(entry.value))) for entry in durable.log),
+        log=Items([_entry_view(entry.term, entry.value) for entry in durable.log]),
         commit_index=0 if volatile is None else volatile.commit_index,
     )
+
+
+@lru_cache(2**16)
+def _entry_view(term: int, value: Hashable) -> EntryView:
+    return EntryView(term, str.__str__(str(value)))

@@ -1,0 +1,180 @@
+"""A comparison with a view is right or refused, and a stale view warns."""
+
+import copy
+import pickle
+import warnings
+
+import attrs
+import pytest
+
+from seatrial import Cluster, ModelWarning, WrongUsage
+from seatrial.model.raft.state import Role
+from seatrial.properties.raft.view import EntryView, ServerView
+
+
+@pytest.fixture
+def raft():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    return cluster
+
+
+@pytest.fixture(scope="module")
+def kubernetes():
+    cluster = Cluster("kubernetes-stacked", control_planes=1)
+    cluster.settle()
+    return cluster
+
+
+def commit(cluster):
+    value = cluster.request()
+    cluster.settle()
+    return value
+
+
+def test_an_entry_equals_its_value(raft):
+    value = commit(raft)
+    pending = raft.request()
+    server = raft["n1"]
+    assert value in server.committed
+    assert pending not in server.committed
+    assert {value, pending} == set(server.log)
+    assert [value] == server.committed == (value,)
+    assert [pending] == server.log[1:]
+    assert server.log != [value]
+    assert EntryView(2, value) not in server.log
+
+
+def test_links_roles_and_members(raft):
+    assert [] == raft.cut_links
+    raft.cut("n1", "n2")
+    for link in (("n2", "n1"), ["n1", "n2"], {"n1", "n2"}, raft.servers[:2]):
+        assert link in raft.cut_links
+    assert ("n3", "n1") not in raft.cut_links
+    assert raft.leader.role == Role.LEADER
+    assert raft.leader in raft
+    assert raft.leader is raft["n1"]
+
+
+@pytest.mark.parametrize(
+    ("compare", "message"),
+    [
+        (lambda view: (1, "v1") in view["n1"].log, "its .term or .value"),
+        (lambda view: "1:v1" in view["n1"].log, "its .term or .value"),
+        (lambda view: view["n1"].committed != 1, "is a sequence"),
+        (lambda view: view["n1"].committed != {"v1"}, "is a sequence"),
+        (lambda view: "n1" in view.cut_links, "not a link"),
+        (lambda view: "n1" in set(view.leaders), "compare its .name"),
+        (lambda view: view.leader in {"n1", "n2"}, "compare its .name"),
+        (lambda view: view.leaders != ["n1"], "compare its .name"),
+    ],
+)
+def test_refused_in_raft(raft, compare, message):
+    commit(raft)
+    for view in (raft, raft.view):
+        with pytest.raises(WrongUsage, match=message):
+            compare(view)
+
+
+@pytest.mark.parametrize(
+    ("compare", "message"),
+    [
+        (lambda view: "p1" in view.sandboxes, "compare its .pod"),
+        (lambda view: view["p1"] in view.sandboxes, "compare its .pod"),
+        (lambda view: "p1" in set(view.pods), "compare its .name"),
+        (lambda view: "p1" in view.endpoints, "not an address"),
+        (lambda view: "p1" in view["w1"].routes, "not an address"),
+        (lambda view: view["w1"] in view.nodes, "another kind"),
+        (lambda view: view["cp1"] == view.etcd.leader, "another kind"),
+        (lambda view: view["p1"].phase == view.sandboxes[0].state, "no pod phase 'running'"),
+        (lambda view: view["w1"].components[0].name == "kube-proxy", "no component"),
+        (lambda view: view.running == {"p1"}, "is a sequence"),
+    ],
+)
+def test_refused_in_kubernetes(kubernetes, compare, message):
+    for view in (kubernetes, kubernetes.view):
+        with pytest.raises(WrongUsage, match=message):
+            compare(view)
+
+
+def test_a_name_among_messages_is_refused(raft):
+    raft.time_out("n2")
+    assert raft.in_flight[0] in raft.in_flight
+    with pytest.raises(WrongUsage, match="not a message"):
+        assert "RequestVote" not in raft.in_flight
+
+
+def test_a_misspelt_result_is_refused():
+    with pytest.raises(WrongUsage, match="no result 'rejected'"):
+        assert Cluster("kubernetes-writes").request() != "rejected"
+
+
+def test_a_stale_field_warns_at_the_line_that_reads_it(raft):
+    leader = raft.leader
+    commit(raft)
+    with pytest.warns(ModelWarning, match="its commit_index is now 1") as caught:
+        assert leader.commit_index == 0
+    assert [__file__] == [warning.filename for warning in caught]
+    with pytest.warns(ModelWarning, match="although its .name does"):
+        assert leader not in raft.leaders
+    with pytest.warns(ModelWarning, match="although its .name does"):
+        assert leader != raft.leader
+
+
+def test_stale_kubernetes_views_warn(kubernetes):
+    cluster = kubernetes.copy()
+    worker = cluster.workers[0]
+    etcd = cluster.etcd
+    pod = cluster["p1"]
+    cluster.crash(worker)
+    cluster.settle()
+    with pytest.raises(WrongUsage, match="no taint 'NotReady'"):
+        assert "NotReady" not in cluster["w1"].node.taints
+    cluster.crash("cp1")
+    with pytest.warns(ModelWarning, match="stale view: <w1"):
+        assert worker.runs("kubelet")
+    with pytest.warns(ModelWarning, match="has_quorum is now False"):
+        assert etcd.has_quorum
+    with pytest.warns(ModelWarning, match="stale view: <pod p1"):
+        assert pod.phase == "Running"
+
+
+def test_deliberate_comparisons_are_silent(raft, recwarn):
+    before = raft.leader
+    servers = raft.servers
+    snapshot = raft.view
+    commit(raft)
+    assert before.commit_index < raft.leader.commit_index
+    commit(raft)
+    assert all(old.log != new.log for old, new in zip(servers, raft.servers, strict=True))
+    commit(raft)
+    assert before.commit_index == 0
+    assert raft.leader.commit_index == 3
+    assert before.commit_index == 0
+    commit(raft)
+    assert before != raft["n1"]
+    assert (before.name, before.term) == ("n1", 1)
+    assert snapshot["n1"].commit_index == 0
+    assert [] == recwarn.list
+
+
+def test_an_error_filter_fails_only_assertions(raft):
+    before = raft.leader
+    commit(raft)
+    with warnings.catch_warnings(record=True) as shown:
+        warnings.simplefilter("error")
+        index = before.commit_index
+        with pytest.raises(ModelWarning, match="stale view"):
+            assert before.commit_index == 0
+    assert (0, 1) == (index, len(shown))
+
+
+def test_a_watched_server_is_an_ordinary_view(raft):
+    commit(raft)
+    server = raft["n1"]
+    plain = raft.view["n1"]
+    assert isinstance(server, ServerView)
+    assert {plain} == {server, copy.deepcopy(server), pickle.loads(pickle.dumps(server))}  # noqa: S301
+    assert attrs.asdict(plain) == attrs.asdict(server)
+    with pytest.raises(attrs.exceptions.FrozenInstanceError):
+        server.term = 5
