@@ -71,7 +71,6 @@ if TYPE_CHECKING:
     from seatrial.checker.recorded.history import RecordedHistory
     from seatrial.checker.recorded.report import HistoryReport
     from seatrial.checker.report import Report
-    from seatrial.checker.scripting.cluster import Cluster
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.choose import choose
@@ -84,6 +83,7 @@ if TYPE_CHECKING:
     from seatrial.objects.system import System
     from seatrial.testing.assertion import check
     from seatrial.testing.fuzz import Fuzz
+    from seatrial.typed import Cluster
 else:
     _EXPORTS = {
         "seatrial.aio.api": ("Host", "Rejected", "after_recovery", "client_operation", "operation"),
