@@ -460,7 +460,7 @@ class System:
             self._check_unshared(name, freezer, others)
             others[name] = freezer
         borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
-        cls = type(self.start[name])
+        cls: Callable[..., State] = type(self.start[name])
         common = name, is_stopped(process), before.links_, borrowed, self
         if self.is_reordered(name, get_fields(process)):
             return _reordered_class(cls)(*common, True, *snapshots, tuple(get_fields(process)))  # noqa: FBT003  # a record
