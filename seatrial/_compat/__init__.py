@@ -21,7 +21,9 @@ Old names are data. `table` merges the files in ``tables/``, whose sections map 
 ====================  ======================================================================================
 
 `cli` keeps old options and commands working. `hooks` guards the calls to newer methods of a ``Description``,
-whose names an older subclass may use for something else. `first_release` has the import names of f8a2c34.
+whose names an older subclass may use for something else. `own_members` keeps a subclass's helper that has the
+new name of a rule or hook. `two_names` makes results answer to both names of a property, and `reports` gives
+the old ones to a program that uses them. `first_release` has the import names of f8a2c34.
 
 Stored data
 -----------
@@ -37,7 +39,8 @@ A trace's id hashes its names and actions, so stored data is never rewritten. Th
 Layers
 ------
 
-`table`, `aliases`, `renamed`, `rules`, `patches`, `stored_names`, `migrations` and `zoo_checkpoint` import
-nothing from other packages, so any package may use them. Each of the others belongs to the layer of the code
-that it extends. ``tests/compatibility`` compares today's behaviour with recordings of every release.
+`table`, `aliases`, `renamed`, `rules`, `own_members`, `patches`, `two_names`, `stored_names`, `migrations`
+and `zoo_checkpoint` import nothing from other packages, so any package may use them. Each of the others
+belongs to the layer of the code that it extends. ``tests/compatibility`` compares today's behaviour with
+recordings of every release.
 """

@@ -7,7 +7,8 @@ from types import ModuleType
 from typing import Any
 
 from seatrial._compat.migrations import released_model
-from seatrial._compat.stored_names import ByProperty, PropertyNames, comparable, current_property, stored_rule
+from seatrial._compat.stored_names import current_property, stored_rule
+from seatrial._compat.two_names import ByProperty, PropertyNames, comparable
 
 RENDERER = "seatrial.render.svg.notebook:notebook_svg"
 
@@ -44,7 +45,9 @@ def patch_verdict(module: ModuleType) -> None:
     _convert_field(module.Result, "untriggered", lambda result: tuple(map(comparable, result.untriggered)))
     _convert_field(module.Result, "witnesses", lambda result: _by_property(result.witnesses))
     _convert_field(module.Result, "liveness", lambda result: _by_property(result.liveness))
-    _convert_field(module.Result, "evaluated", lambda result: PropertyNames(result.evaluated))
+    _convert_field(
+        module.Result, "evaluated", lambda result: PropertyNames(map(comparable, result.evaluated))
+    )
 
 
 def _by_property(texts: Mapping[str, str]) -> ByProperty:

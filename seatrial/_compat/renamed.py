@@ -33,6 +33,10 @@ def renamed(**names: str) -> Callable[[F], F]:
 
         def init_subclass(cls: Any, /, **keywords: Any) -> None:
             super(target, cls).__init_subclass__(**keywords)  # type: ignore[arg-type]
+            if "__attrs_attrs__" not in vars(target):
+                from seatrial._compat.own_members import set_aside_helpers  # noqa: PLC0415  # start-up time
+
+                set_aside_helpers(cls, names)
             _add_aliases(cls, names)
 
         for cls in _family(target):  # its module may have defined subclasses already

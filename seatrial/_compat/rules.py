@@ -5,16 +5,18 @@ is given the other name too, when the class is created or the attribute is assig
 to the same class in every method resolution order, also through ``super()``. Only a metaclass sees
 assignments to a class, so a protocol with renamed rules is replaced by a copy that has one.
 
-An instance's own overrides get both names once it is constructed. Only a class that may add some later, or
-that has a ``__getattribute__``, pays for a check at each lookup.
+An instance's own overrides get both names once it is constructed. Later ones need a check at each lookup,
+which only a user's class without slots, or with a ``__getattribute__``, pays for.
 """
 
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from functools import wraps
 from inspect import Signature, signature
-from types import CodeType, FunctionType, MemberDescriptorType, MethodType, ModuleType
+from types import FunctionType, MemberDescriptorType, MethodType, ModuleType
 from typing import Any, Protocol
+
+from seatrial._compat.own_members import fits, functions, names_in, set_aside_helpers
 
 _ProtocolMeta: Any = type(Protocol)
 
@@ -41,11 +43,12 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
     def __init__(cls, *arguments: Any, **keywords: Any) -> None:
         super().__init__(*arguments, **keywords)
         type.__setattr__(cls, "__renamed_rules__", _renamed_rules(cls))
+        if not _is_ours(cls):
+            set_aside_helpers(cls, cls.__renamed_rules__)
         _pair_names(cls)
         if any(not isinstance(base, RenamedRules) and not _is_ours(base) for base in cls.__mro__[:-1]):
             _watch_mixins(cls)
-        if any("__getattribute__" in vars(base) for base in cls.__mro__[:-1]) or _may_assign_old_names(cls):
-            _watch_lookups(cls)
+        _watch_instances(cls)
 
     def __call__(cls, /, *args: Any, **kwargs: Any) -> Any:
         """Create an instance, and give both names to the rules that it overrides itself."""
@@ -69,10 +72,6 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
         for spelling in vars(cls).keys() & _spellings(cls, name):
             type.__delattr__(cls, spelling)
 
-    def __dir__(cls) -> list[str]:
-        """Omit the old names, so that `seatrial.core.rule` sees each rule once."""
-        return [name for name in type.__dir__(cls) if name not in cls.__renamed_rules__]
-
 
 def rename_rules(module: ModuleType, name: str, renames: Mapping[str, str]) -> None:
     """Give old names to the rules of a module's class, and of all its subclasses."""
@@ -94,7 +93,7 @@ def _copy(cls: type, bases: tuple[type, ...], additions: Mapping[str, object]) -
     copy: type = RenamedRules(
         cls.__name__, bases, {**namespace, **additions, "__qualname__": cls.__qualname__}
     )
-    for function in _functions(namespace):
+    for function in functions(namespace):
         if "__class__" in function.__code__.co_freevars:  # the cell that super() reads
             cell = (function.__closure__ or ())[function.__code__.co_freevars.index("__class__")]
             if cell.cell_contents is cls:
@@ -181,19 +180,30 @@ def _watch_mixins(protocol: Any) -> None:
     protocol.__new__ = staticmethod(new)
 
 
-def _may_assign_old_names(protocol: RenamedRules) -> bool:
-    """Return whether a user's method has an old name in a string, as ``object.__setattr__`` needs."""
-    namespaces = (vars(cls) for cls in protocol.__mro__[:-1] if not _is_ours(cls))
-    functions = (function for namespace in namespaces for function in _functions(namespace))
-    strings = (text for function in functions for text in _strings_in(function.__code__))
-    return not protocol.__renamed_rules__.keys().isdisjoint(strings)
+def _watch_instances(protocol: Any) -> None:
+    """Check lookups, if an instance can have something else under a rule's old name than its class has."""
+    if vars(protocol).get("__getattribute__") is _prefer_assigned:
+        del protocol.__getattribute__  # attrs has copied the class to add slots
+    protocol.__old_rules__ = {new: old for old, new in protocol.__renamed_rules__.items()}
+    lookups = (vars(base).get("__getattribute__") for base in protocol.__mro__[:-1])
+    if custom := next((lookup for lookup in lookups if lookup not in {None, _prefer_assigned}), None):
+        _watch_lookups(protocol, custom)
+    elif protocol.__dictoffset__ and not _is_ours(protocol):
+        protocol.__getattribute__ = _prefer_assigned
 
 
-def _watch_lookups(protocol: Any) -> None:
+def _prefer_assigned(rules: Any, name: str) -> Any:
+    """Look up an attribute. A rule that was assigned to the instance under its old name takes precedence."""
+    old = type(rules).__old_rules__.get(name)
+    is_assigned = old and old in object.__getattribute__(rules, "__dict__")
+    return object.__getattribute__(rules, old if is_assigned else name)
+
+
+def _watch_lookups(protocol: Any, look_up: Callable[[object, str], Any]) -> None:
     """Make a rule's new name yield whatever an instance has put in place of its old name."""
-    look_up = protocol.__getattribute__
-    old_names = {new: old for old, new in protocol.__renamed_rules__.items()}
+    old_names = protocol.__old_rules__
     if getattr(look_up, "old_names", None) == old_names:
+        protocol.__getattribute__ = look_up
         return
 
     def get(self: object, name: str) -> Any:
@@ -224,10 +234,10 @@ def _refuse_helpers(cls: type, protocol: RenamedRules, unpaired: Mapping[str, st
             continue
         owner = next(base for base in reversed(protocol.__mro__) if new in vars(base) and base is not cls)
         expected, actual = _parameters(vars(owner)[new]), _parameters(own[new])
-        others = _functions({name: member for name, member in own.items() if name != new})
-        used = {name for function in others for name in _names_in(function.__code__)}
+        others = functions({name: member for name, member in own.items() if name != new})
+        used = {name for function in others for name in names_in(function.__code__)}
         has_old_names = not protocol.__renamed_rules__.keys().isdisjoint({*used, *unpaired.keys() & own})
-        if old in own or not _fits(own[new], vars(owner)[new]):
+        if old in own or not fits(own[new], vars(owner)[new]):
             is_helper = True
         else:
             is_helper = new in used and (has_old_names or actual != expected)
@@ -243,43 +253,3 @@ def _parameters(method: Any) -> list[str]:
     function = getattr(method, "__func__", method)
     names = list(signature(function).parameters) if isinstance(function, FunctionType) else []
     return names if isinstance(method, staticmethod) else names[1:]
-
-
-def _fits(method: Any, rule: Any) -> bool:
-    """Return whether a member of a class can take the arguments of a rule."""
-    function = getattr(method, "__func__", method)
-    if not isinstance(rule, FunctionType):
-        return True
-    if not isinstance(function, FunctionType):
-        return callable(method) or type(method).__name__ == "partialmethod"
-    parameters = list(signature(rule).parameters.values())[isinstance(method, staticmethod) :]
-    keywords = {parameter.name: None for parameter in parameters if parameter.kind is parameter.KEYWORD_ONLY}
-    try:
-        signature(function).bind(*[None] * (len(parameters) - len(keywords)), **keywords)
-    except TypeError:
-        return False
-    return True
-
-
-def _functions(namespace: Mapping[str, Any]) -> Iterator[FunctionType]:
-    for member in namespace.values():
-        function = member.fget if isinstance(member, property) else getattr(member, "__func__", member)
-        while isinstance(function, FunctionType):
-            yield function
-            function = getattr(function, "__wrapped__", None)
-
-
-def _names_in(code: CodeType) -> Iterator[str]:
-    yield from code.co_names
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _names_in(constant)
-
-
-def _strings_in(code: CodeType) -> Iterator[str]:
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from _strings_in(constant)
-        else:
-            items = constant if isinstance(constant, tuple | frozenset) else (constant,)
-            yield from (item for item in items if isinstance(item, str))

@@ -6,12 +6,15 @@ from types import FunctionType
 from typing import Any
 
 from seatrial._compat.table import ENTRY_POINTS, PROPERTIES, PROPERTY_ALIASES
+from seatrial._compat.two_names import OLD_PROPERTIES, OTHER_SPELLING, ByProperty, new_spelling, support_yaml
 
 _CURRENT = {old: PROPERTIES.get(new, new) for old, new in PROPERTY_ALIASES.items()} | PROPERTIES
-_STORED = {new: old for old, new in PROPERTIES.items()}
 
 _BUILT_IN = ("seatrial.properties.", "seatrial.article.", "seatrial.real.")
 """The packages that define properties. A user's property keeps its name, even if it equals one of these."""
+
+_KEYED_BY_NAME = {"properties", "fairness", "witnesses", "rules_called"}
+"""The objects in a JSON report that a program may index with a name from a result."""
 
 
 def current_property(name: str, catalogues: Iterable[object] = ()) -> str:
@@ -31,7 +34,7 @@ def swap_names(value: Any) -> Any:
 
     Old and new names are exchanged, so that a user's property under either one survives a round trip.
     """
-    return _replace(value, _STORED | PROPERTIES)
+    return _replace(value, OTHER_SPELLING)
 
 
 def is_same_option(stored: Any, given: Any) -> bool:
@@ -48,56 +51,6 @@ def swap_trace_property(trace: Any) -> Any:
     return {**trace, "property": swap_names(name)}
 
 
-class _Renamed(str):
-    """Today's name of a rule, property or lemma. It equals the `old` one too, as released programs expect.
-
-    It can have only one hash, so a set or a dictionary finds it under today's name alone.
-    """
-
-    __slots__ = ("old",)
-    __hash__ = str.__hash__
-    old: str
-
-    def __eq__(self, other: object) -> bool:
-        return other in (str(self), self.old)
-
-    def __ne__(self, other: object) -> bool:
-        return not self == other
-
-
-def comparable(name: str, old: str | None = None) -> str:
-    """Return a name in a form that also equals `old`, by default the old name of such a property."""
-    old = old or _STORED.get(name, name)
-    if old is name or old == str(name):
-        return name
-    renamed = _Renamed(name)
-    renamed.old = old
-    return renamed
-
-
-class ByProperty(dict[str, str]):
-    """A dictionary in which a property can also be looked up under its old name."""
-
-    def __getitem__(self, name: str) -> str:
-        return super().__getitem__(self._key(name))
-
-    def __contains__(self, name: Any) -> bool:
-        return super().__contains__(self._key(name))
-
-    def get(self, name: str, default: Any = None) -> Any:
-        return super().get(self._key(name), default)
-
-    def _key(self, name: str) -> str:
-        return name if super().__contains__(name) else PROPERTIES.get(name, name)
-
-
-class PropertyNames(frozenset[str]):
-    """A set in which a property is also found under its old name."""
-
-    def __contains__(self, name: Any) -> bool:
-        return super().__contains__(name) or super().__contains__(PROPERTIES.get(name, name))
-
-
 def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
     """Return the JSON of a search, a simulation or a mutant, with the released names of the scenario."""
     rule, report = partial(stored_rule, scenario.protocol), dict(report)
@@ -111,6 +64,9 @@ def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
     for key, value in report.items():
         if value and key not in {"name", "mutant", "scenario", "parameters"}:
             report[key] = conversions.get(key, rename)(value)
+            if key in _KEYED_BY_NAME and isinstance(value, dict) and set(value) != set(report[key]):
+                support_yaml()
+                report[key] = ByProperty(report[key])
     if isinstance(report.get("witnesses"), list):
         report["witnesses"].sort()
     return report
@@ -122,7 +78,7 @@ def stored_names(value: Any, properties: Iterable[Any]) -> Any:
         name: stored
         for prop in properties
         for name in (prop.name, getattr(prop, "family", None))
-        if name and (stored := _STORED.get(name)) and _is_built_in(prop)
+        if name and (stored := OLD_PROPERTIES.get(name)) and _is_built_in(prop)
     }
     return _replace(value, names) if names else value
 
@@ -152,7 +108,8 @@ def _is_built_in_function(function: Any) -> bool:
 
 def _replace(value: Any, names: Mapping[str, str]) -> Any:
     if isinstance(value, str):
-        return names.get(value, value)
+        name = new_spelling(value)
+        return names.get(name, name)
     if isinstance(value, dict):
         return {_replace(key, names): _replace(item, names) for key, item in value.items()}
     if isinstance(value, list | tuple):

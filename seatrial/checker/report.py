@@ -4,7 +4,8 @@ from collections.abc import Mapping
 
 from attrs import asdict, frozen
 
-from seatrial._compat.stored_names import ByProperty, stored_report
+from seatrial._compat.stored_names import stored_report
+from seatrial._compat.two_names import ByProperty
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
@@ -177,11 +178,11 @@ class Report:
 
     def fairness(self) -> dict[str, str]:
         """Return a description of the fairness assumed for each liveness property that was checked."""
-        return {
-            prop.name: prop.fairness.description
+        return ByProperty(
+            (prop.name, prop.fairness.description)
             for prop in self.case.liveness
             if prop.name in self.result.liveness
-        }
+        )
 
     def kinds_missing(self, words: str) -> list[str]:
         """Return the action kinds that a fairness assumption mentions but this system lacks.
@@ -222,7 +223,7 @@ class Report:
             "answers": self.answers(),
             "remarks": case.remarks(),
             "properties": dict(self.property_statuses()),
-            "fairness": self.fairness(),
+            "fairness": dict(self.fairness()),
             "never_called_for": list(result.untriggered),
             "mutant_rule": None if self.rule_calls is None else self.rule_calls.as_json(),
             "actions": dict(result.taken),

@@ -70,12 +70,18 @@ def rule(*, cites: str) -> Callable[[F], F]:
 @cache
 def rules_of(protocol: type) -> Mapping[str, Rule]:
     """Return the rules of a protocol by name, in definition order."""
-    found, listed = {}, set(dir(protocol))
+    found = {}
+    listed = _current_names(protocol)
     for ancestor in reversed(protocol.__mro__):
         for name, member in vars(ancestor).items():
             if hasattr(member, "__rule__") and name in listed:
                 found[name] = member.__rule__
     return found
+
+
+def _current_names(protocol: type) -> set[str]:
+    """Return the attribute names of a protocol, without the old names of its rules."""
+    return set(dir(protocol)).difference(getattr(protocol, "__renamed_rules__", ()))
 
 
 def overridden(protocol: type, correct: type | None = None) -> tuple[str, ...]:
@@ -89,7 +95,7 @@ def _overridden_non_rules(protocol: type, correct: type | None) -> tuple[str, ..
     """Return the overridden attributes that are neither rules nor special methods."""
     bases = protocol.__bases__ if correct is None else (correct,)
     rules = {name for base in bases for name in rules_of(base)}
-    known = {name for base in bases for name in dir(base)} - rules
+    known = {name for base in bases for name in _current_names(base)} - rules
     return tuple(
         name
         for name in _own_names(protocol, correct)
@@ -101,7 +107,7 @@ def _own_names(protocol: type, correct: type | None) -> tuple[str, ...]:
     """Return the names that a class defines itself, or that differ from a correct ancestor."""
     ancestors = (protocol,) if correct is None else protocol.__mro__
     added = (cls for cls in ancestors if correct is None or cls not in correct.__mro__)
-    listed = set(dir(protocol))
+    listed = _current_names(protocol)
     return tuple(dict.fromkeys(name for cls in added for name in vars(cls) if name in listed))
 
 

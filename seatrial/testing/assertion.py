@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
+from seatrial._compat.reports import spelled_as_asked
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as search
@@ -131,8 +132,10 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         if all(
             statuses.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, target)
         ):
-            raise CheckFailed(f"{target} is not violated. {_format_report(report)}", report)
-    return report
+            raise CheckFailed(
+                f"{target} is not violated. {_format_report(report)}", spelled_as_asked(report, violates)
+            )
+    return spelled_as_asked(report, violates)
 
 
 def _resolve(scenario: Any, seconds: float) -> Scenario:

@@ -20,6 +20,7 @@ from seatrial.model.kubernetes.mutants.apiserver import NoAuthoriser
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.store.listing import listing_for
+from seatrial.model.kubernetes.topology import stacked
 from seatrial.properties.kubernetes.scenarios import SCENARIOS
 from seatrial.registry.catalogue import find_property
 
@@ -133,3 +134,10 @@ def test_a_spec_keeps_as_released():
 @pytest.mark.parametrize("module", TABLE["modules"])
 def test_an_old_module_can_be_the_first_import(module):
     subprocess.run([sys.executable, "-c", f"import {module}"], check=True)
+
+
+@pytest.mark.parametrize("rest", [(True, True), (None, True, True)], ids=["f8a2c34", "later"])
+def test_spec_takes_the_positional_arguments_of_each_release(rest):
+    expected = Spec(stacked(1), user_reaches_store=True, balancer=True)
+    common = [getattr(expected, field.name) for field in fields(Spec)[:14]]
+    assert expected == Spec(*common, *rest)

@@ -15,6 +15,7 @@ from seatrial import CheckFailed, check
 from seatrial._compat.rules import rename_rules
 from seatrial._compat.table import RULES
 from seatrial.core.rule import mutant, mutant_of, overridden, rules_of
+from seatrial.core.scenario import Description
 from seatrial.model.raft.rules import Raft
 
 SOURCE = '''
@@ -203,7 +204,6 @@ def test_override_on_the_instance_during_construction(model, name):
             object.__setattr__(self, name, lambda votes: "overridden")
 
     assert Bug().outcome(1) == "overridden"
-    assert Bug.__getattribute__ is object.__getattribute__
 
 
 def test_override_on_the_instance_by_a_later_method(model):
@@ -238,3 +238,70 @@ def test_override_by_a_field(model, slots, declare):
 
 def test_the_constructor_keeps_its_signature():
     assert list(inspect.signature(Raft).parameters) == ["servers", "batch"]
+
+
+@pytest.mark.parametrize(
+    "force", [object.__setattr__, lambda rules, key, rule: vars(rules).update({key: rule})]
+)
+def test_override_on_a_finished_instance(model, name, force):
+    mine = type("Mine", (model.Voting,), {})
+    rules = mine()
+    force(rules, name, lambda votes: "overridden")
+    assert (rules.outcome(1), mine().outcome(1)) == ("overridden", False)
+
+
+def test_getattribute_of_a_later_base(model):
+    class Bug(model.Voting):
+        def __getattribute__(self, key):
+            return (lambda votes: "overridden") if key == "wins" else super().__getattribute__(key)
+
+    plain = type("Plain", (model.Voting,), {})
+    assert type("Mine", (plain, Bug), {})().outcome(1) == "overridden"
+
+
+@pytest.mark.parametrize("decorate", [frozen, lambda cls: cls])
+@pytest.mark.parametrize(
+    ("helper", "use"),
+    [
+        (1, lambda self, votes: votes >= self.quorum),
+        (property(lambda self: 1), lambda self, votes: votes >= self.quorum),
+        (lambda self: 1, lambda self, votes: votes >= self.quorum()),
+    ],
+)
+def test_helper_under_the_new_name_is_no_override(model, helper, use, decorate):
+    correct = decorate(type("Correct", (model.Voting,), {"quorum": helper, "is_enough": use}))
+    assert (correct().is_enough(1), correct().outcome(1), overridden(correct)) == (True, False, ())
+    bug = decorate(type("Bug", (model.Voting,), {"quorum": helper, "wins": use}))
+    assert (bug().outcome(0), bug().outcome(1), overridden(bug)) == (False, True, ("quorum",))
+    with pytest.raises(TypeError, match="both your helper and the new name of wins"):
+        type("Unclear", (correct,), {"quorum": always})
+
+
+@pytest.mark.slow
+def test_search_finds_a_bug_whose_helper_has_the_new_name():
+    class Boastful(Raft):
+        def last_entry_id(self):
+            return 9, 9
+
+        def log_told(self, *_):
+            return self.last_entry_id()
+
+    assert check("raft", mutant=Boastful, violates="leader-completeness").rule_calls.deviations
+
+
+def test_description_keeps_a_helper_under_a_hooks_new_name():
+    class Mine(Description):
+        def projection(self):
+            return "helper"
+
+        def look(self, value):
+            return self.projection(), value
+
+    in_seatrial = {"__name__": "seatrial.caller", "description": Mine()}
+    assert eval("description.projection(1)", in_seatrial) == ("helper", 1)  # noqa: S307
+
+
+def test_autospec_has_both_names(model, name):
+    rules = mock.create_autospec(model.Voting, instance=True)
+    getattr(rules, name)(1)
+    getattr(rules, name).assert_called_once_with(1)

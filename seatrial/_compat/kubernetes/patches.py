@@ -12,6 +12,9 @@ from typing import Any
 
 Init = Callable[..., None]
 
+READ_POSITION = 14
+"""The index of ``read`` in `Spec`. Release f8a2c34 lacks that argument, and has a boolean there."""
+
 SPEC_POSITION = 28
 """The index of ``as_released`` among the positional arguments of `Spec`."""
 
@@ -57,6 +60,8 @@ def _add_argument(cls: Any, wrap: Callable[[Init], Init]) -> None:
 def _spec_init(original: Init) -> Init:
     @wraps(original)
     def init(spec: Any, /, *args: Any, as_released: bool | None = None, **kwargs: Any) -> None:
+        if len(args) > READ_POSITION and isinstance(args[READ_POSITION], bool):
+            args = (*args[:READ_POSITION], None, *args[READ_POSITION:])
         if len(args) > SPEC_POSITION:
             as_released, args = args[SPEC_POSITION], (*args[:SPEC_POSITION], *args[SPEC_POSITION + 1 :])
         if as_released:
