@@ -47,6 +47,10 @@ from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.testing.validation import check_spelling, check_stray_parameters, check_types
 
+if TYPE_CHECKING:
+    from seatrial.objects.scenario import Scenario as PythonScenario
+    from seatrial.typed import ViewDescriptor
+
 E = TypeVar("E", bound=BaseException)
 
 WIDE_SHARE = 0.16
@@ -96,7 +100,7 @@ class Fuzz(FuzzTest):
         ...     scenario = "lease-lock"
     """
 
-    scenario: ClassVar[Scenario | str | None] = None
+    scenario: ClassVar["Scenario | PythonScenario | str | None"] = None
     parameters: ClassVar[Mapping[str, Any] | SearchStrategy[Mapping[str, Any]]] = {}
     mutant: ClassVar[type | str | None] = None
     traces: ClassVar[Path | str] = TRACES
@@ -113,8 +117,8 @@ class Fuzz(FuzzTest):
     properties: ClassVar[Collection[AddedProperty]]
     start_from: ClassVar[Any]
 
-    if TYPE_CHECKING:  # not a setting; a subclass may narrow the type, or use the name for something else
-        cluster: Any
+    if TYPE_CHECKING:  # not a setting; a subclass may annotate it with a view, or with Any
+        cluster = ViewDescriptor()
 
     def __init_subclass__(cls, **kwargs: object) -> None:
         __tracebackhide__ = True
