@@ -30,25 +30,25 @@ class ForgetsItsVote(Raft):
 SMALL = "kubernetes-all-silent"
 
 
-def run_json(*arguments):
-    return json.loads(run_in_process("check", *arguments, "--format", "json").stdout)
+def run_json(capsys, *arguments):
+    return json.loads(run_in_process(capsys, "check", *arguments, "--format", "json").out)
 
 
-def test_the_first_search_keeps_its_figures():
-    plain = run_json(SMALL)
-    single = run_json(SMALL, "--no-deepen")
+def test_the_first_search_keeps_its_figures(capsys):
+    plain = run_json(capsys, SMALL)
+    single = run_json(capsys, SMALL, "--no-deepen")
     (further,) = plain.pop("other_searches")
     assert ("holds", 27, 1) == (further["verdict"], further["states"], further["parameters"]["tainted"])
     assert single | {"seconds": 0} == plain | {"seconds": 0}
 
 
-def test_each_search_has_a_line():
-    assert "already tainted (tainted 1): holds in 27 states" in run_in_process("check", SMALL).stdout
+def test_each_search_has_a_line(capsys):
+    assert "already tainted (tainted 1): holds in 27 states" in run_in_process(capsys, "check", SMALL).out
 
 
-def test_a_search_that_contradicts_a_parameter_is_named_and_not_run():
+def test_a_search_that_contradicts_a_parameter_is_named_and_not_run(capsys):
     assert () == check(SMALL, tainted=0).other_searches
-    assert "rule out: a node that is" in run_in_process("check", SMALL, "--tainted", "0").stdout
+    assert "rule out: a node that is" in run_in_process(capsys, "check", SMALL, "--tainted", "0").out
 
 
 @pytest.mark.parametrize(("is_interrupted", "exit_code"), [(False, 20), (True, 130)])
@@ -62,8 +62,8 @@ def test_running_out_of_time_in_a_further_search_is_no_pass(is_interrupted, exit
 
 @pytest.mark.slow
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
-def test_a_limit_on_size_applies_to_each_search(limit):
-    text = run_in_process("check", "raft-election", *limit).stdout
+def test_a_limit_on_size_applies_to_each_search(capsys, limit):
+    text = run_in_process(capsys, "check", "raft-election", *limit).out
     assert "HOLDS" in text
     assert "UNFINISHED" in text
 
@@ -132,29 +132,38 @@ def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
 
 # Built-in mutants, as a user would write them: without bounds of their own
 
-SURVIVORS = {}
-"""The mutants that a plain check misses, because they need a search of over ten times its cost."""
+NEED_MORE_SERVERS = {"duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted"}
+NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
+SURVIVORS = {
+    "raft": NEED_MORE_SERVERS,
+    "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
+    "raft-partition": {*NEED_MORE_SERVERS, *NEED_A_CRASH, "commit-old-term-by-count"},
+    "raft-joint-to-one": {"conf-change-at-apply-lag"},
+}
+"""The mutants that a plain check misses, by scenario."""
 
 
 def safety_mutants():
-    """Yield each safety mutant with the first scenario that has it."""
+    """Yield each safety mutant with the first scenario that has it, and with those in `SURVIVORS`."""
     seen = set()
-    for scenario in scenarios():
+    for listed in (*(scenario.name for scenario in scenarios()), "lease-lock", "two-phase-commit", "paxos"):
+        scenario = find_scenario(listed)
         for test in scenario.mutation_tests:
             name = test.mutant.name
-            if name in seen or not any(prop.name == test.killed_by for prop in scenario.properties):
+            is_repeated = name in seen and listed not in SURVIVORS
+            if is_repeated or not any(prop.name == test.killed_by for prop in scenario.properties):
                 continue
             seen.add(name)
-            is_slow = scenario.name == "raft" and name not in SURVIVORS
+            is_slow = scenario.name == "raft" and name not in NEED_MORE_SERVERS
             marks = pytest.mark.slow if is_slow else pytest.mark.deep
-            yield pytest.param(scenario.name, test.mutant, id=name, marks=marks)
+            yield pytest.param(listed, test.mutant, id=f"{listed}/{name}", marks=marks)
 
 
 @pytest.mark.parametrize(("scenario", "mutant"), [*safety_mutants()])
 def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
-    plain = type("Plain", (mutant.protocol,), {mutant.rule: getattr(mutant.protocol, mutant.rule)})
+    plain = f"{mutant.protocol.__module__}:{mutant.protocol.__name__}"  # only its listed name brings bounds
     try:
-        report = check(find_scenario(scenario), mutant=plain)
+        report = check(scenario, mutant=plain)
     except CheckFailed as failure:
         report = failure.report
-    assert ("holds" if mutant.name in SURVIVORS else "violated") == report.verdict
+    assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict

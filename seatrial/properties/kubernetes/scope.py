@@ -14,7 +14,7 @@ OMITTED_PARTS = {
     "kubernetes-partition": say("partitions"),
     "kubernetes-restore": say("watch caches and backups"),
     "kubernetes-intruder": say("permissions"),
-    "kubernetes-two-leaders": say("leader leases"),
+    "kubernetes-lost-lease": say("leader leases"),
     "kubernetes-one-scheduler": say("placing several pods"),
     "kubernetes-one-control-plane": say("container restarts"),
     "kubernetes-older-pending": say("ReplicaSets"),

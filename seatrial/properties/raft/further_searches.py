@@ -37,7 +37,9 @@ BY_SCENARIO: Mapping[str, tuple[FurtherSearch, ...]] = {
     "raft-election": (FurtherSearch(LATE_VOTES.purpose, {"terms": 2, "in-flight": 4}),),
     "raft-faults": (
         CONTESTED,
+        FurtherSearch(LATE_VOTES.purpose, {**LATE_VOTES.parameters, **_NO_FAULTS, "terms": 2}),
         FurtherSearch(DIFFERENT_LOGS.purpose, {**DIFFERENT_LOGS.parameters, **_NO_FAULTS, "terms": 2}),
+        FurtherSearch(THREE_TERMS.purpose, {**THREE_TERMS.parameters, **_NO_FAULTS}),
         FurtherSearch(say("a second leader"), {"terms": 2}),
     ),
     "raft-partition": (CONTESTED, LATE_VOTES, DIFFERENT_LOGS, THREE_TERMS),
