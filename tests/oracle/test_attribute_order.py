@@ -108,9 +108,8 @@ def test_order_survives_checkpoints_and_symmetry(load, capsys, tmp_path, case):
     size = len(reachable(load(source(CASES[case], "object")).Node()))
     command = "check", f"{load(source(CASES[case])).__name__}:s", "--workers=1", "--format=json"
     assert size * (size + 1) // 2 == run_in_process(capsys, *command, "--symmetry").json["states"]
-    command += "--checkpoint", tmp_path / "saved"
-    assert 20 == run_in_process(capsys, *command, "--max-states=30").code
-    assert size**2 == run_in_process(capsys, *command).json["states"]
+    assert 20 == run_in_process(capsys, *command, "--max-states=30", "--checkpoint", tmp_path / "saved").code
+    assert size**2 == run_in_process(capsys, *command, "--resume", tmp_path / "saved").json["states"]
 
 
 @pytest.mark.slow_except("len(vars(self.box))")
