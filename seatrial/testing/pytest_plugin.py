@@ -190,7 +190,8 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         for name, value in report.user_properties
         if name == PROPERTY
     ]
-    fuzzed += terminalreporter.config.stash.get(_UNREPORTED, [])
+    unreported: list[Any] = terminalreporter.config.stash.get(_UNREPORTED, [])
+    fuzzed += unreported
     if fuzzed:
         terminalreporter.section("fuzzed by seatrial")
         scenarios = [value for value in fuzzed if isinstance(value, dict)]

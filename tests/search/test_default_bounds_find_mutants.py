@@ -12,6 +12,9 @@ from seatrial.testing import fuzz
 README_PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2, "duplicates": 2}
 
 HARD = {
+    "forget-deletion",
+    "read-before-own-commit",
+    "trust-cache-after-restart",
     "compare-last-term-only",
     "compare-length-only",
     "last-write-wins",
@@ -36,18 +39,15 @@ OFTEN_MISSED = {
     "conf-change-at-apply-lag",
     "dedup-latest-only",
     "duplicate-votes-counted",
-    "forget-deletion",
     "lease-with-clock-drift",
     "overwrite-without-truncate",
     "promise-lost-in-restart",
     "read-before-applied",
-    "read-before-own-commit",
     "readindex-context-reused",
     "snapshot-discards-matching-suffix",
     "stale-term-ack-counted",
     "stale-term-vote-counted",
     "take-name-for-pod",
-    "trust-cache-after-restart",
 }
 """Mutants that a test of the default length may miss."""
 
