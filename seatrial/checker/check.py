@@ -12,6 +12,7 @@ from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
+from seatrial.checker.search import reference
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -20,7 +21,7 @@ from seatrial.checker.search.budget import (
     time_limit,
 )
 from seatrial.checker.search.checkpoint import CheckpointOpener
-from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import (
     Limits,
@@ -223,7 +224,7 @@ def find_unexercised(
         *untriggered,
         *(kind for kind in applicable_kinds(case) if not taken.get(kind)),
     ]
-    exempt = {*never, *case.scenario.not_required(case.parameters)}
+    exempt = {*never, *case.scenario.excused(case.parameters, taken)}
     if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
         exempt |= {*absent} - {*case.added}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
@@ -252,7 +253,7 @@ def confirm_vacuity(
     if not unexercised:
         return (), None
     with overtime():
-        result = Engine(REFERENCE).search(case.system, case.checked, VACUITY_LIMITS)
+        result = reference.search(case.system, case.checked, VACUITY_LIMITS)
     if result.interrupted:
         raise KeyboardInterrupt
     if result.stopped_by and not VACUITY_LIMITS.reached(result.states, 0):

@@ -101,6 +101,13 @@ class Items(tuple[T, ...]):
 
     __hash__ = tuple.__hash__
 
+    def __contains__(self, item: object) -> bool:
+        if isinstance(item, Member):
+            for own in self:
+                if isinstance(own, Member) and own.name == item.name and own.__class__ is not item.__class__:
+                    raise WrongUsage(f"{item!r} is compared with {own!r}, of another kind; compare .name")
+        return tuple.__contains__(self, item)
+
     def __getitem__(self, index: Any) -> Any:
         found = tuple.__getitem__(self, index)
         return type(self)(found) if isinstance(index, slice) else found
@@ -133,8 +140,6 @@ def as_member(cls: type[T]) -> type[T]:
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
             raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
-        if other.__class__ is not cls and isinstance(other, Member) and other.name == self.name:
-            raise WrongUsage(f"{self!r} is compared with {other!r}, which is of another kind; compare .name")
         return equals(self, other)
 
     cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it

@@ -105,3 +105,42 @@ def test_an_action_without_a_peer_is_a_remark(load):
 def test_an_action_with_a_peer_must_occur(load):
     report = search(load, "@may\ndef gossip(self, peer: 'Node'):\n    require(False)")
     assert ("vacuous", ("gossip",), []) == (report.verdict, report.unexercised, report.as_json()["remarks"])
+
+
+ALONE = """
+from seatrial import Process, System, choose, initially, may, require, scenario
+
+class Node(Process):
+    peers: list["Node"]
+    n = 0
+{members}
+
+@scenario
+def s():
+    return System(node=Node(), {options})
+"""
+GO = "@may\ndef go(self, peer: 'Node'): self.n = 1\n"
+
+
+@pytest.mark.parametrize(
+    ("members", "options", "missing"),
+    [
+        (GO, "", "go"),
+        (GO, "crashes=1", "go"),
+        (GO + "@initially\ndef begin(self): self.n = choose([0, 1])", "", "go"),
+        ("@may\ndef go(self): self.n = choose(self.peers)", "", "go"),
+        ("@may\ndef go(self): self.n = len(self.peers) + 1", "limits={'node.n': 0}", "go"),
+        ("", "", "any-action"),
+        ("def size(self): return self.n", "", "deliver"),
+    ],
+)
+def test_a_model_without_any_step_is_vacuous(load, members, options, missing):
+    model = load(ALONE.format(members=indent(members, "    "), options=options)).s
+    report = check(model)
+    assert ("vacuous", (missing,)) == (report.verdict, report.unexercised)
+    assert "holds" == check(model, never=[missing]).verdict
+
+
+def test_one_step_excuses_the_actions_that_lack_a_peer(load):
+    members = GO + "@may\ndef count(self): self.n = len(self.peers) + 1"
+    assert "holds" == check(load(ALONE.format(members=indent(members, "    "), options="")).s).verdict

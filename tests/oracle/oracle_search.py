@@ -172,11 +172,13 @@ class Search:
             return self._outcome("undetermined")
         execution = self.constructed
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
+        has_stepped = any(kind == "deliver" or isinstance(kind, tuple) for kind in self.occurred)
         for process, member in execution.members.items():
             expected |= {
                 (name, mode == "timeout")
                 for name, mode in actions(type(member)).items()
-                if any(execution.choices(process, name)) and not execution.lacks_peers(process, name)
+                if not has_stepped
+                or (any(execution.choices(process, name)) and not execution.lacks_peers(process, name))
             }
         expected |= {fault for fault in FAULTS if execution.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)

@@ -85,7 +85,6 @@ def test_refused_in_raft(raft, compare, message):
         (lambda view: "p1" in view.endpoints, "not an address"),
         (lambda view: "p1" in view["w1"].routes, "not an address"),
         (lambda view: view["w1"] in view.nodes, "another kind"),
-        (lambda view: view["cp1"] == view.etcd.leader, "another kind"),
         (lambda view: view["p1"].phase == view.sandboxes[0].state, "no pod phase 'running'"),
         (lambda view: view["w1"].components[0].name == "kube-proxy", "no component"),
         (lambda view: view.running == {"p1"}, "is a sequence"),

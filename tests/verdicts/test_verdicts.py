@@ -39,7 +39,7 @@ VERDICTS = {
     "durable_optional": (HOLDS, 4),
     "each_step_parameter": (HOLDS, 2),
     "early_return_send": (HOLDS, 2),
-    "empty_choice": (HOLDS, 1),
+    "empty_choice": (VACUOUS, 1, "go"),
     "eventually_after_dropped": (LIVENESS, 2, "idle", 1),
     "eventually_parens": (HOLDS, 2),
     "field_shown": (VIOLATED, 2, "hidden", 1),

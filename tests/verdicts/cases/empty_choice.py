@@ -1,4 +1,4 @@
-"""An action whose parameter has no values is never taken. That is a remark, not vacuity."""
+"""The only action has no possible argument, so no step is ever possible."""
 
 from seatrial import Process, System, may, scenario
 
