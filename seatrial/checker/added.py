@@ -64,6 +64,15 @@ def recorded_property(reference: str) -> Any:
     return value
 
 
+def prepare_scenario(scenario: Scenario, added: Iterable[AddedProperty]) -> None:
+    """Show a scenario the code of the properties that `with_properties` will add once it is built."""
+    code: list[object] = []
+    for item in added:
+        value = find_function(reference_name(item)) if isinstance(item, str) and ":" in item else item
+        code.extend((value.__func__, type(value.__self__)) if ismethod(value) else (value,))
+    scenario.prepare_for(code)
+
+
 def with_properties(
     scenario: Scenario,
     system: System,

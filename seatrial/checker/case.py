@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.added import AddedProperty, allow_properties, with_properties
+from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
@@ -243,6 +243,8 @@ def case_of(
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)
+    properties = allow_properties(properties)
+    prepare_scenario(scenario, [*properties, *inherited])
     rule_monitor, coverage = None, None
     if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
         system, coverage = build_with_coverage(scenario, parameters, scenario.protocol, counts=count_calls)

@@ -396,6 +396,9 @@ class Scenario:
         """Return whether a replay must reproduce the values in this text of a stored trace."""
         return True
 
+    def prepare_for(self, added: Sequence[object]) -> None:
+        """Learn of added properties before the system is built. Called on the result of `at`."""
+
     def at(self, values: Mapping[str, Any]) -> "Scenario":
         """Return the scenario specialized to these parameter values, on which its properties may depend."""
         return self

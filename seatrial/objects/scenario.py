@@ -369,6 +369,11 @@ class _Compiled(CoreScenario):
     def at(self, values: Mapping[str, Any]) -> CoreScenario:
         return _compile(self.source, self.parameters, values)
 
+    def prepare_for(self, added: Sequence[object]) -> None:
+        """An added property may observe the order of attributes, which must then be part of the state."""
+        if self.scope is not None:
+            self.scope.properties.extend(added)
+
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]

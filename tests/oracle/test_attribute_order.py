@@ -8,7 +8,20 @@ from console import run_in_process
 from outcomes import search
 from source_models import load  # noqa: F401  # a fixture
 
-from seatrial import Durable, Process, Shared, System, WrongUsage, choose, may, require
+from seatrial import (
+    CheckFailed,
+    Durable,
+    Process,
+    Shared,
+    System,
+    WrongUsage,
+    check,
+    choose,
+    may,
+    replay,
+    require,
+    scenario,
+)
 from seatrial.checker.search.engines import COMPILED, REFERENCE
 from seatrial.objects.predicates.views import CachedViews
 from seatrial.objects.steps.direct import DirectPath
@@ -216,3 +229,32 @@ def test_only_the_compiled_engine_takes_the_direct_path(load, monkeypatch, short
     for engine in (REFERENCE, COMPILED):
         search(lambda: System(node=cls()), engines=[engine], **{kind: lambda node: node.x == 0})
         assert (engine == COMPILED) == bool(created)
+
+
+class Registry:
+    pass
+
+
+class Hub(Process):
+    def __init__(self):
+        self.registry = Registry()
+
+    @may
+    def register(self):
+        setattr(self.registry, choose("ab"), True)
+
+
+@scenario
+def hub():
+    return System(hub=Hub())
+
+
+def b_is_never_before_a(cluster):
+    assert list(vars(cluster.hub.registry)) != ["b", "a"]
+
+
+def test_an_added_property_may_be_the_only_observer():
+    with pytest.raises(CheckFailed, match="b-is-never-before-a") as failure:
+        check(hub, properties=[b_is_never_before_a])
+    assert replay(failure.value.report.trace).finding is not None
+    assert 4 == check(hub, properties=[lambda cluster: cluster.hub.registry is not None]).result.states

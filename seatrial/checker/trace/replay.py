@@ -9,7 +9,13 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.migrations import is_former_wording, released_encoding
-from seatrial.checker.added import AddedProperty, allow_properties, recorded_property, with_properties
+from seatrial.checker.added import (
+    AddedProperty,
+    allow_properties,
+    prepare_scenario,
+    recorded_property,
+    with_properties,
+)
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
@@ -181,6 +187,8 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
     model = scenario.at(parameters)
     model = variant(model) if variant else model.for_trace(trace.actions)
     scenario = evolve(model, mutation_tests=scenario.mutation_tests)
+    if trace.property_source is not None:
+        prepare_scenario(scenario, [recorded_property(trace.property_source)])
     system = build_system(scenario, parameters, mutant)[0]
     if trace.property == SCRIPTED:
         return _replay_script(trace, scenario, system)
