@@ -101,6 +101,8 @@ class Backward(Client):
         self.chain.servers[-1].store(self.confirmed + 1)
 
 
+chain_replication.wide = {"writes": 4}  # fuzzing also tries these bounds
+
 MUTANTS = {
     Hasty: what_is_confirmed_is_everywhere,
     Terse: every_write_is_confirmed,

@@ -86,6 +86,8 @@ class Careless(Sender):
         self.open.clear()
 
 
+idempotent_consumer.wide = {"payments": 4}  # fuzzing also tries these bounds
+
 MUTANTS = {
     Naive: no_payment_counts_twice,
     Forgetful: no_payment_counts_twice,

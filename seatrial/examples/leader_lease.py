@@ -83,4 +83,6 @@ class Late(Server):
         self.until = self.time.now + LENGTH - DRIFT
 
 
+leader_lease.wide = {"until": 15}  # fuzzing also tries these bounds
+
 MUTANTS = {Punctual: one_leader, Late: one_leader}

@@ -87,4 +87,6 @@ class Trusting(Store):
         self.writes.append(token)
 
 
+lease_lock.wide = {"leases": 5, "writes": 5}  # fuzzing also tries these bounds
+
 MUTANTS = {Trusting: no_stale_write}

@@ -134,4 +134,6 @@ class Overwriting(Replica):
         client.stored()
 
 
+linearizable_register.wide = {"reads": 3}  # fuzzing also tries these bounds
+
 MUTANTS = {Hurried: is_linearizable, Isolated: is_linearizable, Overwriting: is_linearizable}

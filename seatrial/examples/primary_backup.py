@@ -134,4 +134,6 @@ class Obedient(Backup):
         self.primary.replicated(client, operation)
 
 
+primary_backup.wide = {"operations": 3}  # fuzzing also tries these bounds
+
 MUTANTS = {Hasty: is_linearizable, Confident: is_linearizable, Obedient: is_linearizable}

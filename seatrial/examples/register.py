@@ -111,4 +111,6 @@ class Hasty(Reader):
         super().answer(phase, value)
 
 
+register.wide = {"reads": 3, "messages": 20}  # fuzzing also tries these bounds
+
 MUTANTS = {Hurried: linearizable, Hasty: linearizable}

@@ -81,4 +81,6 @@ class Patient(Queue):
         require(False)
 
 
+work_queue.wide = {"jobs": 3}  # fuzzing also tries these bounds
+
 MUTANTS = {Eager: no_job_is_lost, Patient: all_is_done}

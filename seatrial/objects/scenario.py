@@ -58,6 +58,7 @@ class Scenario:
     Attributes:
         never: Names of properties and action kinds that need not occur.
         enables: For each parameter, the names that need not occur if the user sets it to 0.
+        wide: For each parameter that only keeps a search small, a larger value that random runs also try.
         description: Controls how traces display states and messages.
 
     Example:
@@ -86,6 +87,7 @@ class Scenario:
         self.name = property_name(make)
         self.definitions: list[PropertyDefinition] = []
         self.enables: Mapping[str, Collection[str]] = {}
+        self.wide: Mapping[str, int] = {}
         self.never: Collection[str] = ()
         self.description: Description = ObjectDescription()
 
@@ -193,12 +195,13 @@ class Scenario:
     def as_scenario(self) -> CoreScenario:
         """Compile the scenario for the engines, with its default parameters."""
         declared = signature(self.make).parameters
-        for name in self.enables:
+        for name in (*self.enables, *self.wide):
             if name not in declared:
                 raise unknown_name("parameter", name, declared, owner=self.name)
         with _locating(self.make):
             parameters = tuple(
-                _parameter(given, self.enables.get(name, ())) for name, given in declared.items()
+                _parameter(given, self.enables.get(name, ()), self.wide.get(name, 0))
+                for name, given in declared.items()
             )
         return _compile(self, parameters, {parameter.name: parameter.default for parameter in parameters})
 
@@ -264,7 +267,7 @@ def _initial_states(system: System) -> object:
     }
 
 
-def _parameter(given: Any, enables: Collection[str]) -> Parameter:
+def _parameter(given: Any, enables: Collection[str], wide: int) -> Parameter:
     if not isinstance(given.default, int):
         found = "has no default" if given.default is given.empty else f"is {given.default!r}"
         raise WrongUsage(
@@ -273,7 +276,17 @@ def _parameter(given: Any, enables: Collection[str]) -> Parameter:
     maximum = 1 if isinstance(given.default, bool) else None
     name = given.name.replace("_", "-")
     names = (enables,) if isinstance(enables, str) else tuple(enables)
-    return Parameter(name, name.replace("-", " "), int(given.default), maximum=maximum, enables=names)
+    if type(wide) is not int or wide < 0:
+        raise WrongUsage(f"the wide value of {given.name} is {wide!r}; use an integer above its default")
+    return Parameter(
+        name,
+        name.replace("-", " "),
+        int(given.default),
+        maximum=maximum,
+        enables=names,
+        wide=wide,
+        is_fault=name in {"crashes", "losses", "duplicates", "cuts"},
+    )
 
 
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:

@@ -81,6 +81,10 @@ def test_wide_values_suit_the_given_ones():
     }
 
 
+def test_a_python_model_declares_wide_values():
+    assert wide_values(make_case("lease-lock", {"writes": 1}), ["writes"]) == {"leases": 5}
+
+
 def test_a_wide_value_that_the_scenario_refuses_is_dropped():
     strict = evolve(COUNTER, check_parameters=lambda values: "too high" if values["limit"] > 3 else None)
     assert "wide" not in fuzz(scenario=strict)
