@@ -17,8 +17,8 @@ from seatrial.support.text import say
 
 Search = Callable[[Mapping[str, object], Limits], Report]
 
-MAX_STATES = 200_000
-"""The limit on a further search to which the user has added faults or servers, since its size is unknown."""
+MAX_STATES = 50_000
+"""The limit on a further search with parameters of the user's, since its size is then unknown."""
 
 MAX_REFERENCE_STATES = 10_000
 """The limit on a further search with the reference engine, which is about a hundred times slower."""
@@ -26,12 +26,15 @@ MAX_REFERENCE_STATES = 10_000
 FIRST_PURPOSE = say("the first search")
 
 
-def search_further(first: Report, search: Search, given: Mapping[str, object], limits: Limits) -> Report:
+def search_further(
+    first: Report, search: Callable[..., Report], given: Mapping[str, object], limits: Limits
+) -> Report:
     """Run the further searches of a scenario until one finds a violation.
 
     Args:
         first: The report of the search with the `given` parameters.
-        search: Runs one search, with the same mutant, properties and options.
+        search: Runs one search, with the same mutant, properties and options. It takes parameters, limits
+            and optionally ``properties``, which replaces the added ones.
         given: The parameters that the user has set. Every search obeys them.
         limits: The limits that the user has set. Those on states and depth apply to each search.
 
@@ -43,16 +46,27 @@ def search_further(first: Report, search: Search, given: Mapping[str, object], l
         return first
     declared = case.scenario.further_searches(case.scenario)
     planned = [further for further in declared if _is_allowed(further, case, given)]
+    has_size_bound = any(item.name in given and item.wide != 0 for item in case.scenario.parameters)
+    is_partial = any(prop not in case.checked for prop in case.scenario.properties)
+    is_about_added = is_partial and bool(case.added)
+    if has_size_bound or is_about_added:
+        planned = [further for further in planned if not _changes_setting(further, case)]
     skipped = tuple(further.purpose for further in declared if further not in planned)
     first = evolve(first, skipped_searches=skipped)
     is_plain = case.parameters == case.scenario.complete({})
     limits = _capped(limits, first, is_plain=is_plain)
     for further in planned:
-        report = search({**further.parameters, **given}, limits)
+        purpose = further.purpose
+        # An added property may rightly assume the size of the cluster, and the faults that are off.
+        if case.added and _changes_setting(further, case):
+            purpose = say("{}, without your properties", purpose)
+            report = search({**further.parameters, **given}, limits, properties=())
+        else:
+            report = search({**further.parameters, **given}, limits)
         result = report.result
         if result.violated:
             return evolve(report, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
-        first = evolve(first, other_searches=(*first.other_searches, _summary(further.purpose, report)))
+        first = evolve(first, other_searches=(*first.other_searches, _summary(purpose, report)))
         # A pass must not depend on the speed of the machine. Limits on states and depth do not.
         if result.stopped_by and not limits.reached(result.states, result.depth):
             stopped = evolve(
@@ -72,23 +86,26 @@ def _has_own_bounds(case: Case) -> bool:
 
 
 def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:
-    """Return whether a search agrees with what the user has asked for."""
+    """Return whether a search agrees with the parameters that the user has set."""
     scenario = case.scenario
     values = scenario.with_defaults(case.parameters)
-    for parameter in scenario.parameters:
-        name = parameter.name
-        if name in given and parameter.wide != 0:  # the user has chosen the size of the search
-            return False
-        if further.parameters.get(name, values[name]) == values[name]:
-            continue
-        # An added property may rightly assume the size of the cluster, and the faults that are off.
-        is_fewer_faults = parameter.is_fault and further.parameters[name] == 0
-        if name in given or (case.added and parameter.wide == 0 and not is_fewer_faults):
-            return False
+    if any(further.parameters[name] != values[name] for name in further.parameters.keys() & given):
+        return False
     try:
         return scenario.complete({**further.parameters, **given}) != case.parameters
     except WrongUsage:
         return False
+
+
+def _changes_setting(further: FurtherSearch, case: Case) -> bool:
+    """Return whether a search adds a fault or changes the cluster, and not only its size bounds."""
+    values = case.scenario.with_defaults(case.parameters)
+    for parameter in case.scenario.parameters:
+        value = further.parameters.get(parameter.name, values[parameter.name])
+        removes_fault = parameter.is_fault and value == 0
+        if value != values[parameter.name] and parameter.wide == 0 and not removes_fault:
+            return True
+    return False
 
 
 def _capped(limits: Limits, first: Report, *, is_plain: bool) -> Limits:

@@ -31,7 +31,7 @@ class SearchSummary:
     """The outcome of one of the several searches of a check.
 
     Attributes:
-        purpose: What the search covers, such as "a contested election".
+        purpose: What the search covers.
         parameters: All of its parameter values, as users type them.
         result: Its verdict and statistics.
         rule_calls: Call statistics for the mutated rule, if there is a mutant.
@@ -237,6 +237,8 @@ class Report:
             "deepened": self.deepened and asdict(self.deepened),
             "trace": self.trace.as_json() if self.trace else None,
         }
+        if self.skipped_searches:
+            report["skipped_searches"] = list(self.skipped_searches)
         if self.other_searches:
             report["other_searches"] = [search.as_json() for search in self.other_searches]
         return stored_report(report, case.scenario)

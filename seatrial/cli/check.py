@@ -147,19 +147,25 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
 
-        def search(parameters: Mapping[str, object], limits: Limits, *, is_local: bool = False) -> Report:
+        def search(
+            parameters: Mapping[str, object],
+            limits: Limits,
+            *,
+            is_further: bool = False,
+            properties: tuple[str, ...] = properties,
+        ) -> Report:
             return run_check(
                 scenario,
                 parameters,
                 mutant=mutant,
                 property=property_name,
                 limits=limits,
-                engine=Engine(engine, workers, symmetry) if is_local else search_engine,
+                engine=Engine(engine, workers, symmetry) if is_further else search_engine,
                 fair=not no_fairness,
                 on_progress=on_progress,
-                never=never,
+                never=() if is_further else never,
                 coverage=coverage,
-                open_checkpoint=None if is_local else open_checkpoint,
+                open_checkpoint=None if is_further else open_checkpoint,
                 properties=properties,
                 start_from=start_from,
             )
@@ -169,7 +175,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 first = search(parameters, limits)
                 if open_checkpoint is not None:  # --max-memory then only sizes the checkpoint's store
                     limits = evolve(limits, memory=None)
-                return search_further(first, partial(search, is_local=True), parameters, limits)
+                return search_further(first, partial(search, is_further=True), parameters, limits)
 
         if should_deepen:
             from seatrial.checker.deepen import deepen  # noqa: PLC0415  # it loads the simulation, too

@@ -100,7 +100,12 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     if isinstance(properties, Iterator):  # every search needs them
         properties = list(properties)
 
-    def run(values: Mapping[str, object], limits: Limits) -> Report:
+    def run(
+        values: Mapping[str, object],
+        limits: Limits,
+        never: Collection[str] = (),
+        properties: Any = properties,
+    ) -> Report:
         return search(
             scenario,
             values,
@@ -116,7 +121,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     limits = Limits(seconds=seconds)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            report = run(values, limits)
+            report = run(values, limits, never)
             if deepen is None or deepen:
                 report = search_further(report, run, values, limits)
     except WrongUsage as error:

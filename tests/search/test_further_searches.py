@@ -89,10 +89,25 @@ def test_given_faults_apply_to_the_further_searches():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("arguments", [{"in_flight": 2}, {"terms": 2}, {"deepen": False}])
-def test_given_bounds_are_obeyed_exactly(arguments):
-    report = check("raft", mutant=VotesForAll, **arguments)
+def test_deepen_false_runs_one_search():
+    report = check("raft", mutant=VotesForAll, deepen=False)
     assert (28_048, ()) == (report.result.states, report.other_searches)
+
+
+@pytest.mark.slow
+def test_given_bounds_are_obeyed_exactly():
+    report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
+    assert [(2, 2)] == [
+        (item.parameters["in-flight"], item.parameters["terms"]) for item in report.other_searches
+    ]
+
+
+@pytest.mark.slow
+def test_a_given_bound_leaves_the_others_free():
+    assert (
+        3
+        == check("raft", mutant=VotesForAll, violates="one-vote-per-term", terms=3).trace.parameters["terms"]
+    )
 
 
 def no_term_is_contested(cluster):
@@ -112,16 +127,10 @@ def nobody_is_down(cluster):
 
 
 @pytest.mark.slow
-def test_added_properties_meet_no_new_faults_or_servers():
-    first = check("raft", properties=[nobody_is_down], deepen=False)
-    searched = []
-
-    def search(parameters, limits):
-        searched.extend(parameters)
-        return first
-
-    search_further(first, search, {}, Limits())
-    assert {"terms", "entries", "requests", "in-flight"} == set(searched)
+def test_new_faults_meet_only_the_built_in_properties():
+    with pytest.raises(CheckFailed, match="one-vote-per-term") as failure:
+        check("raft", mutant=ForgetsItsVote, properties=[nobody_is_down])
+    assert "nobody-is-down" not in failure.value.report.result.violated
 
 
 @pytest.mark.slow

@@ -16,6 +16,7 @@ OMITTED_PARTS = {
     "kubernetes-intruder": say("permissions"),
     "kubernetes-lost-lease": say("leader leases"),
     "kubernetes-one-scheduler": say("placing several pods"),
+    "kubernetes-two-schedulers": say("races to bind a pod"),
     "kubernetes-one-control-plane": say("container restarts"),
     "kubernetes-older-pending": say("ReplicaSets"),
     "kubernetes-stateful-set": say("StatefulSets and deletion"),

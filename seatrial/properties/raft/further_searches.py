@@ -7,8 +7,8 @@ search here widens one direction and narrows others. Together they cost less tha
 from collections.abc import Mapping
 
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.state import Server
 from seatrial.properties.raft.mutation_tests import ONE_ELECTION
-from seatrial.properties.raft.parameters import RAFT_PARAMETERS
 from seatrial.support.text import say
 
 CONTESTED = FurtherSearch(say("a contested election"), ONE_ELECTION)
@@ -70,5 +70,13 @@ BY_SCENARIO: Mapping[str, tuple[FurtherSearch, ...]] = {
 
 def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
     """Return the searches of a built-in scenario, or of one that a user has derived from ``raft``."""
-    derived = (CONTESTED_WITH_NO_OP,) if scenario.parameters == RAFT_PARAMETERS else ()
-    return BY_SCENARIO.get(scenario.name, derived)
+    if scenario.name in BY_SCENARIO:
+        return BY_SCENARIO[scenario.name]
+    defaults = scenario.complete({})
+    if "@" in scenario.name:  # real code, which is far slower
+        return ()
+    if scenario.liveness or defaults.get("servers") != 3 or defaults.get("in-flight") != 2:
+        return ()
+    servers = [local for local in scenario.build(defaults, None).initial_locals if type(local) is Server]
+    is_before_election = bool(servers) and not any(server.durable.current_term for server in servers)
+    return (CONTESTED_WITH_NO_OP,) if is_before_election else ()

@@ -221,6 +221,8 @@ def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
         case Verdict.HOLDS:
             survived = say("The mutant survived: it violates no checked property within these bounds.")
             holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
+            if any(search.result.stopped_by for search in report.other_searches):
+                holds = say("{} Some further searches, with other bounds, are unfinished.", holds)
             return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
         case Verdict.VACUOUS:
             outcome = (
