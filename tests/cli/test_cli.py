@@ -164,7 +164,7 @@ def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
 
 def test_version(run: Run) -> None:
     assert re.fullmatch(
-        r"seatrial, version (0\.3\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (0\.4\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 
@@ -268,7 +268,7 @@ def test_option_names_are_reserved() -> None:
 
 
 def test_holds_exits_0(run: Run) -> None:
-    result = run("check", "raft-election", *REFERENCE)
+    result = run("check", "raft-election", "--no-deepen", *REFERENCE)
     assert (result.code, result.err) == (0, "")
     assert result.out.startswith(
         "raft-election: HOLDS. Every reachable state within the bounds was visited.\n"
@@ -422,7 +422,7 @@ TRACE_KEYS = {"id", "scenario", "parameters", "mutant", "property", "finding", "
 
 def test_report_as_json(run: Run) -> None:
     """The output is a single JSON object with exactly the documented keys."""
-    result = run("check", "raft-election", "--format", "json", *REFERENCE)
+    result = run("check", "raft-election", "--format", "json", "--no-deepen", *REFERENCE)
     report = result.json
     assert (result.code, result.err, report.keys()) == (0, "", REPORT_KEYS)
     assert (

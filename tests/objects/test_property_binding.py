@@ -140,6 +140,11 @@ def test_invalid_signature_is_rejected(kind, function, message):
 def test_name_and_annotation_disagree(names, function, expected, message):
     class Node(Process):
         rank: int
+        has_started = False
+
+        @may
+        def start(self):
+            self.has_started = True
 
     def make():
         return System(**{name: Node(rank) for rank, name in enumerate(names.split())})

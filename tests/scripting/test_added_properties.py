@@ -179,7 +179,7 @@ def test_a_parameter_may_have_the_name_of_an_argument():
 
     model = scenario(lambda properties=0, start_from=0: System(idle=Idle(n=properties + start_from)))
     model.always(lambda idle: idle.n == 5)
-    assert check(model, properties=2, start_from=3).verdict == "holds"
+    assert check(model, properties=2, start_from=3, never=["any-action"]).verdict == "holds"
 
 
 def helper(value):

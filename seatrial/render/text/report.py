@@ -219,11 +219,7 @@ def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
         return say("REACHED: {}.", name) if report.is_reached else say("NOT REACHED: {}. {}", name, exhausted)
     match result.verdict:
         case Verdict.HOLDS:
-            survived = say("The mutant survived: it violates no checked property within these bounds.")
-            holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
-            if any(search.result.stopped_by for search in report.other_searches):
-                holds = say("{} Some further searches, with other bounds, are unfinished.", holds)
-            return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
+            return _holds(report, exhausted)
         case Verdict.VACUOUS:
             outcome = (
                 say("The mutant survived") if report.case.mutant else say("{} Nothing is violated", exhausted)
@@ -250,6 +246,14 @@ def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
             return say("DEADLOCK. A state was reached in which no action is enabled.")
         case Verdict.VIOLATED:
             return say("VIOLATED: {}.", violated)
+
+
+def _holds(report: Report, exhausted: str) -> str:
+    survived = say("The mutant survived: it violates no checked property within these bounds.")
+    holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
+    if any(search.result.stopped_by for search in report.other_searches):
+        holds = say("{} Some further searches, with other bounds, are unfinished.", holds)
+    return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
 
 def _limit(reason: str) -> str:
