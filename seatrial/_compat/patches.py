@@ -20,7 +20,7 @@ def patch_core(module: ModuleType) -> None:
 def patch_scenario(module: ModuleType) -> None:
     """Add the hooks by which a scenario replays old traces. `migrations` calls them."""
     module.Scenario.promises = property(lambda scenario: scenario.liveness)
-    module.Scenario.with_released_states = lambda self: self
+    module.Scenario.with_released_states = lambda self: self.earlier_model() or self
     module.Scenario.as_released = lambda self, system, action: action  # noqa: ARG005  # released keywords
     _convert_field(module.Scenario, "independent_properties", _current_questions)
     module.Scenario.__attrs_post_init__ = _convert_questions  # attrs gives each subclass its own __init__

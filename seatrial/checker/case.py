@@ -19,10 +19,11 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import Start, inherited_properties, recorded_run, start_of
 from seatrial.checker.trace.file import Caption, Trace, make_trace
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property, PropertyKind, Shape
+from seatrial.core.recovery import Recovery
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -77,6 +78,10 @@ class Case:
     def added(self) -> list[str]:
         """The names of the properties that the user has added to the scenario."""
         return [prop.name for prop in self.scenario.all_properties if prop.source is not None]
+
+    def recovery(self) -> Recovery | None:
+        """Return the scenario's own recovery check, if it has one."""
+        return self.scenario.recovery(self.parameters, self.whole_system)
 
     def settings(self) -> dict[str, Json]:
         """Return what identifies the case in a checkpoint, besides its names and parameters."""
@@ -179,7 +184,7 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
         if name not in names:
             shown = [parameter.label or parameter.name for parameter in scenario.parameters]
             known = shown if "-" in str(keyword) else [name.replace("-", "_") for name in shown]
-            raise unknown_name("parameter", str(keyword), known, owner=scenario.name)
+            raise scenario.unknown_parameter(str(keyword), known)
         if name in written:
             raise WrongUsage(f"{written[name]} and {keyword} are the same parameter; remove one")
         written[name] = keyword

@@ -54,8 +54,9 @@ def search_further(
     skipped = tuple(further.purpose for further in declared if further not in planned)
     first = evolve(first, skipped_searches=skipped)
     is_plain = case.parameters == case.scenario.complete({})
-    limits = _capped(limits, first, is_plain=is_plain)
+    shared_limits = _capped(limits, first, is_plain=is_plain)
     for further in planned:
+        limits = evolve(shared_limits, states=shared_limits.states or further.max_states)
         purpose = further.purpose
         # An added property may rightly assume the size of the cluster, and the faults that are off.
         if case.added and _changes_setting(further, case):

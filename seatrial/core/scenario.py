@@ -16,6 +16,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
+from seatrial.core.recovery import Recovery
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import System
 from seatrial.core.verbs import Verbs
@@ -289,6 +290,7 @@ class FurtherSearch:
     Args:
         purpose: What the search covers, for its line in the report.
         parameters: The values that differ from the scenario's defaults.
+        max_states: A limit for a search that may be too large to finish, but finds shallow bugs.
 
     Example:
         >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
@@ -296,6 +298,7 @@ class FurtherSearch:
 
     purpose: str
     parameters: Mapping[str, int | None]
+    max_states: int | None = None
 
 
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
@@ -323,6 +326,8 @@ class Scenario:
         independent_properties: Properties whose violation does not stop the search, as a mapping from each
             name to the question that it answers.
         further_searches: Given the scenario, or one derived from it, returns a tuple of `FurtherSearch`.
+        random_parameters: Default parameter values for `Fuzz` and ``seatrial simulate``.
+        recovery_steps: Their default length of a recovery check, or 0 for none.
 
     Raises:
         WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
@@ -360,10 +365,37 @@ class Scenario:
     further_searches: Callable[["Scenario"], tuple[FurtherSearch, ...]] = field(
         default=lambda _: (), kw_only=True, eq=False
     )
+    random_parameters: Mapping[str, int | None] = field(factory=dict, kw_only=True)
+    recovery_steps: int = field(default=0, kw_only=True)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)
+
+    def adopt_mutant(self, protocol: type) -> type | None:
+        """Return a mutant of a related protocol as a subclass of this one's, or None if it is unrelated.
+
+        Raises TypeError, with the reason, if its rule does not apply here.
+        """
+        return None
+
+    def parameter_hint(self, name: str) -> str | None:
+        """Return a remedy for a parameter that the scenario does not have, if there is a specific one."""
+        return None
+
+    def unknown_parameter(self, name: str, known: Sequence[str]) -> WrongUsage:
+        """Return the error for a parameter that is not among the `known` ones."""
+        if hint := self.parameter_hint(name.replace("_", "-")):
+            return WrongUsage(f"{self.name} has no parameter {name!r}; {hint}")
+        return unknown_name("parameter", name, known, owner=self.name)
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        """Return the scenario's own recovery check for a system that it has built, if it has one."""
+        return None
+
+    def earlier_model(self) -> "Scenario | None":
+        """Return the scenario as it was before a correction, for the traces that only replay there."""
+        return None
 
     def stored_payload(self, message: Json) -> Json:
         """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
@@ -448,7 +480,7 @@ class Scenario:
         names = [parameter.name for parameter in self.parameters]
         for name in given:
             if name not in names:
-                raise unknown_name("parameter", name, names, owner=self.name)
+                raise self.unknown_parameter(name, names)
         values: dict[str, int | None] = {}
         for parameter in self.parameters:
             value = given[parameter.name] if parameter.name in given else parameter.default_value(values)

@@ -57,6 +57,13 @@ class Script(Protocol):
     def take_first(self, actions: Iterable[Action], what: str) -> None:
         """Take the first enabled action. If there is none, raise NotPossible with `what` and the reason."""
 
+    @property
+    def parameters(self) -> Mapping[str, Any]:
+        """The current value of each of the scenario's parameters."""
+
+    def grow(self, name: str, value: int | None) -> None:
+        """Raise a parameter that only limits the available actions, if the scenario has it."""
+
     def rewind(self, length: int) -> None:
         """Undo all steps but the first `length`."""
 

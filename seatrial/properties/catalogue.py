@@ -18,6 +18,15 @@ def _raft() -> tuple[Scenario, ...]:
     return (*RAFT_SCENARIOS, *LIVENESS_SCENARIOS, *OPERATIONS, *EXTENSIONS)
 
 
+def combined_scenario(name: str) -> Scenario | None:
+    """Return the scenario for a name such as ``raft+snapshots+transfer``, or None for any other name."""
+    if not name.startswith("raft") or "+" not in name:
+        return None
+    from seatrial.properties.raft.combined import scenarios  # noqa: PLC0415
+
+    return scenarios.combined_scenario(name)
+
+
 def _ongaro() -> tuple[Scenario, ...]:
     from seatrial.properties.ongaro.scenario import ONGARO  # noqa: PLC0415
 

@@ -147,6 +147,9 @@ def built_in_scenario(name: str) -> Scenario:
         return known[name]
     if name in examples():
         return find_scenario(examples()[name])
+    combined: Scenario | None = import_module(BUILT_IN_CATALOGUE).combined_scenario(name)
+    if combined is not None:
+        return combined
     known = {scenario.name: scenario for scenario in _all("SCENARIOS", PLUGIN_GROUP)}
     if name not in known:
         raise unknown_name(
@@ -317,7 +320,7 @@ def _on_real_code(scenario: str, suffix: str) -> Scenario:
 def find_scenarios(name: str) -> Mapping[str, Scenario]:
     """Return the scenario with this name, or all scenarios in the module with this name."""
     module_name, attribute = split_reference(name)
-    if attribute or "@" in name or name in find_listed(name):
+    if attribute or "@" in name or ("+" in name and not is_path(name)) or name in find_listed(name):
         return {name: find_scenario(name)}
     try:
         members = vars(load_module(module_name, module_name)).items()
@@ -409,6 +412,11 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     if ":" in name:
         protocol = _load(name, "a mutant")
         base = scenario.protocol
+        if isinstance(protocol, type):
+            try:
+                protocol = scenario.adopt_mutant(protocol) or protocol
+            except TypeError as error:
+                raise WrongUsage(f"{name} is not a mutant of {scenario.name}: {error}") from error
         if base is None or not isinstance(protocol, type) or not issubclass(protocol, base):
             raise WrongUsage(
                 f"{name} is not a mutant of {scenario.name}; "
@@ -428,6 +436,8 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     others = [
         other.name for other in scenarios() if any(test.mutant.name == name for test in other.mutation_tests)
     ]
+    if others and (adopted := _adopt_listed(scenario, name)):
+        return adopted
     if others:
         raise WrongUsage(f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
     same_named = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
@@ -439,6 +449,19 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     raise unknown_name(
         "mutant", name, (test.mutant.name for test in scenario.mutation_tests), LIST_ALL, owner=scenario.name
     )
+
+
+def _adopt_listed(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]] | None:
+    """Return another scenario's mutant, with the faults that it needs, if its rule applies to this one."""
+    test = next(test for other in scenarios() for test in other.mutation_tests if test.mutant.name == name)
+    try:
+        protocol = scenario.adopt_mutant(test.mutant.protocol)
+    except TypeError:
+        return None
+    if protocol is None:
+        return None
+    faults = [item.name for item in scenario.parameters if item.is_fault and test.parameters.get(item.name)]
+    return evolve(test.mutant, protocol=protocol), {fault: test.parameters[fault] for fault in faults}
 
 
 def find_protocol(name: str) -> type:

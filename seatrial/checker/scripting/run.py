@@ -151,6 +151,15 @@ class Run:
                 what, self._why_disabled(actions[0]) if actions else "the model has no such step"
             )
 
+    @property
+    def parameters(self) -> Values:
+        return self.case.scenario.with_defaults(self.case.parameters)
+
+    def grow(self, name: str, value: int | None) -> None:
+        if self.parameters.get(name, value) != value:
+            self.given = self._build({**self.given.parameters, name: value})
+            self._open({**self.case.parameters, name: value})
+
     def rewind(self, length: int) -> None:
         del self.actions[length:], self._snapshots[length + 1 :]
         self._execution.restore(self._snapshots[-1])

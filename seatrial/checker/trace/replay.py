@@ -61,6 +61,7 @@ class Replay:
         seen_after: The number of steps after which it occurred, or None.
         undetermined: Whether a bound prevents a verdict on the liveness property.
         why_gone: Why a liveness counterexample is no longer valid.
+        is_earlier_model: Whether the trace needed the model of an earlier release, which has been corrected.
     """
 
     trace: Trace
@@ -71,6 +72,7 @@ class Replay:
     seen_after: int | None
     undetermined: bool = False
     why_gone: str | None = None
+    is_earlier_model: bool = False
 
     @property
     def kind(self) -> PropertyKind | None:
@@ -129,9 +131,31 @@ def replay(
             return evolve(replayed, finding=stored.finding)  # a generated test compares the two exactly
         return replayed
     try:
-        return _replay(trace)
+        return _replay_or_fall_back(trace)
     except WrongUsage as error:
         raise type(error)(f"{trace.id}: {error}") from error
+
+
+def _replay_or_fall_back(trace: Trace) -> Replay:
+    """Replay a trace on the current model or, if only that reproduces it, on the model before a correction."""
+    try:
+        replayed = _replay(trace)
+    except NotPossible:
+        if earlier := _replay_on_earlier_model(trace):
+            return earlier
+        raise
+    is_reproduced = replayed.finding is not None and replayed.trace.property == trace.property
+    return replayed if is_reproduced else _replay_on_earlier_model(trace) or replayed
+
+
+def _replay_on_earlier_model(trace: Trace) -> Replay | None:
+    if recorded_scenario(trace.scenario).earlier_model() is None:
+        return None
+    try:
+        replayed = _replay(trace, lambda scenario: scenario.earlier_model() or scenario)
+    except WrongUsage:
+        return None
+    return None if replayed.finding is None else evolve(replayed, is_earlier_model=True)
 
 
 def replay_stored(stored: Trace, source: str) -> Replay:

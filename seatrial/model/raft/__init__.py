@@ -8,6 +8,7 @@ Start with `rules.Raft`, which has one cited method, a *rule*, for each protocol
 server's next state and its messages. The handlers decide nothing themselves, so a variant (`variants`) or a
 bug (`mutants`) is a subclass that overrides rules. `group` adds the network, faults, timeouts and bounds.
 `snapshots`, `transfer` and `service` (clients and reads) extend the server's state and wrap these handlers.
+`features` and `combined` put any of them into one cluster.
 
 The rest of seatrial relies on these invariants:
 

@@ -1,7 +1,7 @@
 """Dispatch a Raft server's events and messages to their handlers, and handle crashes and restarts."""
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
 
 from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft.elections import (
@@ -50,13 +50,18 @@ from seatrial.model.raft.replication import (
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 
+Rules = TypeVar("Rules", bound=Raft)
+
 
 def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
     """Handle an event under the server's current configuration. Return None if the event is disabled."""
+    return HANDLERS[type(event)](active_rules(rules, server), server, event)
+
+
+def active_rules(rules: Rules, server: Server) -> Rules:
+    """Return the rules under a server's current configuration."""
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
-    return HANDLERS[type(event)](
-        rules.with_active_configuration(server.durable.log, commit_index), server, event
-    )
+    return rules.with_active_configuration(server.durable.log, commit_index)
 
 
 def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:
@@ -106,7 +111,9 @@ def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:
     return Outcome(server) if server.volatile is None else None
 
 
-Handler = Callable[[Any, Server, Any], Outcome | None]
+Handler = Callable[[Any, Any, Any], Outcome | None]
+"""Takes the rules, a server and an event."""
+
 Receiver = Callable[[Any, Server, ServerId, Any], Outcome]
 
 HANDLERS: dict[type[Event], Handler] = {

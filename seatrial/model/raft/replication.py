@@ -15,7 +15,7 @@ from seatrial.model.raft.events import (
 )
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Committed, Configuration, Entry, Progress, Server, ServerId
+from seatrial.model.raft.state import Committed, Configuration, Entry, Progress, Role, Server, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 # Equal records are usually one object, so that long logs are compared by identity.
@@ -115,10 +115,13 @@ def initial_heartbeats(rules: Raft, server: Server) -> tuple[Message, ...]:
 
 
 def advance_commit(rules: Raft, server: Server) -> Server:
-    """Recompute a leader's commit index."""
+    """Recompute a leader's commit index. It steps down if that completes its removal."""
     durable, volatile = server.durable, server.running()
     commit_index = rules.leader_commit_index(durable, volatile.commit_index, server.id, volatile.progress)
-    return record_committed(replace(server, volatile=replace(volatile, commit_index=commit_index)))
+    volatile = replace(volatile, commit_index=commit_index)
+    if rules.must_step_down(server.id, durable.log, commit_index):
+        volatile = volatile.as_role(Role.FOLLOWER)
+    return record_committed(replace(server, volatile=volatile))
 
 
 def record_committed(server: Server) -> Server:

@@ -298,6 +298,10 @@ class Raft:
                 return index
         return commit_index
 
+    def must_step_down(self, leader: ServerId, log: Log, commit_index: int) -> bool:
+        """Return whether a leader has committed its own removal. See `Membership.keeps_leading`."""
+        return False
+
     # The follower's side of replication
 
     @rule(cites="Raft paper §5.1, Figure 2 (AppendEntries 1)")

@@ -29,6 +29,24 @@ class Command:
 
 
 @frozen(cache_hash=True)
+class Write(Command):
+    """A put of a numbered value, which is shown like the entries of plain Raft: ``v1``."""
+
+    def __str__(self) -> str:
+        return self.value
+
+
+def numbered_write(number: int) -> Write:
+    """Return the only command of the client wN, which sets x to vN."""
+    return Write(f"w{number}", 1, PUT, "x", f"v{number}")
+
+
+def numbered_read(number: int) -> Command:
+    """Return the only command of the client rN, which reads x."""
+    return Command(f"r{number}", 1, GET, "x")
+
+
+@frozen(cache_hash=True)
 class Session:
     """A client's latest command, and its result."""
 

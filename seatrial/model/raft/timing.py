@@ -27,7 +27,7 @@ from seatrial.model.raft.events import (
 )
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, ServerId
-from seatrial.model.raft.variants.pre_vote import CheckQuorum
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.support.text import say
 
 Parts = tuple[tuple[ProcessId, Event], ...]
@@ -90,7 +90,7 @@ class TimedActions:
         )
         waits = self.timing.outlasts_broadcast
         yield ActionKind("time-out", "a server starts an election", timeouts, waits_for_urgent=waits)
-        if isinstance(self.rules, CheckQuorum):
+        if isinstance(self.rules, CheckQuorum) and not isinstance(self.rules, PreVoteOnly):
             leases = tuple(action for server in self.servers for action in self._lease_expiries(server))
             yield ActionKind(
                 "lease",

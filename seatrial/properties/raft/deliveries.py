@@ -81,6 +81,8 @@ def _describe_append(before: Server, after: Server, leader: str) -> Text:
 def _describe_ack(before: Server, after: Server, follower: str, *, success: bool) -> Text | None:
     """Describe the effect of an AppendEntries response."""
     committed = newly_committed(before, after)
+    if committed and not after.leads():
+        return say("{} commits {} and steps down", after.id, committed)
     if committed:
         return say("{} commits {}", after.id, committed)
     if before.leads() and not after.leads():

@@ -12,6 +12,8 @@ def describe_milestone(before: Server, after: Server) -> Text | None:
     if after.leads() and not before.leads():
         return say("{} wins the election of term {}", after.id, after.durable.current_term)
     committed = newly_committed(before, after)
+    if committed and before.leads() and not after.leads() and before.durable == after.durable:
+        return say("{} commits {} and steps down", after.id, committed)
     if committed and after.leads():
         return say("{} commits {}", after.id, committed)
     return describe_log_change(before, after)

@@ -81,6 +81,9 @@ MEMBERSHIP_PARAMETERS = (
 FIXED_CHANGES = tuple(parameter for parameter in MEMBERSHIP_PARAMETERS if parameter.name != "learners")
 """Parameters for scenarios that fix the target configurations."""
 
+UNRESTRICTED = {"cold-start": 1, "early-timeouts": 1, "compactions": 1, "transfers": 1}
+"""The switches of a combined scenario that only keep a search small. Scripts and random runs set them."""
+
 Validator = Callable[[Mapping[str, Any]], str | None]
 
 Build = Callable[[Mapping[str, Any], type | None], System]

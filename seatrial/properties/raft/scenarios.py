@@ -20,7 +20,7 @@ from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.new_leader import NoOp, NoOpChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.properties.raft import pre_vote, reachability
+from seatrial.properties.raft import membership, pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
@@ -51,6 +51,7 @@ from seatrial.properties.raft.parameters import (
     validate_setup,
     with_defaults,
 )
+from seatrial.properties.raft.raft_scenario import RaftScenario
 
 PROPERTIES = tuple(
     prop
@@ -59,7 +60,7 @@ PROPERTIES = tuple(
 )
 """Properties common to all scenarios. The excluded two need membership changes or CheckQuorum."""
 
-RAFT = Scenario(
+RAFT = RaftScenario(
     name="raft",
     summary="A group of Raft servers elects leaders and replicates entries.",
     parameters=RAFT_PARAMETERS,
@@ -137,6 +138,8 @@ CHANGE = evolve(
     build=membership_builder(SingleChange),
     properties=(
         *(prop for prop in PROPERTIES if prop is not raft_safety.committed_on_majority),
+        membership.only_voters_campaign,
+        membership.removed_leader_steps_down,
         reachability.configuration_changed,
     ),
     mutation_tests=(),

@@ -1,13 +1,14 @@
 """The state of a Raft cluster, as users' properties and scripts see it."""
 
 from collections.abc import Collection, Hashable, Mapping, Sequence
-from functools import lru_cache
-from typing import Any, Literal, Self, cast, get_args
+from functools import cache, lru_cache
+from typing import Any, ClassVar, Literal, Self, cast, get_args
 
 from attrs import frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Environment
+from seatrial.core.process import replace
 from seatrial.core.view import (
     ClusterView,
     Items,
@@ -18,7 +19,10 @@ from seatrial.core.view import (
     hashed_by_name,
     name_of,
 )
-from seatrial.model.raft.state import Entry
+from seatrial.model.raft.service.clients import Clients
+from seatrial.model.raft.snapshots.state import Snapshot
+from seatrial.model.raft.state import Configuration, Entry
+from seatrial.model.raft.store import GET
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
 
@@ -37,6 +41,44 @@ class _Links(Items[tuple[str, ...]]):
         if isinstance(link, str) or not isinstance(link, Collection) or len(link) != 2:
             raise WrongUsage(f"{link!r} is not a link; give its two ends, as in ('n1', 'n2')")
         return super().__contains__(tuple(sorted(map(name_of, link))))
+
+
+class _Names(Items[str]):
+    """The names of some servers. They also equal a set, and ``in`` also takes a server."""
+
+    __slots__ = ()
+
+    def __eq__(self, other: object) -> bool:
+        return set(self) == other if isinstance(other, set | frozenset) else super().__eq__(other)
+
+    __hash__ = tuple.__hash__
+
+    def __contains__(self, server: object) -> bool:
+        return super().__contains__(name_of(server))
+
+
+_NOBODY = _Names()
+
+
+@frozen
+class ReadView(Part):
+    """A client's read.
+
+    Attributes:
+        client: The name of the client, such as ``"r1"``.
+        number: Its position among that client's operations, from 1.
+        result: The value, ``""`` if nothing was written, or None until a server answers.
+    """
+
+    _identified_by: ClassVar[tuple[str, ...]] = ("client", "number")
+
+    client: str
+    number: int
+    result: str | None
+
+
+class _Reads(Items[ReadView]):
+    __slots__ = ()
 
 
 @frozen(repr=False, eq=False)
@@ -80,6 +122,11 @@ class ServerView(Part):
         vote: The server that it has voted for in that term, if any.
         log: Its entries, including those in a snapshot. The entry at index 1 is ``log[0]``.
         commit_index: The highest index that it knows to be committed.
+        voters: The voters of the latest configuration in its log, committed or not, in order.
+        outgoing: During a joint change, the voters of the old configuration.
+        learners: The members that receive the log but do not vote.
+        snapshot_index: The last index that its snapshot covers, or 0.
+        transferee: The server to which it is handing over its leadership, if any.
     """
 
     name: str
@@ -88,6 +135,11 @@ class ServerView(Part):
     vote: str | None
     log: tuple[EntryView, ...]
     commit_index: int
+    voters: tuple[str, ...] = _NOBODY
+    outgoing: tuple[str, ...] = _NOBODY
+    learners: tuple[str, ...] = _NOBODY
+    snapshot_index: int = 0
+    transferee: str | None = None
 
     @property
     def is_up(self) -> bool:
@@ -127,10 +179,15 @@ class RaftView(ClusterView):
     Attributes:
         servers: Every server, up or down, including any outside the configuration.
         cut_links: The links that are cut, each as its two ends in order.
+        reads: The reads that clients have begun.
     """
+
+    _initial_voters: ClassVar[int | None] = None
+    """The number of servers in the first configuration, or None for all."""
 
     servers: tuple[ServerView, ...]
     cut_links: tuple[tuple[str, ...], ...] = _Links()
+    reads: tuple[ReadView, ...] = _Reads()
 
     @property
     def leaders(self) -> tuple[ServerView, ...]:
@@ -143,26 +200,51 @@ class RaftView(ClusterView):
         return max(self.leaders, key=lambda server: server.term, default=None)
 
     @property
+    def voters(self) -> tuple[str, ...]:
+        """The voters according to the `leader` or, without one, to the most up-to-date log."""
+        return self._best_informed().voters
+
+    @property
+    def outgoing(self) -> tuple[str, ...]:
+        """During a joint change, the old voters, according to the same server as `voters`."""
+        return self._best_informed().outgoing
+
+    @property
+    def learners(self) -> tuple[str, ...]:
+        """The learners, according to the same server as `voters`."""
+        return self._best_informed().learners
+
+    def _best_informed(self) -> ServerView:
+        return self.leader or max(self.servers, key=last_entry_id)
+
+    @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`."""
+        """The size of a majority of `servers`, whether they vote or not."""
         return len(self.servers) // 2 + 1
 
     @staticmethod
     def project(local: Any) -> Hashable:
         if isinstance(local, Environment):
             return _Links(sorted(Items(sorted(map(str, link))) for link in local.cut_links))
+        if isinstance(local, Clients):
+            reads = (item for item in local.operations if item.method == GET)
+            return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
         return _Server(server_view(local)) if hasattr(local, "durable") else None
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
-        servers = Items([part.view for part in parts if type(part) is _Server])
-        return cls(servers, *[part for part in parts if type(part) is _Links])
+        views = [part.view for part in parts if type(part) is _Server]
+        initial = _Names([view.name for view in views[: cls._initial_voters]])
+        servers = Items([view if view.voters else replace(view, voters=initial) for view in views])
+        cut_links = next((part for part in parts if type(part) is _Links), _Links())
+        reads = next((part for part in parts if type(part) is _Reads), _Reads())
+        return cls(servers, cut_links, reads=reads)
 
     def members(self) -> Mapping[str, ServerView]:
         return {server.name: server for server in self.servers}
 
     def __hash__(self) -> int:
-        return hash((hash_states(self.servers), self.cut_links))
+        return hash((hash_states(self.servers), self.cut_links, self.reads))
 
     def __getitem__(self, name: str) -> ServerView:
         return super().__getitem__(name)  # type: ignore[no-any-return]
@@ -172,9 +254,27 @@ class RaftView(ClusterView):
         return f"<Raft {', '.join(map(repr, self.servers))}{cuts}>"
 
 
+@cache
+def view_with_members(count: int) -> type[RaftView]:
+    """Return the view of a cluster whose first configuration has only the first `count` servers."""
+    return type(RaftView.__name__, (RaftView,), {"__slots__": (), "_initial_voters": count})
+
+
+def last_entry_id(server: ServerView) -> tuple[int, int]:
+    """Return the term and index of a server's last entry. A greater pair means a more up-to-date log."""
+    return server.log[-1].term if server.log else 0, len(server.log)
+
+
 def server_view(server: Any) -> ServerView:
-    """Return the view of a server of any Raft model: they have the same names for these fields."""
+    """Return the view of a server of any Raft model: they have the same names for these fields.
+
+    It has no voters if its log has no configuration. `RaftView.of` then fills in the initial ones.
+    """
     durable, volatile = server.durable, server.volatile
+    configurations = [entry.value for entry in durable.log if isinstance(entry.value, Configuration)]
+    latest = configurations[-1] if configurations else Configuration(frozenset())
+    snapshot = getattr(server, "snapshot", None)
+    transferee = getattr(server, "transferee", None)
     return ServerView(
         name=str.__str__(server.id),
         role=cast("RoleName", _Role("down" if volatile is None else volatile.role.value)),
@@ -182,6 +282,11 @@ def server_view(server: Any) -> ServerView:
         vote=durable.voted_for and str.__str__(durable.voted_for),
         log=Items([_entry_view(entry.term, entry.value) for entry in durable.log]),
         commit_index=0 if volatile is None else volatile.commit_index,
+        voters=_Names(sorted(map(str, latest.voters))),
+        outgoing=_Names(sorted(map(str, latest.outgoing))),
+        learners=_Names(sorted(map(str, latest.learners))),
+        snapshot_index=snapshot.index if isinstance(snapshot, Snapshot) else 0,
+        transferee=transferee and str(transferee),
     )
 
 

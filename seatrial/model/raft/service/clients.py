@@ -1,6 +1,7 @@
 """The clients, as one process that records their operations for the linearizability check."""
 
 from collections.abc import Mapping
+from typing import Any
 
 from attrs import frozen
 
@@ -15,7 +16,10 @@ CLIENTS = ProcessId("clients")
 
 @frozen(cache_hash=True)
 class Clients(Opaque):
-    """The operations so far, by client and then in order, and the number of `retries`."""
+    """The operations so far, by client and then in order, and the number of `retries`.
+
+    `names` are the clients that are shown even before their first operation.
+    """
 
     names: tuple[str, ...]
     operations: tuple[Operation, ...] = ()
@@ -26,11 +30,16 @@ class Clients(Opaque):
         return {
             name: "; ".join(str(operation) for operation in self.operations if operation.id[0] == name)
             or "none"
-            for name in self.names
+            for name in (*self.names, *(str(operation.id[0]) for operation in self.operations))
         }
 
     def __str__(self) -> str:
         return "{" + ", ".join(f"{client}: {operations}" for client, operations in self.named().items()) + "}"
+
+
+def _client_order(operation: Operation) -> tuple[int, Any]:
+    """Sort w10 after w9. The linearizability check tries this order first, and it is usually right."""
+    return len(str(operation.id[0])), operation.id
 
 
 def react(clients: Clients, event: Event) -> Outcome | None:
@@ -47,7 +56,7 @@ def react(clients: Clients, event: Event) -> Outcome | None:
             (command.client, len(own)), command.method, arguments, returned, has_returned=False, result=None
         )
         return Outcome(
-            replace(clients, operations=tuple(sorted((*clients.operations, new), key=lambda item: item.id)))
+            replace(clients, operations=tuple(sorted((*clients.operations, new), key=_client_order)))
         )
     if called is None or (called.method, called.arguments) != (command.method, arguments):
         return None

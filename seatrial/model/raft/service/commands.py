@@ -4,7 +4,7 @@ from seatrial.core.process import Outcome, replace
 from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.service.events import Return
 from seatrial.model.raft.service.state import Machine, Proposal, Replica
-from seatrial.model.raft.state import Entry
+from seatrial.model.raft.state import Entry, Log
 from seatrial.model.raft.store import Command, Session, execute
 from seatrial.model.raft.variants.clients import Sessions
 
@@ -33,6 +33,14 @@ def apply_committed(rules: Sessions, server: Replica) -> Replica:
             if result is not None and rules.matches_proposal(entry.value, proposal.command)
         }
     return replace(server, machine=machine, proposals=proposals)
+
+
+def machine_after(rules: Sessions, log: Log) -> Machine:
+    """Return the state machine that has applied some entries."""
+    machine = Machine()
+    for entry in log:
+        machine, _ = _apply(rules, machine, entry.value)
+    return machine
 
 
 def _apply(rules: Sessions, machine: Machine, command: object) -> tuple[Machine, str | None]:

@@ -1,6 +1,6 @@
 """Assemble servers with state machines, and their clients, into a `System`."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import permutations, product
 
 from attrs import evolve, frozen
@@ -62,8 +62,7 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
             return environment.react(local, event)
         if process == CLIENTS:
             return clients.react(local, event)
-        is_barred = isinstance(event, ElectionTimeout) and process not in challengers
-        if is_barred or (isinstance(event, Submit) and not bounds.forwarding and not local.leads()):
+        if isinstance(event, Submit) and not bounds.forwarding and not local.leads():
             return None
         outcome = handlers.react(rules, local, event)
         return outcome and drop_undeliverable(outcome, frozenset(bounds.severed))
@@ -71,7 +70,9 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
     *initial_servers, initial_environment = plain.initial_locals
     replicas = (Replica(server.id, volatile=server.volatile) for server in initial_servers)
     index = [kind.name for kind in plain.kinds].index("request")
-    added = (*_client_kinds(servers, bounds), *_read_kinds(servers, rules))
+    retried = bounds.commands if bounds.retries else ()
+    added = (*client_kinds(servers, bounds.commands, retried), *read_kinds(servers, rules))
+    kinds = [_only_at(challengers, kind) if kind.name == "time-out" else kind for kind in plain.kinds]
     limits = [Bound("retries", bounds.retries, Clients, lambda local: int(local.retries))]
     if isinstance(rules, LeaseReads):
         limits.append(Bound("leases", bounds.leases, Replica, lambda server: int(server.rounds)))
@@ -85,16 +86,30 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
         ),
         react=react,
         symmetries=plain.symmetries if bounds.challengers is None else (),
-        kinds=(*plain.kinds[:index], *added, *plain.kinds[index + 1 :]),
+        kinds=(*kinds[:index], *added, *kinds[index + 1 :]),
         bounds=(*(bound for bound in plain.bounds if bound.name != "requests"), *limits),
     )
 
 
-def _client_kinds(servers: tuple[ServerId, ...], bounds: ServiceBounds) -> Iterator[ActionKind]:
-    pairs = tuple(product(bounds.commands, servers))
+def _only_at(servers: tuple[ServerId, ...], timeouts: ActionKind) -> ActionKind:
+    barred = [
+        action
+        for action in timeouts.static
+        for server, event in action.parts
+        if isinstance(event, ElectionTimeout) and server not in servers
+    ]
+    return evolve(timeouts, static=tuple(action for action in timeouts.static if action not in barred))
+
+
+def client_kinds(
+    servers: tuple[ServerId, ...], commands: Sequence[Command], retried: Sequence[Command]
+) -> Iterator[ActionKind]:
+    """Yield the replies to some commands, their requests, and the retries of those that are `retried`."""
+    pairs = tuple(product(commands, servers))
     yield ActionKind("reply", "a server replies to a client", tuple(_reply(*pair) for pair in pairs))
     yield ActionKind("request", "a client sends a command", tuple(_request(*pair) for pair in pairs))
-    if bounds.retries:
+    if retried:
+        pairs = tuple(product(retried, servers))
         retries = tuple(_retry(*pair, is_late=is_late) for is_late in (False, True) for pair in pairs)
         yield ActionKind("retry", "a client's request is sent again, or arrives late", retries)
 
@@ -127,7 +142,8 @@ def _reply(command: Command, server: ServerId) -> Action:
     return Action("reply", ((server, Reply(command)), (CLIENTS, Passed())), description=description)
 
 
-def _read_kinds(servers: tuple[ServerId, ...], rules: Sessions) -> Iterator[ActionKind]:
+def read_kinds(servers: tuple[ServerId, ...], rules: Sessions) -> Iterator[ActionKind]:
+    """Yield the heartbeats for ReadIndex and the actions of leases, if the rules have them."""
     pairs = tuple(permutations(servers, 2))
     if isinstance(rules, ReadIndex):
         confirmations = tuple(

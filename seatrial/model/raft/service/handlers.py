@@ -26,26 +26,46 @@ from seatrial.model.raft.service.messages import (
     ReadIndexRequest,
     ReadIndexResponse,
 )
-from seatrial.model.raft.service.state import Replica
+from seatrial.model.raft.service.state import Machine, Replica
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 
 
 def react(rules: Sessions, server: Replica, event: Event) -> Outcome | None:
-    """Handle an event, then apply what it has committed and release the reads that it has confirmed."""
-    outcome = HANDLERS.get(type(event), handlers.react)(rules, server, event)
+    """Handle an event in a cluster that has only this extension, and sends no empty AppendEntries."""
+    if isinstance(event, SendAppendEntries):
+        progress = server.progress_of(event.peer)
+        if progress is None or progress.next_index > len(server.durable.log):
+            return None
+    return after_step(rules, dispatch(rules, server, event))
+
+
+def dispatch(rules: Sessions, server: Replica, event: Event) -> Outcome | None:
+    """Handle an event, and release the reads that it has confirmed."""
+    handler = HANDLERS.get(type(event), handlers.react)
+    outcome = handler(handlers.active_rules(rules, server), server, event)
+    if outcome is None or not isinstance(rules, ReadIndex) or not outcome.local.leads():
+        return outcome
+    released = reads.advance_reads(handlers.active_rules(rules, outcome.local), outcome.local)
+    return Outcome(released.local, outcome.sends + released.sends, outcome.passes)
+
+
+def after_step(rules: Sessions, outcome: Outcome | None) -> Outcome | None:
+    """Apply the entries that a step has committed, and discard what a crash or a change of role loses."""
     if outcome is None:
         return None
     after: Replica = outcome.local
     if after.volatile is None:
         promise = after.promise if isinstance(rules, LeaseReads) and rules.promise_survives_crash() else None
-        return replace(outcome, local=Replica(after.id, after.durable, None, after.history, promise=promise))
-    after = commands.apply_committed(rules, after)
+        after = replace(
+            after, machine=Machine(), proposals=frozenset(), confirmed=frozenset(), promise=promise
+        )
+    else:
+        after = commands.apply_committed(rules, after)
     if not after.leads():
-        return replace(outcome, local=replace(after, pending=(), rounds=0, leases=()))
-    released = reads.advance_reads(rules, after) if isinstance(rules, ReadIndex) else Outcome(after)
-    return Outcome(released.local, outcome.sends + released.sends, outcome.passes)
+        after = replace(after, pending=(), rounds=0, leases=())
+    return replace(outcome, local=after)
 
 
 def on_submit(rules: Sessions, server: Replica, event: Submit) -> Outcome | None:
@@ -66,12 +86,6 @@ def on_confirm(rules: ReadIndex, server: Replica, event: Confirm) -> Outcome | N
     if isinstance(rules, LeaseReads):
         return leases.request_lease(rules, server, event.peer)
     return reads.send_heartbeat(rules, server, event.peer)
-
-
-def on_send_append_entries(rules: Sessions, server: Replica, event: SendAppendEntries) -> Outcome | None:
-    progress = server.progress_of(event.peer)
-    has_entries = progress is not None and progress.next_index <= len(server.durable.log)
-    return handlers.react(rules, server, event) if has_entries else None
 
 
 def on_election_timeout(rules: Sessions, server: Replica, event: ElectionTimeout) -> Outcome | None:
@@ -103,7 +117,6 @@ HANDLERS: dict[type[Event], Callable[[Any, Replica, Any], Outcome | None]] = {
     Submit: on_submit,
     Reply: on_reply,
     Confirm: on_confirm,
-    SendAppendEntries: on_send_append_entries,
     ElectionTimeout: on_election_timeout,
     Receive: on_receive,
     StartLease: leases.on_start_lease,

@@ -21,7 +21,7 @@ def on_read(server: Replica, command: Command) -> Outcome | None:
     """Queue a client's read or, at a follower, forward it. A server that knows no leader refuses it."""
     if server.leads():
         return Outcome(replace(server, pending=(*server.pending, PendingRead(command, server.id))))
-    leader = server.running().leader
+    leader = server.running().leader or server.running().silent_leader_
     return (
         None if leader is None else Outcome(server, (Message(server.id, leader, ReadIndexRequest(command)),))
     )
@@ -54,7 +54,7 @@ def commit_index_for(rules: ReadIndex, leader: Replica, peer: ServerId) -> int:
 def send_heartbeat(rules: ReadIndex, server: Replica, peer: ServerId) -> Outcome | None:
     """Ask a peer to confirm the latest read, and with it all earlier ones."""
     latest = server.pending[-1] if server.pending else None
-    if latest is None or latest.index is None or peer in latest.acks:
+    if latest is None or latest.index is None or peer in latest.acks or server.progress_of(peer) is None:
         return None
     heartbeat = Heartbeat(server.durable.current_term, commit_index_for(rules, server, peer), latest.context)
     return Outcome(server, (Message(server.id, peer, heartbeat),))
@@ -66,6 +66,7 @@ def follow(rules: ReadIndex, server: Replica, leader: ServerId, leader_commit: i
     volatile = replace(
         volatile.as_role(rules.role_after_leader_contact(volatile.role)),
         leader=rules.known_leader(leader),
+        silent_leader_=None,
         commit_index=rules.follower_commit_index(
             volatile.commit_index, leader_commit, len(server.durable.log)
         ),
@@ -112,14 +113,13 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
             read = PendingRead(read.command, read.origin, commit_index, context, frozenset({server.id}))
         if read.index is None or not (has_lease or rules.confirms_leader(read.acks)):
             pending.append(read)
-        elif read.origin == server.id:
+            continue
+        recipient = ServerId(rules.read_index_recipient(read.origin, server.id))
+        if recipient == server.id:
             confirmed.add(ConfirmedRead(read.command, read.index))
         else:
-            sends.append(
-                Message(
-                    server.id, read.origin, ReadIndexResponse(durable.current_term, read.command, read.index)
-                )
-            )
+            response = ReadIndexResponse(durable.current_term, read.command, read.index)
+            sends.append(Message(server.id, recipient, response))
     return Outcome(
         replace(server, rounds=rounds, pending=tuple(pending), confirmed=frozenset(confirmed)), tuple(sends)
     )

@@ -27,6 +27,11 @@ def joint_snapshot_group(bounds: MembershipBounds, protocol: type[JointSnapshots
 
 
 def _with_snapshots(system: System, rules: Snapshots, servers: tuple[ServerId, ...]) -> System:
+    return extended(system, SnapshotServer, partial(react, rules), snapshot_kinds(servers))
+
+
+def snapshot_kinds(servers: tuple[ServerId, ...]) -> tuple[ActionKind, ...]:
+    """Return the actions that take and send snapshots."""
     compactions = tuple(
         Action("compact", ((server, Compact()),), description=say("{} takes a snapshot", server))
         for server in servers
@@ -39,8 +44,7 @@ def _with_snapshots(system: System, rules: Snapshots, servers: tuple[ServerId, .
         )
         for leader, peer in permutations(servers, 2)
     )
-    kinds = (
+    return (
         ActionKind("compact", "a server takes a snapshot and discards the entries it covers", compactions),
         ActionKind("send-snapshot", "a leader sends InstallSnapshot to one peer", sends),
     )
-    return extended(system, SnapshotServer, partial(react, rules), kinds)

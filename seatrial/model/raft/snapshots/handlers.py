@@ -1,4 +1,4 @@
-"""Event handlers for log compaction and InstallSnapshot. Other events go to the handlers of basic Raft."""
+"""Event handlers for log compaction and InstallSnapshot. Other events go to the `inner` handler."""
 
 from typing import cast
 
@@ -20,13 +20,15 @@ from seatrial.model.raft.snapshots.storage import data_of, restored, visible, wi
 from seatrial.model.raft.state import ServerId
 
 
-def react(rules: Snapshots, server: SnapshotServer, event: Event) -> Outcome | None:
+def react(
+    rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler = handlers.react
+) -> Outcome | None:
     """Handle an event without access to compacted entries. Return None if the event is disabled."""
     received = None
     if isinstance(event, Receive) and isinstance(request := event.message.payload, InstallSnapshot):
         received = request.data
         event = Receive(replace(event.message, payload=replace(request, data=())))
-    outcome = _dispatch(rules, visible(server), event)
+    outcome = _dispatch(rules, visible(server), event, inner)
     if outcome is None:
         return None
     snapshot = outcome.local.snapshot
@@ -41,21 +43,24 @@ def _with_data(message: Message, sender: SnapshotServer) -> Message:
     return replace(message, payload=replace(message.payload, data=data_of(sender)))
 
 
-def _dispatch(rules: Snapshots, server: SnapshotServer, event: Event) -> Outcome | None:
+def _dispatch(
+    rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler
+) -> Outcome | None:
+    active = handlers.active_rules(rules, server)
     match event:
         case Compact():
-            return on_compact(rules, server)
+            return on_compact(active, server)
         case SendSnapshot(peer):
-            return on_send_snapshot(rules, server, peer)
-        case SendAppendEntries(peer) | SendHeartbeat(peer) if _needs_snapshot(rules, server, peer):
+            return on_send_snapshot(active, server, peer)
+        case SendAppendEntries(peer) | SendHeartbeat(peer) if _needs_snapshot(active, server, peer):
             return None
         case Receive(Message(source, _, InstallSnapshot() as request)):
-            return on_install_snapshot(rules, server, ServerId(source), request)
+            return on_install_snapshot(active, server, ServerId(source), request)
         case Restart():
-            outcome = handlers.react(rules, server, event)
+            outcome = inner(rules, server, event)
             return outcome and Outcome(_commit_snapshot(rules, outcome.local, server.snapshot))
         case _:
-            return handlers.react(rules, server, event)
+            return inner(rules, server, event)
 
 
 def on_compact(rules: Snapshots, server: SnapshotServer) -> Outcome | None:

@@ -11,6 +11,8 @@ from seatrial.core.rule import rule
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.state import Discarded, Snapshot
 from seatrial.model.raft.state import Configuration, Entry, Log, term_at
+from seatrial.model.raft.store import Session
+from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.membership import JointConsensus
 
@@ -91,6 +93,16 @@ def _unless_discarded(entries: tuple[Entry, ...]) -> tuple[Entry, ...]:
 @frozen
 class JointSnapshots(Snapshots, JointConsensus):
     """Snapshots with membership changes by joint consensus."""
+
+
+@frozen
+class SessionSnapshots(Snapshots, Sessions):
+    """Snapshots of a state machine with client sessions."""
+
+    @rule(cites="Ongaro's dissertation §5.1, §6.3")
+    def sessions_in_snapshot(self, sessions: frozenset[Session]) -> frozenset[Session]:
+        """The sessions are part of the state machine, so a snapshot includes them."""
+        return sessions
 
 
 @frozen

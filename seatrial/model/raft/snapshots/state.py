@@ -38,7 +38,7 @@ class Discarded(Entry):
     """The placeholder that rules see instead of a compacted entry. It holds only snapshot metadata."""
 
 
-@frozen(cache_hash=True)
+@frozen(slots=False)  # `CombinedServer` can have only one base that adds slots
 class SnapshotServer(Server):
     """A server with a snapshot on stable storage.
 

@@ -20,9 +20,17 @@ from seatrial.support.text import say
 
 def transfer_group(bounds: RaftBounds, protocol: type[Transfer] = PreVoteTransfer) -> System:
     """Build a cluster with leadership transfer. Only the bound on terms limits the number of transfers."""
+    rules = protocol(servers_of(bounds), bounds.batch)
+    return extended(
+        raft_group(bounds, protocol), TransferServer, partial(react, rules), transfer_kinds(bounds)
+    )
+
+
+def transfer_kinds(bounds: RaftBounds) -> tuple[ActionKind, ...]:
+    """Return the actions that begin, complete and abort a transfer."""
     servers = servers_of(bounds)
     pairs = tuple(permutations(servers, 2))
-    kinds = (
+    return (
         ActionKind(
             "transfer",
             "an administrator asks a leader to transfer its leadership",
@@ -40,8 +48,6 @@ def transfer_group(bounds: RaftBounds, protocol: type[Transfer] = PreVoteTransfe
             waits_for_urgent=bounds.timing.outlasts_broadcast,
         ),
     )
-    rules = protocol(servers, bounds.batch)
-    return extended(raft_group(bounds, protocol), TransferServer, partial(react, rules), kinds)
 
 
 def _transfer(leader: ServerId, target: ServerId) -> Action:

@@ -10,8 +10,10 @@ from seatrial.model.raft.elections import (
     on_request_vote,
     start_election,
 )
-from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout
+from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout, LeaveJoint
 from seatrial.model.raft.messages import Payload, RequestVote
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.service.events import Submit
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.transfer.state import (
@@ -22,18 +24,28 @@ from seatrial.model.raft.transfer.state import (
     TransferTimeout,
     TransferVote,
 )
+from seatrial.model.raft.variants.clients import Sessions
 
 
 def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
-    """Handle an event, and end the transfer of a server that no longer leads. Return None if disabled."""
-    commit_index = 0 if server.volatile is None else server.volatile.commit_index
-    outcome = _dispatch(rules.with_active_configuration(server.durable.log, commit_index), server, event)
+    """Handle an event in a cluster that has only this extension. Return None if the event is disabled."""
+    return after_step(dispatch(rules, server, event))
+
+
+def after_step(outcome: Outcome | None) -> Outcome | None:
+    """End the transfer of a server that no longer leads."""
     if outcome is None or outcome.local.leads():
         return outcome
     return replace(outcome, local=_end_transfer(outcome.local))
 
 
-def _dispatch(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
+def dispatch(
+    rules: Transfer, server: TransferServer, event: Event, inner: handlers.Handler = handlers.react
+) -> Outcome | None:
+    """Handle an event of a transfer, and pass any other to `inner`."""
+    rules = handlers.active_rules(rules, server)
+    if server.transferee and _appends(rules, event) and not rules.accepts_requests_during_transfer():
+        return None
     match event:
         case TransferRequest(target):
             return on_transfer_request(rules, server, target)
@@ -41,14 +53,17 @@ def _dispatch(rules: Transfer, server: TransferServer, event: Event) -> Outcome 
             return on_send_timeout_now(rules, server, peer)
         case TransferTimeout():
             return None if server.transferee is None else Outcome(_end_transfer(server))
-        case ClientRequest() | ChangeRequest() if (
-            server.transferee and not rules.accepts_requests_during_transfer()
-        ):
-            return None
         case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
             return on_receive(rules, server, ServerId(source), payload)
         case _:
-            return handlers.react(rules, server, event)
+            return inner(rules, server, event)
+
+
+def _appends(rules: Raft, event: Event) -> bool:
+    """Return whether an event asks a leader to append an entry."""
+    if isinstance(event, Submit) and isinstance(rules, Sessions):
+        return not rules.bypasses_log(event.command)
+    return isinstance(event, ClientRequest | ChangeRequest | LeaveJoint)
 
 
 def on_transfer_request(rules: Transfer, server: TransferServer, target: ServerId) -> Outcome | None:

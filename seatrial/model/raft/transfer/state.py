@@ -10,7 +10,7 @@ from seatrial.model.raft.state import Server, ServerId
 from seatrial.support.text import say
 
 
-@frozen(cache_hash=True)
+@frozen(slots=False)  # `CombinedServer` can have only one base that adds slots
 class TransferServer(Server):
     """A server that can transfer its leadership. Both fields are volatile, and only leaders use them.
 

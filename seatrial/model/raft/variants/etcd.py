@@ -10,7 +10,7 @@ from seatrial.core.rule import rule
 from seatrial.model.raft.messages import AppendEntries, Payload, RequestPreVote
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.variants.new_leader import NoOp
-from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
 @frozen
@@ -44,15 +44,15 @@ class Etcd(NoOp):
 
 
 @frozen
-class EtcdPreVote(Etcd, PreVote):
-    """etcd's Raft with PreVote and CheckQuorum, as the etcd server configures it."""
+class EtcdCheckQuorum(Etcd, CheckQuorum):
+    """etcd's Raft with CheckQuorum."""
 
     @rule(cites="etcd-io/raft (Step: m.Term < r.Term); etcd#8243, etcd#8501")
     def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         """A server drops stale messages except AppendEntries and pre-vote requests. Leases still apply."""
         if payload.term < current_term:
             return not isinstance(payload, AppendEntries | RequestPreVote)
-        return PreVote.ignores(self, payload, role, leader, current_term)
+        return CheckQuorum.ignores(self, payload, role, leader, current_term)
 
     @rule(cites="etcd-io/raft (Step: MsgAppResp)")
     def rejects_stale_leader(self) -> bool:
@@ -63,3 +63,8 @@ class EtcdPreVote(Etcd, PreVote):
     def leader_after_timeout(self, leader: ServerId) -> ServerId | None:
         """A server remembers its leader after the lease expires, and casts no new vote in that term."""
         return leader
+
+
+@frozen
+class EtcdPreVote(EtcdCheckQuorum, PreVote):
+    """etcd's Raft with PreVote and CheckQuorum, as the etcd server configures it."""

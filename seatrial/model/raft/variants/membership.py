@@ -6,21 +6,31 @@ server at a time, and `JointConsensus` passes through a phase that requires both
 
 Differences from the dissertation:
 
-- A removed leader keeps leading, without counting itself, until it sees a newer term.
-- A server outside its own latest configuration starts no election, although §4.2.2 allows it.
 - Leaving joint consensus is a separate event that can be delayed.
 - A new server can become a voter without catching up first.
 """
 
 from typing import Self
 
-from attrs import Factory, frozen
+from attrs import Factory, field, frozen
 
 from seatrial.core.process import replace
 from seatrial.core.rule import rule
 from seatrial.model.raft.quorum import VoteResult, is_quorum
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Configuration, Log, ServerId, term_at
+from seatrial.model.raft.state import Configuration, Log, Role, ServerId, term_at
+
+
+def configurations_in(log: Log, initial: Configuration) -> list[Configuration]:
+    """Return the initial configuration, followed by those in a log."""
+    return [initial, *(entry.value for entry in log if isinstance(entry.value, Configuration))]
+
+
+def replaced_configuration(log: Log, commit_index: int, initial: Configuration) -> Configuration | None:
+    """Return the configuration before the latest one, or None if the latest is committed."""
+    if not any(isinstance(entry.value, Configuration) for entry in log[commit_index:]):
+        return None
+    return configurations_in(log, initial)[-2]
 
 
 @frozen
@@ -31,22 +41,42 @@ class Membership(Raft):
         initial: The configuration used while the log contains none.
         current: The active configuration, set by `with_active_configuration`.
         servers: The voters of `current`, including outgoing voters.
+        previous: The configuration before `current`, or None once `current` is known to be committed.
     """
 
     initial: Configuration = Factory(lambda rules: Configuration(frozenset(rules.servers)), takes_self=True)
     current: Configuration = Factory(lambda rules: rules.initial, takes_self=True)
+    previous: Configuration | None = field(default=None, kw_only=True)
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         """A server uses the latest configuration in its log, whether it is committed or not."""
-        configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]
-        return configurations[-1] if configurations else self.initial
+        return configurations_in(log, self.initial)[-1]
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def with_active_configuration(self, log: Log, commit_index: int) -> Self:
         """The voting servers are the active configuration's voters, including outgoing voters."""
         current = self.configuration(log, commit_index)
-        return replace(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
+        servers = tuple(sorted(current.voters | current.outgoing))
+        previous = replaced_configuration(log, commit_index, self.initial)
+        return replace(self, current=current, servers=servers, previous=previous)
+
+    @rule(cites="Raft paper §5.2, Ongaro's dissertation §4.2.2")
+    def may_campaign(self, server: ServerId, role: Role) -> bool:
+        """Voters start elections, and so does one whose removal is not known to be committed.
+
+        It may have the only up-to-date log. Its own vote does not count.
+        """
+        was_voter = self.previous is not None and server in self.previous.voters | self.previous.outgoing
+        return super().may_campaign(server, role) or (was_voter and role is not Role.LEADER)
+
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.2.2")
+    def keeps_leading(self, leader: ServerId, log: Log, commit_index: int) -> bool:
+        """A leader that is no longer a voter steps down once that configuration is committed."""
+        return leader in self.servers or replaced_configuration(log, commit_index, self.initial) is not None
+
+    def must_step_down(self, leader: ServerId, log: Log, commit_index: int) -> bool:
+        return not self.keeps_leading(leader, log, commit_index)
 
     @rule(cites="Raft paper §6, Ongaro's dissertation §4.2.1")
     def replication_targets(self, leader: ServerId) -> tuple[ServerId, ...]:
@@ -102,6 +132,11 @@ class Membership(Raft):
         return target
 
 
+def is_single(current: Configuration, target: Configuration) -> bool:
+    """Return whether two configurations differ in exactly one server."""
+    return len((current.voters ^ target.voters) | (current.learners ^ target.learners)) == 1
+
+
 @frozen
 class SingleChange(Membership):
     """Membership in which one server is added, removed, made a learner or promoted at a time."""
@@ -109,8 +144,7 @@ class SingleChange(Membership):
     @rule(cites="Ongaro's dissertation §4.1, §4.2.1")
     def is_valid_change(self, current: Configuration, target: Configuration) -> bool:
         """A change affects one server: it is added, removed, or promoted from learner to voter."""
-        changed = (current.voters ^ target.voters) | (current.learners ^ target.learners)
-        return bool(target.voters) and not target.voters & target.learners and len(changed) == 1
+        return bool(target.voters) and not target.voters & target.learners and is_single(current, target)
 
 
 @frozen
@@ -136,3 +170,18 @@ class JointConsensus(Membership):
     def may_leave_joint(self, log: Log, commit_index: int) -> bool:
         """The new configuration is appended once the joint one is committed."""
         return self.is_configuration_committed(log, commit_index)
+
+
+@frozen
+class SingleOrJoint(JointConsensus):
+    """Membership in which only a change of several servers goes through joint consensus."""
+
+    @rule(cites="Ongaro's dissertation §4.1; Ongaro, raft-dev, July 2015")
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
+        """A leader changes the configuration only after an entry of its own term is committed."""
+        return Membership.has_committed_in_term(self, log, commit_index, current_term)
+
+    @rule(cites="Ongaro's dissertation §4.1, §4.3; etcd-io/raft (ConfChangeTransitionAuto)")
+    def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
+        """A change of one server is made in one step, and any other begins with a joint configuration."""
+        return target if is_single(current, target) else super().next_configuration(current, target)

@@ -95,3 +95,13 @@ class PreVote(CheckQuorum):
     def counts_pre_vote(self, response: PreVoteResponse, role: Role, current_term: int) -> bool:
         """Only a pre-candidate counts pre-votes, including those from its earlier rounds."""
         return role is Role.PRE_CANDIDATE and response.term >= current_term
+
+
+@frozen
+class PreVoteOnly(PreVote):
+    """PreVote without CheckQuorum. A leader that loses its quorum keeps leading."""
+
+    @rule(cites="etcd-io/raft (Step: a lease, with CheckQuorum)")
+    def in_lease(self, role: Role, leader: ServerId | None) -> bool:
+        """Without CheckQuorum there is no lease, so even a leader grants pre-votes."""
+        return False

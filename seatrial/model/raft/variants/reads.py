@@ -48,6 +48,11 @@ class ReadIndex(Sessions):
         """A leader serves a read once a quorum has answered a heartbeat sent after the read arrived."""
         return self.is_replicated(acks)
 
+    @rule(cites="Ongaro's dissertation §6.4; etcd#10589")
+    def read_index_recipient(self, origin: ServerId, leader: ServerId) -> ServerId:
+        """A confirmed read index goes to the server that received the read, even if that is a learner."""
+        return origin
+
     @rule(cites="Ongaro's dissertation §6.4, step 4")
     def has_applied_read_index(self, applied: int, read_index: int) -> bool:
         """A server answers a read once its state machine has reached the read index."""

@@ -225,7 +225,8 @@ def _commit_steps(before: Server, after: Server) -> Iterator[StepCall]:
         return
     n, t, index = before.id, after.durable.current_term, after.volatile.commit_index
     if index > before.volatile.commit_index:
-        if after.leads():
+        has_committed_its_removal = before.leads() and before.durable.current_term == t
+        if after.leads() or has_committed_its_removal:
             yield "commit", {"n": n, "t": t, "i": index}
         yield "apply", {"n": n, "t": t, "i": index}
 

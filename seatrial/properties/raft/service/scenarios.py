@@ -8,14 +8,14 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.core.faults import Link
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import clients as mutants
 from seatrial.model.raft.service.group import ServiceBounds, service_group
 from seatrial.model.raft.state import ServerId
-from seatrial.model.raft.store import APPEND, GET, PUT, Command
+from seatrial.model.raft.store import APPEND, GET, PUT, Command, numbered_read, numbered_write
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.properties.raft.further_searches import further_searches
@@ -26,6 +26,7 @@ from seatrial.properties.raft.parameters import (
     validate_setup,
     with_defaults,
 )
+from seatrial.properties.raft.raft_scenario import RaftScenario
 from seatrial.properties.raft.scenarios import PROPERTIES
 from seatrial.properties.raft.service.description import ServiceDescription
 from seatrial.properties.raft.service.properties import (
@@ -39,7 +40,9 @@ from seatrial.properties.raft.service.properties import (
 Workload = Callable[[Mapping[str, Any]], Iterator[Command]]
 
 _KEYS = "xyz"
-_NOT_BOUNDS = frozenset({"severed", "requests", "writes", "reads", "clients", "operations", "keys"})
+_NOT_BOUNDS = frozenset(
+    {"severed", "requests", "writes", "reads", "clients", "operations", "keys", "extra-clients"}
+)
 _CLUSTER = (
     *(parameter for parameter in RAFT_PARAMETERS if parameter.name != "requests"),
     Parameter(
@@ -51,6 +54,9 @@ _CLUSTER = (
         wide=None,
     ),
     Parameter("severed", "1 drops all messages between n1 and n2", 0, maximum=1),
+)
+_EXTRA_CLIENTS = OptionalParameter(
+    "extra-clients", "further clients that write once, and as many that read once", 0, maximum=MAX_SIZE
 )
 _RETRIES = Parameter(
     "retries", "requests that are sent again, or arrive late", 1, enables=("retry-committed",), is_fault=True
@@ -81,7 +87,9 @@ def _severed(parameters: Mapping[str, Any]) -> tuple[Link, ...]:
 def _builder(correct: type[Sessions], workload: Workload) -> Build:
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         given = {name.replace("-", "_"): parameters[name] for name in parameters.keys() - _NOT_BOUNDS}
-        connected = ServiceBounds(**given, requests=0, commands=tuple(workload(parameters)))
+        numbers = range(1, parameters.get(_EXTRA_CLIENTS.name, 0) + 1)
+        commands = (*workload(parameters), *map(numbered_write, numbers), *map(numbered_read, numbers))
+        connected = ServiceBounds(**given, requests=0, commands=commands)
         setup = with_leader(service_group(evolve(connected, challengers=None), correct), ServerId("n1"))
         system = service_group(evolve(connected, severed=_severed(parameters)), protocol or correct)
         return evolve(system, initial_locals=setup.initial_locals)
@@ -90,19 +98,25 @@ def _builder(correct: type[Sessions], workload: Workload) -> Build:
 
 
 @frozen
-class _ServiceScenario(Scenario):
+class _ServiceScenario(RaftScenario):
     def at(self, values: Mapping[str, Any]) -> Scenario:
         return evolve(self, description=ServiceDescription(_severed(values)))
 
 
 def _scenario(
-    name: str, summary: str, protocol: type[Sessions], workload: Workload, **fields: Any
+    name: str,
+    summary: str,
+    protocol: type[Sessions],
+    workload: Workload,
+    parameters: tuple[Parameter, ...],
+    **fields: Any,
 ) -> Scenario:
     build = _builder(protocol, workload)
     validate = validate_setup(build, validate_raft)
     return _ServiceScenario(
         name=name,
         summary=summary,
+        parameters=(*parameters, _EXTRA_CLIENTS),
         build=build,
         protocol=protocol,
         check_parameters=lambda values: validate({"requests": 0, **values}),

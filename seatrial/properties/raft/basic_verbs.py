@@ -1,0 +1,194 @@
+"""The verbs for elections and replication, which every Raft scenario has."""
+
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any
+
+from seatrial.core.errors import WrongUsage
+from seatrial.core.faults import Ask, Environment
+from seatrial.core.process import Message
+from seatrial.core.system import Action
+from seatrial.core.verbs import Verbs
+from seatrial.model.raft.events import SendAppendEntries
+from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
+from seatrial.model.raft.snapshots.state import SendSnapshot
+from seatrial.properties.raft.view import RaftView, last_entry_id
+from seatrial.support.text import listed
+
+VOTING = (RequestVote, RequestVoteResponse, RequestPreVote, PreVoteResponse)
+
+MAX_ELECTIONS = 3
+"""Timeouts to try before giving up on electing a server. The first may only teach it the current term, and
+the second may fail because the others have already voted in the next one.
+"""
+
+
+class BasicVerbs(Verbs):
+    """Elections, requests and replication. `settle` does a leader's work, but lets no timeout fire."""
+
+    def time_out(self, name: str) -> None:
+        """Make a server start an election. Its requests stay in flight."""
+        self._running(name, "start an election at")
+        what = f"start an election at {name}"
+        if not self._own(name, "time-out"):
+            self.script.grow("challengers", None)
+        timeouts = self._own(name, "time-out")
+        if any(map(self.script.try_take, timeouts)):
+            return
+        server = self._view[name]
+        if name not in (*server.voters, *server.outgoing):
+            status = "a learner" if name in server.learners else "not a member"
+            raise self.script.impossible(what, f"it is {status} in its own configuration")
+        self.script.take_first(timeouts, what)
+
+    def elect(self, name: str, voters: Collection[str] | None = None) -> None:
+        """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
+
+        Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
+        """
+        self._running(name, "elect")
+        asked = {name, *self._peers(voters, "elect")}
+
+        def is_vote(message: Message) -> bool:
+            ends = {message.source, message.destination}
+            return isinstance(message.payload, VOTING) and name in ends and ends <= asked
+
+        for _ in range(MAX_ELECTIONS):
+            if self._view[name].is_leader:
+                return
+            for action in self.script.candidates("lease"):  # with CheckQuorum, time must pass first
+                if action.parts[0][0] in asked:
+                    self.script.try_take(action)
+            self.time_out(name)
+            self._drain(is_vote)
+        if not self._view[name].is_leader:
+            raise self.script.impossible(f"elect {name}", self._why_not_elected(name, asked))
+
+    def request(self, name: str | None = None) -> str:
+        """Ask a leader, by default the latest, to store a new value. Return the value, such as ``"v1"``."""
+        leader = self._leader(name, "send a request to")
+        self._ask(leader, self._requests(leader), f"send a request to {leader}")
+        log = self._view[leader].log
+        return log[-1].value if log else ""
+
+    def replicate(self, name: str | None = None, to: Collection[str] | None = None) -> None:
+        """Send a leader's entries or snapshot to the servers `to`, or all, until nothing changes."""
+        leader = self._leader(name, "replicate from")
+        ends = {leader, *self._peers(to, "replicate")}
+        sends = [
+            action
+            for action in self.script.candidates("send", "send-snapshot")
+            if action.parts[0][0] == leader
+            if not isinstance(event := action.parts[0][1], SendAppendEntries | SendSnapshot)
+            or event.peer in ends
+        ]
+        start = self.script.length
+
+        def is_selected(message: Message) -> bool:
+            link = {message.source, message.destination}
+            return not isinstance(message.payload, VOTING) and leader in link and link <= ends
+
+        while sum(self._attempt(action, is_selected) for action in sends):
+            self._check_length(start)
+
+    def isolate(self, *names: str) -> None:
+        """Cut every link of some servers. Links that are cut already stay so."""
+        servers = self._linked()
+        if len(self._known(names, "isolate", servers)) == 1 and not self.script.cuts:
+            self.partition(names)  # some scenarios can only split the cluster in two
+        for name in names:
+            for other in servers:
+                if other != name and frozenset((name, other)) not in self.script.cuts:
+                    self.cut(name, other)
+
+    @property
+    def _view(self) -> RaftView:
+        return self.script.view  # type: ignore[no-any-return]
+
+    def _linked(self) -> Sequence[str]:
+        return [*self._view.members()]
+
+    def _routine(self) -> Iterable[Action]:
+        return self.script.candidates("send", "send-snapshot", "timeout-now", "leave")
+
+    def _local(self, name: str) -> Any:
+        """Return the local state of a server."""
+        return self.script.state.locals[self.script.system.processes.index(name)]
+
+    def _own(self, name: str, kind: str) -> list[Action]:
+        """Return the actions of a kind that a server initiates."""
+        return [action for action in self.script.candidates(kind) if action.parts[0][0] == name]
+
+    def _require(self, kind: str, feature: str, what: str) -> None:
+        """Raise WrongUsage unless the scenario has a kind of action.
+
+        It is not NotPossible, so that a test which expects a refusal cannot pass for lack of the feature.
+        """
+        if not self.script.candidates(kind):
+            raise WrongUsage(
+                f"cannot {what}: this scenario has no such step; use one with the feature {feature}, such as raft+{feature}"
+            )
+
+    def _ask(self, leader: str, actions: Iterable[Action], what: str, reason: str | None = None) -> None:
+        """Take the first enabled request to a leader. `reason` explains a refusal, unless a transfer does."""
+        actions = list(actions)
+        if any(map(self.script.try_take, actions)):
+            return
+        if transferee := self._view[leader].transferee:
+            reason = f"{leader} is handing over to {transferee}; call settle() or abort_transfer() first"
+        if reason is not None:
+            raise self.script.impossible(what, reason)
+        self.script.take_first(actions, what)
+
+    def _requests(self, leader: str) -> Iterable[Action]:
+        """Return the requests to try. If they are numbered, only the next one can be enabled."""
+        numbered = [
+            action
+            for local in self.script.state.locals
+            if isinstance(local, Environment)
+            for action in self.script.with_event(Ask(local.requests + 1))
+            if action.kind == "request" and leader in dict(action.parts)
+        ]
+        return numbered or self._at(leader, "request")
+
+    def _peers(self, names: Collection[str] | None, verb: str) -> Collection[str]:
+        servers = self._view.members()
+        if names is None:
+            return servers
+        names = [names] if isinstance(names, str) else [*names]
+        return names and self._known(names, verb, servers)
+
+    def _running(self, name: str, what: str) -> None:
+        self._known([name], what, self._view.members())
+        if not self._view[name].is_up:
+            raise self.script.impossible(f"{what} {name}", f"it is down; call restart({name!r}) first")
+
+    def _leader(self, name: str | None, what: str) -> str:
+        """Return the name of a leader. Raises NotPossible if that server is none, or if there is none."""
+        leader = self._view.leader
+        if name is None and leader is None:
+            raise self.script.impossible(f"{what} the leader", "there is none; call elect() first")
+        server = self._view[name or leader.name]  # type: ignore[union-attr]  # one of them is set
+        if not server.is_leader:
+            role = f"a {server.role}" if server.is_up else "down"
+            remedy = f"the leader is {leader.name}" if leader else "call elect() first"
+            raise self.script.impossible(f"{what} {name}", f"it is {role}; {remedy}")
+        return server.name
+
+    def _why_not_elected(self, name: str, asked: Collection[str]) -> str:
+        view, reasons = self._view, dict[str, list[str]]()
+        for server in view.servers:
+            if not server.is_up:
+                reason = "down"
+            elif frozenset((name, server.name)) in self.script.cuts:
+                reason = "cut off"
+            elif server.name not in asked:
+                reason = "not asked"
+            elif server.name == name or (server.vote, server.term) == (name, view[name].term):
+                reason = "in favour"
+            else:
+                is_ahead = last_entry_id(server) > last_entry_id(view[name])
+                reason = "against, with a more up-to-date log" if is_ahead else "against"
+            reasons.setdefault(reason, []).append(server.name)
+        return (
+            f"it gets no majority ({'; '.join(f'{key}: {listed(names)}' for key, names in reasons.items())})"
+        )

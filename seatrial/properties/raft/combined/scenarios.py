@@ -1,0 +1,110 @@
+"""Build the scenario for a set of features."""
+
+from collections.abc import Mapping, Sequence
+from functools import cache, partial
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+from seatrial.model.raft.combined import CombinedBounds, combined_group
+from seatrial.model.raft.features import Feature, Features, rules_for
+from seatrial.model.raft.group import servers_of
+from seatrial.model.raft.initial_states import replicate, start_from, with_leader
+from seatrial.model.raft.timing import Timing
+from seatrial.properties.raft.combined.names import ETCD_SERVER, features_of
+from seatrial.properties.raft.combined.parameters import RANDOM_RUNS, parameters_for, validate
+from seatrial.properties.raft.combined.properties import properties_for
+from seatrial.properties.raft.combined.searches import further_searches
+from seatrial.properties.raft.parameters import UNRESTRICTED
+from seatrial.properties.raft.raft_scenario import RaftScenario
+from seatrial.properties.raft.service.description import ServiceDescription
+from seatrial.properties.raft.snapshots.description import SnapshotDescription
+from seatrial.properties.raft.transfer.description import TransferDescription
+from seatrial.support.text import Identifier, joined, say
+
+CENTRAL_WITNESSES = frozenset(
+    {
+        "leader-elected",
+        "entry-committed",
+        "configuration-changed",
+        "learner-has-entries",
+        "snapshot-installed",
+        "follower-serves-read",
+    }
+)
+
+PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
+"""The defaults of ``seatrial play``, with which every kind of step exists."""
+
+RECOVERY_STEPS = 5_000
+"""Far more than a correct cluster needs to recover. A recovery that can do nothing more ends sooner."""
+
+
+class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescription):
+    """Shows the state and messages of every feature."""
+
+
+def _build(features: Features, values: Mapping[str, Any], protocol: type | None = None) -> System:
+    given = {name.replace("-", "_"): value for name, value in values.items()}
+    given.setdefault("members", values["servers"])
+    is_cold = given.pop("cold_start")
+    timing = Timing.ANY if given.pop("early_timeouts") else Timing.BROADCAST
+    bounds = CombinedBounds(**given, learners=Feature.LEARNERS in features, timing=timing)
+    system = combined_group(bounds, features, protocol)
+    if is_cold:
+        return system
+    leader, *peers = servers_of(bounds)
+    setup = with_leader(combined_group(bounds, features), leader)
+    settled = start_from(setup, replicate(setup, setup.initial(), leader, tuple(peers)))
+    return evolve(system, initial_locals=settled.initial_locals)
+
+
+@frozen
+class _CombinedScenario(RaftScenario):
+    """A scenario for any features. Only the central witness of each must occur, if the bounds allow it."""
+
+    def not_required(self, values: Mapping[str, Any]) -> set[str]:
+        optional = {prop.name for prop in self.properties if prop.is_witness and prop.source is None}
+        optional -= CENTRAL_WITNESSES
+        if not values["early-timeouts"] or (values["terms"] == 1 and not values["cold-start"]):
+            optional |= {"time-out", "lease"}
+        if not values["requests"] and not values.get("reads"):
+            optional |= {"request", "reply"}
+        if not values.get("changes"):
+            optional |= {"learner-has-entries"}
+        return super().not_required(values) | optional
+
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        features = features_of(self.name)
+        names = [Identifier(feature.value) for feature in Feature if feature in features]
+        return [say("features: {}", joined(", ", names))]
+
+
+@cache
+def combined_scenario(name: str) -> Scenario:
+    """Return the scenario that a name selects. Raises WrongUsage if it is invalid."""
+    features = features_of(name)
+    parameters = parameters_for(features)
+    names = {parameter.name for parameter in parameters}
+    return _CombinedScenario(
+        name=name,
+        summary="A group of Raft servers with a chosen set of features.",
+        parameters=parameters,
+        build=partial(_build, features),
+        properties=tuple(properties_for(features)),
+        protocol=rules_for(features),
+        check_parameters=partial(validate, features),
+        description=CombinedDescription(),
+        further_searches=further_searches,
+        random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
+        recovery_steps=RECOVERY_STEPS,
+        play_parameters={key: value for key, value in PLAY.items() if key in names},
+    )
+
+
+ETCD_SERVER_SCENARIO = evolve(
+    combined_scenario(ETCD_SERVER),
+    summary="A group has the features of an etcd server: PreVote, learners, snapshots, ReadIndex and more.",
+)

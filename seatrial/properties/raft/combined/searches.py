@@ -1,0 +1,41 @@
+"""The further searches of a combined scenario.
+
+Three servers with every feature and a change of leader are far too many states. So after the first search,
+in which one leader uses all features, the leader changes under each feature alone.
+"""
+
+from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.properties.raft.further_searches import CONTESTED
+from seatrial.support.text import say
+
+MAX_STATES = 300_000
+"""The sizes of these searches depend on the features, and the largest cannot be finished."""
+
+IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
+
+NEW_LEADER = {**IDLE, "terms": 2, "requests": 1}
+
+SEARCHES = (
+    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "in-flight": 4}),
+    ("terms", say("a second leader"), NEW_LEADER),
+    ("changes", say("a new leader during a membership change"), {**NEW_LEADER, "changes": 1}),
+    ("compactions", say("a new leader, with snapshots"), {**NEW_LEADER, "compactions": 1}),
+    ("reads", say("a new leader during a read"), {**NEW_LEADER, "reads": 1, "batch": 2}),
+    ("retries", say("a repeated request"), {**IDLE, "requests": 2, "retries": 1, "batch": 3}),
+    ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
+    ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
+)
+"""Each search, after the parameter that a scenario must have for it."""
+
+
+def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
+    """Return the searches for the features of a scenario."""
+    defaults = scenario.complete({})
+    searches = []
+    for needed, purpose, values in SEARCHES:
+        own = {name: value for name, value in values.items() if name in defaults}
+        if needed == "changes":
+            del own["requests"]  # the default has a request only if a change needs one
+        if needed in defaults:
+            searches.append(FurtherSearch(purpose, own, MAX_STATES))
+    return tuple(searches)

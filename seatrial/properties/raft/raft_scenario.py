@@ -1,0 +1,98 @@
+"""The class of the Raft scenarios."""
+
+from collections.abc import Mapping
+from copy import copy
+from functools import cache
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial._compat.removed_leaders import with_removed_leaders
+from seatrial.core.recovery import Recovery
+from seatrial.core.rule import overridden, rules_of
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+from seatrial.core.transplant import transplant
+from seatrial.model.raft.features import VARIANTS, Feature
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Server
+from seatrial.model.raft.variants.membership import Membership
+from seatrial.properties.raft.membership import membership_properties
+from seatrial.properties.raft.view import RaftView, view_with_members
+
+FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
+
+
+@frozen
+class RaftScenario(Scenario):
+    """A scenario whose processes are Raft servers. It takes the mutants of any variant, and can recover."""
+
+    def at(self, values: Mapping[str, Any]) -> Scenario:
+        """Tell the view and the properties the initial voters, which no server's state records."""
+        members = _members(values)
+        sized = {prop.name: prop for prop in membership_properties(members)}
+        listed = membership_properties(3)
+        properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
+        description = self.description
+        if description.cluster_view is RaftView and members != values.get("servers", members):
+            description = copy(description)
+            description.cluster_view = view_with_members(members)
+        return evolve(self, properties=properties, description=description)
+
+    def adopt_mutant(self, protocol: type) -> type | None:
+        if self.protocol is None or not issubclass(protocol, Raft):
+            return None
+        return _adopt(protocol, self.protocol)
+
+    def parameter_hint(self, name: str) -> str | None:
+        feature = {"prevote": "pre-vote", "reads": "read-index", "changes": "joint", "members": "joint"}.get(
+            name, name
+        )
+        if feature not in {item.value for item in Feature}:
+            return None
+        base = self.name if "+" in self.name else "raft"
+        return f"features are part of the scenario's name, as in {base}+{feature}"
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        from seatrial.properties.raft.recovery import recovery_of  # noqa: PLC0415  # only random runs need it
+
+        has_own_goals = any(prop.source is None for prop in self.liveness)
+        has_servers = any(isinstance(local, Server) for local in system.initial_locals)
+        if has_own_goals or not has_servers or self.description.cuts(system.initial_locals):
+            return None  # links that are cut from the start never heal
+        return recovery_of(
+            system, self.protocol or Raft, _members(values), forwards=values.get("forwarding") != 0
+        )
+
+    def earlier_model(self) -> Scenario | None:
+        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
+        return with_removed_leaders(self) if has_membership else None
+
+
+def _members(values: Mapping[str, Any]) -> int:
+    return int(values.get("members", values.get("servers", 3)))
+
+
+def _is_variant(cls: type) -> bool:
+    return cls is object or (
+        cls.__module__.startswith("seatrial.model.raft.") and "__mutant__" not in vars(cls)
+    )
+
+
+@cache
+def _adopt(protocol: type, target: type) -> type | None:
+    """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
+    own = [cls for cls in protocol.__mro__ if not _is_variant(cls) and cls not in target.__mro__]
+    absent = [cls for cls in protocol.__mro__ if _is_variant(cls) and cls not in target.__mro__]
+    if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
+        return protocol
+    rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
+    is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
+    if absent and (is_combination or not rules):
+        raise TypeError(
+            f"a mutant must override exactly one rule, and its base classes add no feature; {FEATURE_HINT}"
+        )
+    for name in rules:
+        if name not in rules_of(target):
+            raise TypeError(f"its rule {name} belongs to a feature that is off; {FEATURE_HINT}")
+    return transplant(own, target) if own else None
