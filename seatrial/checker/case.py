@@ -142,13 +142,15 @@ def make_case(
     count_calls: bool = False,
     properties: Iterable[AddedProperty] = (),
     start_from: Any = None,
+    is_random: bool = False,
 ) -> Case:
     """Build a case from a scenario or its name.
 
     `given` overrides the default parameters. With a mutant, the defaults are those of its mutation test.
     `count_calls` counts the calls of each rule, which slows the search. `properties` are added to the
     scenario's. With `start_from`, a `Cluster` or a trace, the case begins where that run ends; its parameters
-    and its mutant are the defaults, and its added properties are checked too.
+    and its mutant are the defaults, and its added properties are checked too. `is_random` selects the
+    defaults for random runs.
 
     Raises WrongUsage for unknown names and out-of-range parameters.
     """
@@ -159,6 +161,8 @@ def make_case(
         found = resolve_scenario(scenario)
         name = _importable_name(scenario, find_listed(found.name), found.name)
     properties = allow_properties(properties)
+    if is_random and start_from is None:
+        given = {**found.random_parameters, **given}
     build = partial(case_of, found, name, property=property, count_calls=count_calls, properties=properties)
     if start_from is None:
         return build(given, mutant)

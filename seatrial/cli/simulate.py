@@ -47,8 +47,10 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 )
 @click.option(
     "--recovery-steps",
-    type=STEPS,
-    help="End each run by repairing all faults and taking up to N fair steps, then check liveness.",
+    type=click.IntRange(min=0),
+    metavar="N",
+    help="End each run by repairing all faults and taking up to N fair steps, then check liveness. "
+    "[default: 0 for no check, unless the scenario sets another]",
 )
 @click.option(
     "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."
@@ -126,6 +128,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             plan,
             mutant=mutant,
             property=property_name,
+            default_recovery=recovery_steps is None and property_name is None,
             on_progress=on_progress,
             never=never,
             open_checkpoint=open_checkpoint,

@@ -410,26 +410,7 @@ def _property_hint(name: str, own_names: list[str]) -> str:
 def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]]:
     """Return a mutant and parameters that expose its bug (none for the user's own ``module:Class``)."""
     if ":" in name:
-        protocol = _load(name, "a mutant")
-        base = scenario.protocol
-        if isinstance(protocol, type):
-            try:
-                protocol = scenario.adopt_mutant(protocol) or protocol
-            except TypeError as error:
-                raise WrongUsage(f"{name} is not a mutant of {scenario.name}: {error}") from error
-        if base is None or not isinstance(protocol, type) or not issubclass(protocol, base):
-            raise WrongUsage(
-                f"{name} is not a mutant of {scenario.name}; "
-                + (f"it must be a subclass of {base.__module__}.{base.__name__}" if base else NO_PROTOCOL)
-            )
-        try:
-            mutant = scenario.describe_mutant(protocol, name)
-        except TypeError as error:
-            raise WrongUsage(f"{name}: {error}") from error
-        # A field with a mutable default is not a class attribute.
-        if mutant.rule and iscoroutinefunction(getattr(protocol, mutant.rule, None)):
-            raise WrongUsage(f"{name}: {mutant.rule} is a coroutine and would never be awaited; remove async")
-        return mutant, {}
+        return _users_mutant(scenario, name), {}
     for test in scenario.mutation_tests:
         if test.mutant.name == name:
             return test.mutant, test.parameters
@@ -449,6 +430,30 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     raise unknown_name(
         "mutant", name, (test.mutant.name for test in scenario.mutation_tests), LIST_ALL, owner=scenario.name
     )
+
+
+def _users_mutant(scenario: Scenario, name: str) -> Mutant:
+    """Return the mutant ``module:Class``."""
+    protocol = _load(name, "a mutant")
+    base = scenario.protocol
+    if isinstance(protocol, type):
+        try:
+            protocol = scenario.adopt_mutant(protocol) or protocol
+        except TypeError as error:
+            raise WrongUsage(f"{name} is not a mutant of {scenario.name}: {error}") from error
+    if base is None or not isinstance(protocol, type) or not issubclass(protocol, base):
+        raise WrongUsage(
+            f"{name} is not a mutant of {scenario.name}; "
+            + (f"it must be a subclass of {base.__module__}.{base.__name__}" if base else NO_PROTOCOL)
+        )
+    try:
+        mutant = scenario.describe_mutant(protocol, name)
+    except TypeError as error:
+        raise WrongUsage(f"{name}: {error}") from error
+    # A field with a mutable default is not a class attribute.
+    if mutant.rule and iscoroutinefunction(getattr(protocol, mutant.rule, None)):
+        raise WrongUsage(f"{name}: {mutant.rule} is a coroutine and would never be awaited; remove async")
+    return mutant
 
 
 def _adopt_listed(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]] | None:

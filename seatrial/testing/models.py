@@ -3,7 +3,7 @@
 from collections import Counter
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.plan import check_weights
@@ -60,8 +60,8 @@ class Models:
         self._has_fitted = False
 
     def widened(self) -> "Models":
-        """Return the models with wide bounds. They have no recovery checks, whose length suits the others."""
-        wide = Models(evolve(self.fuzz, recovery_steps=0), self.sizes, is_wide=True)
+        """Return the models with wide bounds."""
+        wide = Models(self.fuzz, self.sizes, is_wide=True)
         wide.evaluated = self.evaluated
         return wide
 
@@ -99,15 +99,21 @@ class Models:
         check_weights(case.whole_system, fuzz.weights, case.name)
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
         table = Table(case.system, case.checked)
+        steps = case.scenario.recovery_steps if fuzz.recovery_steps is None else fuzz.recovery_steps
+        recovery = case.recovery() if steps else None
+        liveness = (
+            () if self.is_wide else case.liveness
+        )  # the length of a fair schedule suits the first bounds
         return Model(
             size,
             case,
             Target(
                 table,
                 weights,
-                case.liveness,
-                fuzz.recovery_steps,
+                liveness,
+                steps if liveness or recovery else 0,
                 case.start.violation if case.start else None,
+                recovery,
             ),
         )
 

@@ -76,7 +76,7 @@ def disabled_kinds(weights: Mapping[str, float]) -> list[str]:
 
 def check_has_liveness(case: Case, option: str) -> None:
     """Raise WrongUsage if a recovery check would have nothing to check."""
-    if not case.liveness:
+    if not case.liveness and case.recovery() is None:
         raise WrongUsage(f"{option} checks liveness properties, but {case.name} has none to check; remove it")
 
 

@@ -16,20 +16,23 @@ from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.liveness.validation import is_obligation, unmet_since, validate_lasso
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
-from seatrial.core.system import Action, System
+from seatrial.core.recovery import Recovery
+from seatrial.core.system import Action, GlobalState, System
 
 
 @frozen
 class Unmet:
     """A liveness property whose goal did not hold at the end of a recovery. It may still hold later.
 
-    `actions` is the whole run, of which the last `fair_steps` were the recovery.
+    `actions` is the whole run, of which the last `fair_steps` were the recovery. Unless `is_property`, the
+    goal is one of the scenario's own recovery check, which ``check`` cannot decide.
     """
 
     property: str
     message: str
     actions: tuple[Action, ...]
     fair_steps: int
+    is_property: bool = True
 
     def __str__(self) -> str:
         return (
@@ -46,9 +49,15 @@ class Outcome(NamedTuple):
 
 
 def check_recovery(
-    execution: Execution, properties: Sequence[LivenessProperty], random: Random, max_steps: int
+    execution: Execution,
+    properties: Sequence[LivenessProperty],
+    random: Random,
+    max_steps: int,
+    own: Recovery | None = None,
 ) -> Outcome:
     """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
+
+    `own` is the scenario's own check, which runs from the same state.
 
     Raises:
         Violated: A step violates a safety property, or a fair loop violates a liveness property.
@@ -64,6 +73,12 @@ def check_recovery(
         is_inconclusive |= recovery.is_inconclusive
     execution.restore(start)
     execution.is_blocked = is_blocked  # later runs must not depend on the check
+    if own is not None and not unmet:
+        messages = [packet.value for packet, copies in execution.in_flight.items() for _ in range(copies)]
+        state = GlobalState(tuple(node.value for node in execution.nodes), tuple(messages))
+        if stall := own.run(state, random, max_steps):
+            actions = (*(move.action for move in execution.moves()), *stall.actions)
+            unmet.append(Unmet(stall.goal, stall.message, actions, len(stall.actions), is_property=False))
     return Outcome(next(iter(unmet), None), is_inconclusive)
 
 

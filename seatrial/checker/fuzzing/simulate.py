@@ -222,11 +222,12 @@ def simulate(
     memory: int | None = None,
     properties: Iterable[AddedProperty] = (),
     start_from: Any = None,
+    default_recovery: bool = False,
 ) -> SimulationReport:
     """Run a scenario at random according to `plan`, and shrink any failing run.
 
     `memory` is a limit in bytes, or None for the default. The other arguments and the exceptions are those
-    of `seatrial.checker.check.check`.
+    of `seatrial.checker.check.check`. `default_recovery` takes the length of recoveries from the scenario.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
     build = partial(
@@ -236,12 +237,15 @@ def simulate(
         property=property,
         properties=allow_properties(properties),
         start_from=start_from,
+        is_random=True,
     )
     try:
         case = budget.call(partial(build, given))
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
+    if default_recovery:
+        plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
     check_never(case, never)
     check_weights(case.system, plan.weights, case.name)
@@ -293,6 +297,9 @@ def simulate(
             unexercised = tuple(name for name in unexercised if name in still_unexercised)
             missing = tuple(name for name in missing if name in still_unexercised)
             found = wide.simulation.violation
+            if wide.simulation.unmet is not None:
+                failed_run = simulation.runs + wide.simulation.runs - 1
+                simulation = evolve(simulation, unmet=wide.simulation.unmet, failed_run=failed_run)
         if found is not None:
             failed = case if wide is None else wide.case
             violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)
@@ -332,15 +339,19 @@ def _unexercised(case: Case, simulation: Simulation, never: Collection[str]) -> 
 def _walk_wide(
     build: Callable[[], Case], plan: Plan, on_progress: ProgressCallback, budget: Budget
 ) -> WideRuns | None:
-    """Perform the wide runs, without recovery checks. Return None if a limit prevents building the model."""
+    """Perform the wide runs. Return None if a limit prevents building the model."""
     try:
         case = budget.call(build)
     except LimitReached:
         return None
     seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
-    plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds, recovery_steps=0)
+    plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds)
+    # The length of a fair schedule suits the first bounds, so liveness properties are left out.
+    recovery = case.recovery() if plan.recovery_steps else None
     with case.checking_determinism():
-        return WideRuns(case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory))
+        return WideRuns(
+            case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory, recovery=recovery)
+        )
 
 
 def _explore(
@@ -382,6 +393,7 @@ def _explore(
         memory=memory,
         after_batch=after_batch,
         liveness=case.liveness,
+        recovery=case.recovery() if plan.recovery_steps else None,
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]

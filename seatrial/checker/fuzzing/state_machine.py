@@ -23,6 +23,7 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
+from seatrial.core.recovery import Recovery
 from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)
@@ -70,11 +71,12 @@ class Target:
     liveness: Sequence[LivenessProperty] = ()
     recovery_steps: int = 0
     known: Violation | None = None
+    recovery: Recovery | None = None
 
     def check_recovery(self, execution: Execution, random: Random) -> Outcome | None:
         """Run a recovery check, if there are any."""
         steps = self.recovery_steps
-        return check_recovery(execution, self.liveness, random, steps) if steps else None
+        return check_recovery(execution, self.liveness, random, steps, self.recovery) if steps else None
 
 
 class Machine(RuleBasedStateMachine):

@@ -22,6 +22,7 @@ from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, 
 from seatrial.core.encoding import Json
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
+from seatrial.core.recovery import Recovery
 from seatrial.core.system import System
 from seatrial.support.resources import defer_sigint
 
@@ -42,18 +43,19 @@ def walk(
     memory: int | None = None,
     after_batch: AfterBatch = lambda _: False,
     liveness: Sequence[LivenessProperty] = (),
+    recovery: Recovery | None = None,
 ) -> Simulation:
     """Perform random runs until one fails or the plan is complete.
 
     With a `checkpoint`, progress is saved there and earlier progress is resumed. `memory` is the memory limit
-    in bytes; None selects the default. `liveness` is checked if the plan has recovery steps.
+    in bytes; None selects the default. `liveness` and `recovery` are checked if the plan has recovery steps.
     """
     budget = Budget(Limits(seconds=plan.seconds, memory=memory), has_checkpoint=checkpoint is not None)
     try:
         sampler = budget.call(lambda: Sampler(Table(system, properties), plan))
     except LimitReached as error:
         return Simulation(0, 0, 0.0, {}, {}, stopped_by=str(error))
-    return _Walker(sampler, plan, liveness, checkpoint).run(budget, on_progress, after_batch)
+    return _Walker(sampler, plan, liveness, checkpoint, recovery).run(budget, on_progress, after_batch)
 
 
 class _Walker:
@@ -63,7 +65,9 @@ class _Walker:
         plan: Plan,
         liveness: Sequence[LivenessProperty],
         checkpoint: Checkpoint | None,
+        recovery: Recovery | None,
     ) -> None:
+        self.recovery = recovery
         self.sampler, self.plan, self.liveness, self.checkpoint = sampler, plan, liveness, checkpoint
         self.started, self.seconds_before = monotonic(), 0.0
         self.runs, self.kinds = 0, [0] * len(sampler.table.static)
@@ -190,7 +194,7 @@ class _Walker:
                 if self.plan.recovery_steps:
                     random = Random(f"{self.plan.seed} {self.runs}")  # noqa: S311  # not for secrets
                     self.unmet, is_inconclusive = check_recovery(
-                        self.sampler.execution, self.liveness, random, self.plan.recovery_steps
+                        self.sampler.execution, self.liveness, random, self.plan.recovery_steps, self.recovery
                     )
                     self.inconclusive += is_inconclusive
             except Violated as failure:

@@ -137,7 +137,7 @@ def replay(
 
 
 def _replay_or_fall_back(trace: Trace) -> Replay:
-    """Replay a trace on the current model or, if only that reproduces it, on the model before a correction."""
+    """Replay a trace on the current model or, if only that reproduces it, on an earlier one."""
     try:
         replayed = _replay(trace)
     except NotPossible:

@@ -125,7 +125,8 @@ class BasicVerbs(Verbs):
         """
         if not self.script.candidates(kind):
             raise WrongUsage(
-                f"cannot {what}: this scenario has no such step; use one with the feature {feature}, such as raft+{feature}"
+                f"cannot {what}: this scenario has no such step; "
+                f"use one with the feature {feature}, such as raft+{feature}"
             )
 
     def _ask(self, leader: str, actions: Iterable[Action], what: str, reason: str | None = None) -> None:

@@ -38,7 +38,7 @@ class Read:
     __hash__ = object.__hash__
 
     def __bool__(self) -> bool:
-        self._refuse()
+        return self._refuse()
 
     def _refuse(self) -> Never:
         raise WrongUsage(f"{self!r} is not a value; call settle(), and then use its .result")
@@ -78,7 +78,7 @@ class ClientVerbs(BasicVerbs):
             actions = [action for action, command in commands.items() if str(command) == request]
         if not actions:
             raise WrongUsage(
-                f"cannot retry {request!r}; pass a result of read() or, with the feature sessions, of request()"
+                f"cannot retry {request!r}; pass a result of read() or, with sessions, of request()"
             )
         self._ask(
             name, actions, f"retry {request!r} at {name}", "it was never sent, or that server cannot serve it"
@@ -114,7 +114,7 @@ class ClientVerbs(BasicVerbs):
         return self.script.length > length
 
     def _numbered_replies(self) -> list[Action]:
-        """Return the replies that are due, except to the clients c1, c2, …, which scripts `take` themselves."""
+        """Return the replies that are due, except to c1, c2, …, which scripts `take` themselves."""
         if not self._operations():
             return []
         servers = [self._local(name) for name in self._view.members()]

@@ -17,6 +17,7 @@ OVERLAPPING = FurtherSearch(say("elections during replication"), {"in-flight": 3
 LATE_VOTES = FurtherSearch(say("votes from an earlier term"), {"entries": 0, "requests": 0, "in-flight": 4})
 DIFFERENT_LOGS = FurtherSearch(say("logs that differ"), {"entries": 2, "requests": 2})
 THREE_TERMS = FurtherSearch(say("three leaders in turn"), {"terms": 3, "requests": 2})
+NEW_MEMBER = FurtherSearch(say("a new member"), {"members": 2})
 CRASH = FurtherSearch(say("a crash"), {"crashes": 1})
 
 BASIC = (
@@ -48,8 +49,8 @@ BY_SCENARIO: Mapping[str, tuple[FurtherSearch, ...]] = {
     "raft-etcd": (CONTESTED_WITH_NO_OP,),
     "raft-check-quorum": (CONTESTED,),
     "raft-prevote": (FurtherSearch(CONTESTED.purpose, {"terms": 1, "in-flight": 4}),),
-    "raft-single-change": (CONTESTED,),
-    "raft-single-change-no-op": (CONTESTED_WITH_NO_OP,),
+    "raft-single-change": (CONTESTED, NEW_MEMBER),
+    "raft-single-change-no-op": (CONTESTED_WITH_NO_OP, NEW_MEMBER),
     "raft-joint": (CONTESTED, CRASH),
     "raft-snapshots": (
         CONTESTED,

@@ -1,4 +1,4 @@
-"""Safety properties of membership changes. They read configurations from the log, without asking the rules."""
+"""Safety properties of membership changes. They read configurations from the log, not from the rules."""
 
 from functools import cache
 

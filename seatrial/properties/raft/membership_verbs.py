@@ -10,7 +10,7 @@ from seatrial.properties.raft.view import ServerView
 
 
 class MembershipVerbs(BasicVerbs):
-    """Each verb makes a leader, by default the latest, append a configuration. `settle` completes the change."""
+    """Each verb makes a leader, by default the latest, append a configuration. `settle` completes it."""
 
     def add_learner(self, name: str, *, leader: str | None = None) -> None:
         """Add a server that receives the log but does not vote."""
@@ -56,7 +56,8 @@ class MembershipVerbs(BasicVerbs):
         actions = [act for act in self.script.with_event(ChangeRequest(target)) if leader in dict(act.parts)]
         if not actions:
             raise WrongUsage(
-                f"cannot {what}: this scenario has no learners, or fixes its changes; use one such as raft+joint+learners"
+                f"cannot {what}: this scenario has no learners, or fixes its changes; "
+                "use one such as raft+joint+learners"
             )
         self._ask(leader, actions, what, self._why_refused(leader, target))
 
@@ -74,7 +75,8 @@ class MembershipVerbs(BasicVerbs):
             if not isinstance(name, str) or name not in self._view:
                 count = len(self._view.servers)
                 raise WrongUsage(
-                    f"the cluster has no server {name!r}; to start with a spare one, pass servers={count + 1}, members={count}"
+                    f"the cluster has no server {name!r}; "
+                    f"to start with a spare one, pass servers={count + 1}, members={count}"
                 )
         return frozenset(map(ServerId, names))
 

@@ -7,6 +7,7 @@ many delayed messages. Liveness mutants are tested in `seatrial.properties.raft.
 
 from seatrial.core.scenario import mutation_test
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
+from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
 from seatrial.properties.raft.pre_vote import leader_grants_no_pre_vote, pre_candidate_keeps_its_term
 from seatrial.properties.raft.safety import (
     committed_on_majority,
@@ -80,12 +81,17 @@ PREVOTE_TESTS = (
     ),
 )
 
+LEARNER_TESTS = (
+    mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"servers": 2, "members": 1}),
+)
+
 SINGLE_CHANGE_TESTS = (mutation_test(membership.ReconfigBeforeOwnTermCommit, leader_completeness, {}),)
 
 JOINT_TESTS = (
     mutation_test(membership.DirectConfigSwitch, election_safety, ONE_CHANGE, crashes=1),
     mutation_test(membership.QuorumOverUnion, election_safety, ONE_CHANGE, FEW_DISRUPTIONS, crashes=1),
     mutation_test(membership.JointLeftBeforeCommitted, leader_completeness, ONE_CHANGE),
+    mutation_test(membership.RemovedLeaderStays, removed_leader_steps_down, ONE_CHANGE, servers=2),
 )
 
 JOINT_TO_ONE_TESTS = (

@@ -12,6 +12,7 @@ from typing import Any
 
 from attrs import frozen
 
+from seatrial.core.guard import Failure
 from seatrial.core.process import Event, Message, ProcessId, React, Receive
 from seatrial.core.recovery import Recovery, Stall
 from seatrial.core.system import Action, GlobalState, System
@@ -279,8 +280,8 @@ class _Run:
         if len(self.steps) >= self._max_steps:
             raise _StalledError
         self.steps.append((name, event))
-        if not isinstance(outcome.local, Server):  # a rule has raised an exception
-            self.unmet = (self.unmet[0], str(outcome.local))
+        if isinstance(outcome.local, Failure):  # a rule has raised an exception
+            self.unmet = (self.unmet[0], outcome.local.error)
             raise _StalledError
         self._servers[name] = outcome.local
         self._in_flight.extend(outcome.sends)

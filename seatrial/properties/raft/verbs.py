@@ -47,7 +47,7 @@ class RaftVerbs(ClientVerbs, MembershipVerbs):
         self.script.take_first(self._own(leader, "abort-transfer"), f"abort the transfer of {leader}")
 
     def check_quorum(self, leader: str | None = None) -> None:
-        """Let an election timeout pass at a leader. It steps down unless a quorum is up and connected to it."""
+        """Let an election timeout pass at a leader. It steps down unless a quorum is up and connected."""
         self._require("quorum", "check-quorum", "check the quorum")
         leader = self._leader(leader, "check the quorum of")
         term = self._view[leader].term

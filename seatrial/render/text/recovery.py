@@ -17,5 +17,10 @@ def render_unmet(unmet: Unmet) -> str:
         lines += [f"The last steps {title}:"] if numbers else []
         for index in numbers:
             lines += paragraph(f"{index + 1:5}. {unmet.actions[index]}", "", " " * 7)
-    lines.append("The goal may still be met later. Allow more steps, or decide it with seatrial check.")
+    if unmet.is_property:
+        lines.append("The goal may still be met later. Allow more steps, or decide it with seatrial check.")
+    else:
+        lines.append(
+            "If the recovery has used all its steps, allow more. Otherwise, it could do nothing else."
+        )
     return "\n".join(lines)

@@ -58,8 +58,10 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
             f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}",
             "  ",
         )
-    if report.case.liveness and report.trace is None and simulation.unmet is None:
-        names = ", ".join(dict.fromkeys(prop.name for prop in report.case.liveness))
+    recovery = report.case.recovery() if report.plan.recovery_steps and simulation.runs else None
+    goals = [*(prop.name for prop in report.case.liveness), *(recovery.goals if recovery else ())]
+    if goals and report.trace is None and simulation.unmet is None:
+        names = ", ".join(dict.fromkeys(goals))
         status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
         if report.plan.recovery_steps:
             met = simulation.runs - simulation.inconclusive

@@ -2,7 +2,7 @@
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.quorum import is_quorum
-from seatrial.model.raft.state import Configuration, Log, ServerId
+from seatrial.model.raft.state import Configuration, Log, Role, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatChange
 
@@ -54,3 +54,20 @@ class LearnerRefusesVote(ImmediateHeartbeatChange):
 
     def may_vote(self, server: ServerId) -> bool:
         return server in self.servers
+
+
+@mutant("learner-campaigns", cites="Ongaro's dissertation §4.2.1; hashicorp/raft#483")
+class LearnerCampaigns(SingleChange):
+    """Any member campaigns while its latest configuration is uncommitted. A learner can become the leader."""
+
+    def may_campaign(self, server: ServerId, role: Role) -> bool:
+        is_unsure = self.previous is not None and server in self.current.learners
+        return super().may_campaign(server, role) or (is_unsure and role is not Role.LEADER)
+
+
+@mutant("removed-leader-stays", cites="Raft paper §6")
+class RemovedLeaderStays(JointConsensus):
+    """A leader does not step down after its removal. A server outside the cluster goes on committing."""
+
+    def keeps_leading(self, leader: ServerId, log: Log, commit_index: int) -> bool:
+        return True

@@ -71,7 +71,7 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
         switch("cold-start", "1 starts without a leader, 0 with n1 leading term 1", 0),
         switch(
             "early-timeouts",
-            "1 lets a timeout fire at any time, 0 only at a server that has no leader and no message to wait for",
+            "1 lets a timeout fire at any time, 0 only without a leader and after all deliveries",
             lambda values: max(_has_later_terms(values), values["cold-start"]),
         ),
         evolve(entries, default=_enough_entries, wide=_enough_entries),

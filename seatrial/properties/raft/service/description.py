@@ -113,7 +113,7 @@ class ServiceDescription(RaftDescription):
             for local in state
             if isinstance(local, Clients)
         ]
-        return draw_operations(steps) if steps[-1][1] else ()
+        return draw_operations(steps) if steps and steps[-1][1] else ()
 
 
 def _stale_read(operations: Sequence[Operation]) -> Text | None:
