@@ -19,13 +19,13 @@ from seatrial.core import Description
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.snapshots.rules import Snapshots, UnbatchedSnapshots
+from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
 from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.model.raft.variants.clients import Sessions
-from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
-from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
+from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum, EtcdPreVote
+from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange, SingleOrJoint
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
-from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.properties.catalogue import SCENARIOS_OF
 from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
@@ -45,14 +45,18 @@ VARIANTS: tuple[type[Raft], ...] = (
     ImmediateHeartbeat,
     CheckQuorum,
     PreVote,
+    PreVoteOnly,
     Membership,
     SingleChange,
     JointConsensus,
+    SingleOrJoint,
     Etcd,
+    EtcdCheckQuorum,
     EtcdPreVote,
     Snapshots,
     UnbatchedSnapshots,
     Sessions,
+    SessionSnapshots,
     ReadIndex,
     LeaseReads,
     Transfer,

@@ -81,6 +81,7 @@ class Fuzz(FuzzTest):
         reaches: Names of witnesses that some run must reach.
         weights: Per action kind, a factor for how likely it is. With 0, no run takes it.
         recovery_steps: If set, every rule ends by repairing all faults and taking up to this many fair steps.
+            None selects the scenario's default, and 0 turns the check off.
             A liveness property that is still unmet fails the test.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
@@ -107,7 +108,7 @@ class Fuzz(FuzzTest):
     never: ClassVar[Collection[str]] = ()
     reaches: ClassVar[Collection[str]] = ()
     weights: ClassVar[Mapping[str, float]] = {}
-    recovery_steps: ClassVar[int] = 0
+    recovery_steps: ClassVar[int | None] = None
     rests: ClassVar[Mapping[str, int]] = {}
     bursts: ClassVar[Mapping[str, int]] = {}
     settings: ClassVar[Settings | None] = None

@@ -28,7 +28,7 @@ class FuzzSettings:
     never: Collection[str]
     reaches: Collection[str]
     weights: Mapping[str, float]
-    recovery_steps: int
+    recovery_steps: int | None
     rests: Mapping[str, int]
     bursts: Mapping[str, int]
     settings: Settings | None

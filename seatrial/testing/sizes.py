@@ -101,7 +101,9 @@ class Sizes:
                 raise InvalidCombination(str(error)) from None
 
     def _build(self, values: Mapping[str, Any], start: Any) -> Case:
-        return make_case(self._given, values, self._mutant, properties=self._properties, start_from=start)
+        return make_case(
+            self._given, values, self._mutant, properties=self._properties, start_from=start, is_random=True
+        )
 
     def _check_values(self, values: Mapping[str, Any]) -> None:
         for parameter in self.scenario.parameters:
@@ -112,7 +114,7 @@ class Sizes:
         tests = (t for t in self.scenario.mutation_tests if mutant in {t.mutant.name, t.mutant.protocol})
         defaults = self.start.parameters if self.start else next((test.parameters for test in tests), {})
         try:
-            self.scenario.complete({**defaults, **values})
+            self.scenario.complete({**self.scenario.random_parameters, **defaults, **values})
         except WrongUsage as error:
             raise InvalidCombination(str(error)) from None
 

@@ -103,7 +103,7 @@ def check_types(fuzz: FuzzSettings) -> None:
         raise WrongUsage(f"invalid weights: {fuzz.weights!r}; use a dictionary from action kinds to numbers")
     if isinstance(fuzz.reaches, str):
         raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
-    if type(fuzz.recovery_steps) is not int or fuzz.recovery_steps < 0:
+    if fuzz.recovery_steps is not None and (type(fuzz.recovery_steps) is not int or fuzz.recovery_steps < 0):
         raise WrongUsage(
             f"invalid recovery_steps: {fuzz.recovery_steps!r}; use a number of steps, such as 500"
         )
