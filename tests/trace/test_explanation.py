@@ -210,7 +210,7 @@ def scope_of(name, given):
     ],
 )
 def test_the_named_command_checks_the_worst_failures(given, dead, verdict):
-    _, unchecked, command = scope_of("kubernetes", given)
+    _, unchecked, command, *_ = scope_of("kubernetes", given)
     assert unchecked.startswith("not checked: availability")
     assert command.endswith(f"--dead {dead}")
     assert (
