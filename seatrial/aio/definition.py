@@ -31,6 +31,7 @@ from seatrial.aio.plan import CLIENT, FAULTS, Values
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.testing.attributes import is_read, own_attributes
+from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import ignored_methods
 
 MAX_HOSTS = 100
@@ -283,14 +284,20 @@ class Definition:
                 "@invariant() or @after_recovery, and an operation with @operation. If it is a helper, "
                 "move it out of the class"
             )
-        for name in own_attributes(self.test):
+        for name, value in own_attributes(self.test).items():
             similar = (
                 [_SYNONYMS[name]]
                 if name in _SYNONYMS
                 else get_close_matches(name, [*settings, "before_run"], 1, 0.8)
             )
-            if similar and name not in settings and not self._is_used(name, used):
-                raise WrongUsage(f"{self.name} has no setting {name!r}; did you mean {similar[0]}?")
+            if not similar or name in settings or self._is_used(name, used):
+                continue
+            message = f"{self.name} has no setting {name!r}; did you mean {similar[0]}?"
+            fits = fits_setting(similar[0], value) and bool(value)
+            if name not in vars(self.test) or (fits and similar != ["traces"]):
+                raise WrongUsage(message)
+            if fits or _SYNONYMS.get(name) == "settings":  # it may serve another purpose
+                warn(message, ModelWarning, stacklevel=1)
 
     def _require_parameters(self, name: str, function: Callable[..., Any], extra: list[str]) -> None:
         try:

@@ -25,6 +25,7 @@ from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.support.clock import clock
 from seatrial.testing.attributes import assigned_in, is_read
 from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
+from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.progress import show_progress
 from seatrial.testing.settings import gather_settings
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
@@ -84,7 +85,7 @@ class FuzzAsyncio(FuzzTest):
     recovery_seconds: ClassVar[float] = 5
     max_fault_seconds: ClassVar[float] = 4
     faults: ClassVar[Collection[str]] = FAULTS
-    weights: ClassVar[Mapping[str, float]] = {}
+    weights: ClassVar[Mapping[str, float]] = dict_per_class()
     operations_per_second: ClassVar[float] = 4
     max_drift: ClassVar[float] = 0.01
     max_skew: ClassVar[float] = 1

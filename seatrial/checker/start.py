@@ -77,6 +77,11 @@ def inherited_properties(value: Any, trace: Trace) -> list[AddedProperty]:
     return [*getattr(value, "added_properties", recorded)]
 
 
+def given_parameters(value: Any) -> frozenset[str]:
+    """Return the names of the parameters that the user gave a `Cluster`. A trace does not record them."""
+    return getattr(value, "given_parameters", frozenset())
+
+
 def recorded_run(value: Any) -> Replay:
     """Replay a `Cluster`, a trace, or the trace with some id or path."""
     trace = value if isinstance(value, Trace) else getattr(value, "trace", value)

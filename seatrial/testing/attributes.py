@@ -5,10 +5,14 @@ An attribute that resembles a setting is a mistake only if nothing reads it. The
 """
 
 import ast
+import builtins
+import re
 import sys
 from collections.abc import Iterator
 from inspect import getsource, isfunction
 from typing import Any
+
+from seatrial.support.annotations import class_annotations
 
 _TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"})
 """The last name in an expression for a test or its class, such as ``request.cls`` or ``type(self)``."""
@@ -28,23 +32,53 @@ def own_attributes(test: object) -> dict[str, Any]:
     }
 
 
-def is_read(cls: type, name: str) -> bool:
-    """Return whether a test class, a class that shares the attribute, or a function beside them reads it."""
+def is_read(cls: type, name: str, *, by_siblings: bool = True) -> bool:
+    """Return whether a test class or a function beside it reads an attribute.
+
+    With `by_siblings`, the other classes that inherit the attribute count too.
+    """
     classes = own_classes(cls)
     owner = next((base for base in classes if name in vars(base)), cls)
     class_names = {base.__name__ for base in classes}
-    for related in (*classes, *type.__subclasses__(owner)):
+    siblings: list[type] = type.__subclasses__(owner)
+    skipped = set() if by_siblings else {sibling.__name__ for sibling in siblings}
+    for related in (*classes, *siblings) if by_siblings else classes:
         methods = filter(isfunction, vars(related).values())  # a class from `type()` has no source
         trees = _parse(related) or [tree for method in methods for tree in _parse(method)]
         if any(name in _reads(tree, class_names | _TEST_NAMES) for tree in trees):
             return True
     for module in {base.__module__ for base in classes}:
         for tree in _parse(sys.modules.get(module)):
+            if any(isinstance(node, ast.ClassDef) and node.name in skipped for node in ast.walk(tree)):
+                continue
             # In an unrelated class, `self` is another object.
             names = class_names if isinstance(tree, ast.ClassDef) else class_names | _TEST_NAMES
             if name in _reads(tree, names):
                 return True
     return any(name in _class_body_reads(tree) for tree in _parse(owner))
+
+
+def annotated_values(cls: type) -> dict[str, object]:
+    """Return the annotations without an assignment, in which a colon may be a typo for an equals sign."""
+    return {
+        name: _resolve(annotation, base) if isinstance(annotation, str) else annotation
+        for base in reversed(own_classes(cls))
+        for name, annotation in class_annotations(base).items()
+        if name not in vars(base)
+    }
+
+
+def _resolve(annotation: str, cls: type) -> object:
+    """Return the value that a quoted or postponed annotation stands for, or `object` if that is unknown."""
+    try:
+        return ast.literal_eval(annotation)
+    except (ValueError, SyntaxError, TypeError):
+        if annotation.startswith("{"):  # a dictionary with computed items
+            return {}
+    value: object = builtins if hasattr(builtins, annotation) else sys.modules.get(cls.__module__)
+    for name in annotation.split("."):
+        value = getattr(value, name, object)
+    return annotation if value is object and re.fullmatch(r"(?!object$)[a-z0-9-]+", annotation) else value
 
 
 def assigned_in(cls: type, method: str) -> list[str]:
@@ -87,11 +121,13 @@ def _class_body_reads(tree: ast.stmt) -> Iterator[str]:
     """Yield the plain names that a class body reads, outside the bodies of its methods."""
     for statement in tree.body if isinstance(tree, ast.ClassDef) else ():
         parts: list[ast.AST] = [statement]
+        # `settings = settings(...)` reads a global variable.
+        assigned = {*map(_last_name, statement.targets)} if isinstance(statement, ast.Assign) else set()
         if isinstance(statement, ast.FunctionDef | ast.AsyncFunctionDef):
             parts = [*statement.decorator_list, statement.args]
         for part in parts:
             for node in ast.walk(part):
-                if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load):
+                if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load) and node.id not in assigned:
                     yield node.id
 
 

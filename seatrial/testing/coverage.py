@@ -7,7 +7,7 @@ from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexe
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import Run
-from seatrial.checker.fuzzing.widening import faults_off, size_bounds
+from seatrial.checker.fuzzing.widening import all_bounds, faults_off
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
@@ -26,7 +26,7 @@ class Series:
 
     Attributes:
         sizes: The number of runs at each size.
-        bounds: The values that each size bound had.
+        bounds: The values that each bound had.
     """
 
     def __init__(self) -> None:
@@ -38,7 +38,7 @@ class Series:
         """Count an example."""
         self.sizes[model.size] += 1
         self.steps += run.taken.total()
-        for name, value in size_bounds(model.case).items():
+        for name, value in all_bounds(model.case).items():
             self.bounds.setdefault(name, set()).add(value)
 
     def statistics(self) -> dict[str, Json]:

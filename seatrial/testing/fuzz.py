@@ -38,6 +38,7 @@ from seatrial.support.clock import clock
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
+from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.progress import show_progress
@@ -101,15 +102,15 @@ class Fuzz(FuzzTest):
     """
 
     scenario: ClassVar["Scenario | PythonScenario | str | None"] = None
-    parameters: ClassVar[Mapping[str, Any] | SearchStrategy[Mapping[str, Any]]] = {}
+    parameters: ClassVar[Mapping[str, Any] | SearchStrategy[Mapping[str, Any]]] = dict_per_class()
     mutant: ClassVar[type | str | None] = None
     traces: ClassVar[Path | str] = TRACES
     never: ClassVar[Collection[str]] = ()
     reaches: ClassVar[Collection[str]] = ()
-    weights: ClassVar[Mapping[str, float]] = {}
+    weights: ClassVar[Mapping[str, float]] = dict_per_class()
     recovery_steps: ClassVar[int] = 0
-    rests: ClassVar[Mapping[str, int]] = {}
-    bursts: ClassVar[Mapping[str, int]] = {}
+    rests: ClassVar[Mapping[str, int]] = dict_per_class()
+    bursts: ClassVar[Mapping[str, int]] = dict_per_class()
     settings: ClassVar[Settings | None] = None
     fuzzed: ClassVar[Mapping[str, Json] | None] = None
 

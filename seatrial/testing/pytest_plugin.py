@@ -22,6 +22,7 @@ import pytest
 
 from seatrial._compat import aliases
 from seatrial.support.printable import printable
+from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
@@ -129,7 +130,11 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> None:
-    """Note the ``self`` of a fixture that outlives a test. pytest runs the test on another instance."""
+    """Make the settings that a fixture changes apply to the tests in its scope, and to no others."""
+    cls = getattr(request.node, "cls", None)
+    if cls is not None and issubclass(cls, FuzzTest):
+        request.node.addfinalizer(save_settings(cls))
+    # If the fixture outlives a test, pytest runs the test on another instance.
     instance = getattr(fixturedef.func, "__self__", None)
     if request.scope != "function" and isinstance(instance, FuzzTest):
         request.config.stash.setdefault(_FIXTURE_INSTANCES, {})[type(instance)] = [instance, request.instance]
@@ -142,6 +147,7 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     if not isinstance(test, FuzzTest):
         yield
         return
+    item.addfinalizer(save_settings(type(test)))
     stash = item.config.stash
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))

@@ -1,16 +1,19 @@
 """Read the settings of a test, wherever pytest lets a user put them."""
 
 from collections.abc import Collection, Mapping
+from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import Any, get_origin
 from unittest import TestCase
+from warnings import warn
 
 from attrs import fields, frozen
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.scenario import Scenario
-from seatrial.testing.attributes import assigned_in, is_read, own_classes
+from seatrial.testing.attributes import annotated_values, assigned_in, is_read, own_classes
+from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import is_fixture
 
 NOT_RUN_BY_PYTEST = ("setup", "setUp", "setUpClass", "setupClass", "setup_function")
@@ -36,13 +39,42 @@ class FuzzSettings:
     @classmethod
     def of(cls, test: object) -> "FuzzSettings":
         """Read the instance, since fixtures and ``setup_method`` set attributes there."""
-        return cls(**{field.name: getattr(test, field.name) for field in fields(cls)})
+        return cls(**{field.name: _read(test, field.name) for field in fields(cls)})
+
+
+def _read(test: object, name: str) -> Any:
+    """Return a setting. An instance attribute of another type serves another purpose."""
+    if name in vars(test) and not fits_setting(name, vars(test)[name]):
+        _warn_if_unread(type(test), name, vars(test)[name])
+        return getattr(type(test), name)
+    return getattr(test, name)
+
+
+def _warn_if_unread(cls: type, name: str, value: object) -> None:
+    if not is_read(cls, name):
+        message = (
+            f"{cls.__name__}.{name} has no effect, because that setting cannot be {value!r}; "
+            "correct the value, or rename the attribute"
+        )
+        warn(message, ModelWarning, stacklevel=1)
+
+
+def _check_annotations(cls: type, settings: Collection[str]) -> None:
+    for name, value in annotated_values(cls).items():
+        if isinstance(value, type):
+            is_value = name in {"mutant", "specification"} and value.__module__ not in {"builtins", "typing"}
+        else:
+            is_value = value is not None and get_origin(value) is None
+        if name in settings and is_value and fits_setting(name, value):
+            message = f"{cls.__name__}.{name} is only an annotation, and has no effect; replace : with ="
+            warn(message, ModelWarning, stacklevel=1)
 
 
 def gather_settings(test: object, settings: Collection[str]) -> None:
     """Make every setting visible as an attribute of `test`. Raises WrongUsage for one that cannot be."""
     __tracebackhide__ = True
     cls = type(test)
+    _check_annotations(cls, settings)
     for name in settings:
         owner = next((base for base in own_classes(cls) if name in vars(base)), None)
         if owner is None or name in vars(test):
@@ -53,8 +85,13 @@ def gather_settings(test: object, settings: Collection[str]) -> None:
                 f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
                 f"give it autouse=True, and set self.{name} in it"
             )
-        if owner is not next(base for base in cls.__mro__ if name in vars(base)):
-            setattr(cls, name, value)  # the default hides a mixin that is listed after the base class
+        if owner is next(base for base in cls.__mro__ if name in vars(base)):
+            continue
+        # The default hides a mixin that is listed after the base class.
+        if isinstance(value, cached_property) or fits_setting(name, value):
+            setattr(cls, name, value)
+        else:
+            _warn_if_unread(cls, name, value)
     if isinstance(test, TestCase):  # its setup methods do run
         return
     for method in NOT_RUN_BY_PYTEST:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.widening import wide_values
-from seatrial.checker.start import recorded_run
+from seatrial.checker.start import given_parameters, recorded_run
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import Scenario
@@ -79,7 +79,7 @@ class Sizes:
     def wide_values(self, size: Size, case: Case) -> dict[str, int | None]:
         """Return wide values for the bounds of a size's `case` that are neither fixed nor drawn."""
         with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
-            return wide_values(case, values)
+            return wide_values(case, {*values, *given_parameters(self._origin)})
 
     def wide_case(self, size: Size) -> Case:
         """Like `case`, with the `wide_values`."""

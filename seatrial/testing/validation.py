@@ -1,6 +1,8 @@
 """Check the settings of a `Fuzz` class."""
 
+import re
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from difflib import get_close_matches
 from inspect import isroutine
 from os.path import isfile
@@ -9,14 +11,15 @@ from warnings import warn
 
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
-from seatrial.checker.case import Case
+from seatrial.checker.case import Case, resolve_scenario
 from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import property_name
-from seatrial.testing.attributes import is_read, own_attributes
+from seatrial.testing.attributes import annotated_values, is_read, own_attributes
+from seatrial.testing.setting_types import fits_parameter, fits_setting
 from seatrial.testing.settings import FuzzSettings
 from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
 
@@ -34,20 +37,22 @@ def check_spelling(test: object, settings: Collection[str]) -> None:
     fuzz = type(test)
     known = [name for name in settings if name != "properties"]  # `unchecked` finds misspellings of that
     for name, value in own_attributes(test).items():
-        if name in HYPOTHESIS_SETTINGS and _is_unread(test, name, value):
-            message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
-            warn(message, ModelWarning, stacklevel=1)
-        if name == "seed" and _is_unread(test, name, value):
-            message = f"{fuzz.__name__}.seed has no effect; decorate the class with @hypothesis.seed(…)"
-            warn(message, ModelWarning, stacklevel=1)
+        _check_hypothesis_setting(test, name, value)
         if name in settings or is_invariant(test, name):
             continue
         suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
-        if not (suggestions and name in vars(fuzz)):  # it may well be a helper
+        may_be_helper = not (suggestions and name in vars(fuzz))
+        if may_be_helper:
             suggestions = get_close_matches(SYNONYMS.get(name, name.lower()), known, n=1, cutoff=0.75)
-            if not suggestions or not _is_unread(test, name, value):
+            if not suggestions or not _is_unread(test, name, value, by_siblings=False):
+                continue
+            if not _is_meant_as(suggestions[0], test, name, value):
                 continue
         message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
+        # Any path fits `traces`, which has no effect on the result.
+        if may_be_helper and (suggestions == ["traces"] or is_read(fuzz, name)):
+            warn(message, ModelWarning, stacklevel=1)
+            continue
         if suggestions[0] not in NEWER_SETTINGS or (suggestions == ["start_from"] and _is_script(value)):
             raise WrongUsage(message)
         is_helper = (
@@ -59,30 +64,67 @@ def check_spelling(test: object, settings: Collection[str]) -> None:
             warn(message, ModelWarning, stacklevel=1)
 
 
+def _check_hypothesis_setting(test: object, name: str, value: object) -> None:
+    fuzz = type(test)
+    if name in HYPOTHESIS_SETTINGS and _is_unread(test, name, value):
+        message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
+        warn(message, ModelWarning, stacklevel=1)
+    if name == "seed" and _is_unread(test, name, value):
+        message = f"{fuzz.__name__}.seed has no effect; decorate the class with @hypothesis.seed(…)"
+        warn(message, ModelWarning, stacklevel=1)
+
+
+def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
+    """Return whether an attribute with a similar name holds a value for a setting, or several."""
+    if name == "protocol":  # it may just describe the test
+        return _is_mutant(test, value)
+    if setting in {"mutant", "scenario"} and isinstance(value, list | tuple):
+        return any(fits_setting(setting, item) for item in value)
+    return value is not None and fits_setting(setting, value)
+
+
+def _is_mutant(test: object, value: object) -> bool:
+    with suppress(WrongUsage):
+        scenario = resolve_scenario(getattr(test, "scenario", None))
+        if isinstance(value, type):
+            return scenario.protocol in value.__mro__[1:]
+        return isinstance(value, str) and any(value == t.mutant.name for t in scenario.mutation_tests)
+    return False
+
+
 def check_stray_parameters(
     test: object, scenario: Scenario, parameters: object, settings: Collection[str]
 ) -> None:
-    """Raise WrongUsage for a parameter of the scenario that is written as an attribute, to no effect."""
+    """Report a parameter of the scenario that is written as an attribute, to no effect.
+
+    It is an error if the name is exact and no class reads it, and otherwise a warning.
+    """
     __tracebackhide__ = True
-    names = {name.replace("-", "_") for p in scenario.parameters for name in (p.name, p.label) if name}
+    known = {name.replace("-", "_"): p for p in scenario.parameters for name in (p.name, p.label) if name}
     items = parameters.items() if isinstance(parameters, Mapping) else ()
     given = [(name.replace("-", "_"), value) for name, value in items]
-    for name, value in own_attributes(test).items():
-        if (
-            name in names
-            and name not in settings
-            and (name, value) not in given
-            and _is_unread(test, name, value)
-        ):
-            raise WrongUsage(
-                f'{type(test).__name__}.{name} has no effect; write parameters = {{"{name}": {value!r}}}'
-            )
+    attributes = own_attributes(test)
+    for name, value in (annotated_values(type(test)) | attributes).items():
+        meant = _similar_parameter(name, known)
+        if name in settings or meant is None or not fits_parameter(known[meant], value):
+            continue
+        if (meant, value) in given or not _is_unread(test, name, value, by_siblings=False):
+            continue
+        message = f'{type(test).__name__}.{name} has no effect; write parameters = {{"{meant}": {value!r}}}'
+        if name == meant and name in attributes and not is_read(type(test), name):
+            raise WrongUsage(message)
+        warn(message, ModelWarning, stacklevel=1)
 
 
-def _is_unread(test: object, name: str, value: object) -> bool:
+def _similar_parameter(name: str, known: Collection[str]) -> str | None:
+    stem = name if name in known else re.sub(r"^(n|num|max)_|_count$", "", name.lower())
+    return next(iter(get_close_matches(stem, known, n=1, cutoff=0.8)), None)
+
+
+def _is_unread(test: object, name: str, value: object, *, by_siblings: bool = True) -> bool:
     """Return whether an attribute is a value that nothing reads, rather than a helper."""
     is_method = (isroutine(value) and not _is_script(value)) or is_fixture(value)
-    return not is_method and not is_read(type(test), name)
+    return not is_method and not is_read(type(test), name, by_siblings=by_siblings)
 
 
 def _is_script(value: object) -> bool:
@@ -97,6 +139,8 @@ def check_types(fuzz: FuzzSettings) -> None:
     """Raise WrongUsage if a setting is invalid for any scenario."""
     if not isinstance(cast("object", fuzz.settings), Settings | None):
         raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
+    if not fits_setting("traces", fuzz.traces):
+        raise WrongUsage(f"invalid traces: {fuzz.traces!r}; use the path of a directory")
     if isfile(fuzz.traces):  # noqa: PTH113  # Path.is_file raises an error in an unreadable directory
         raise WrongUsage(f"traces must be a directory, but {fuzz.traces} is a file; choose another path")
     if not isinstance(cast("object", fuzz.weights), Mapping):

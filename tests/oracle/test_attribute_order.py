@@ -30,12 +30,13 @@ from seatrial.objects.steps.direct import DirectPath
 
 MODEL = """
 import copy, json, pickle
-from functools import cached_property
-from operator import attrgetter
+from functools import cached_property, partial
+from operator import attrgetter, methodcaller
 from types import SimpleNamespace
 from seatrial import Process, System, may, scenario
 
 fields = vars
+HELPER = {helper}
 
 class Box:
     pass
@@ -63,7 +64,13 @@ class Node({base}):
 def s():
     return System(nodes=[Node(), Node()])
 """
-DEFAULTS = {"box": "Box", "members": "", "first": "self.box.b = 1", "second": "self.box.a = 1"}
+DEFAULTS = {
+    "helper": "None",
+    "box": "Box",
+    "members": "",
+    "first": "self.box.b = 1",
+    "second": "self.box.a = 1",
+}
 CACHED = "@cached_property\ndef b(self): return 1\n@cached_property\ndef a(self): return 1"
 OWN = {"first": "self.x = 1", "second": "self.y = 1", "look": "self.x, [*vars(self)]"}
 CASES = {
@@ -72,6 +79,18 @@ CASES = {
     "alias": {"look": "list(fields(self.box))"},
     "by name": {"look": "list(attrgetter('__dict__')(self.box))"},
     "by path": {"look": "list(attrgetter('box.__dict__')(self))"},
+    "global getter": {"helper": "attrgetter('box.__dict__')", "look": "list(HELPER(self))"},
+    "methodcaller": {"helper": "methodcaller('__getstate__')", "look": "list(HELPER(self.box) or ())"},
+    "unbound method": {"helper": "object.__getstate__", "look": "list(HELPER(self.box) or ())"},
+    "global name": {"helper": "'__dict__'", "look": "list(getattr(self.box, HELPER))"},
+    "class constant": {"members": "    KEY = '__dict__'", "look": "list(getattr(self.box, self.KEY))"},
+    "tuple": {"look": "[list(getattr(self.box, name, ())) for name in ('__dict__', 'c')]"},
+    "template": {"look": "'{0.__dict__}'.format(self.box)"},
+    "bound template": {"helper": "'{0.__dict__}'.format", "look": "HELPER(self.box)"},
+    "partial": {"helper": "partial(json.dumps, default=vars)", "look": "HELPER(self.box)"},
+    "encoder": {"helper": "json.JSONEncoder(default=vars).encode", "look": "HELPER(self.box)"},
+    "global percent": {"helper": "'%s'", "look": "HELPER % self.box", "box": "SimpleNamespace"},
+    "repr alias": {"helper": "repr", "look": "HELPER(self.box)", "box": "SimpleNamespace"},
     "getstate": {"look": "list(self.box.__getstate__() or ())"},
     "json": {"look": "json.dumps(self.box, default=vars)"},
     "pickle": {"look": "pickle.dumps(self.box, 0).find(b'Va')", "box": "SimpleNamespace"},

@@ -14,6 +14,7 @@ from hypothesis.stateful import invariant
 from seatrial import Fuzz, FuzzAsyncio, WrongUsage, operation
 from seatrial.aio.fuzz import define
 from seatrial.checker import hypothesis_internals
+from seatrial.core.errors import ModelWarning
 from seatrial.testing import progress
 
 
@@ -80,10 +81,10 @@ def test_a_wrong_attribute_is_noticed(configure, name, value, message):
         configure(Quick, {name: value}).test_keeps_its_properties()
 
 
-@pytest.mark.parametrize("name", ["scenario", "parameters", "settings"])
-def test_the_instance_overrides_the_class(name):
+@pytest.mark.parametrize(("name", "value"), [("scenario", "nonsense"), ("parameters", {"nonsense": 1})])
+def test_the_instance_overrides_the_class(name, value):
     with pytest.raises(WrongUsage, match="nonsense"):
-        on_instance(Quick, {name: "nonsense"}).test_keeps_its_properties()
+        on_instance(Quick, {name: value}).test_keeps_its_properties()
 
 
 @each_way
@@ -153,6 +154,116 @@ class TestIt(seatrial.Fuzz):
     assert "Violated: election-safety" in result.stdout
 
 
+@pytest.mark.parametrize(
+    ("name", "value", "message"),
+    [
+        ("traces", [], "traces has no effect, because"),
+        ("settings", {"debug": True}, "settings has no effect, because"),
+        ("weights", [1, 2], "weights has no effect, because"),
+        ("trace", "output", "did you mean traces"),
+        ("SERVERS", 5, '{"servers": 5}'),
+        ("server", 5, '{"servers": 5}'),
+        ("num_servers", 5, '{"servers": 5}'),
+        ("crash", 2, '{"crashes": 2}'),
+        ("crashs", 2, '{"crashes": 2}'),
+    ],
+)
+def test_an_attribute_that_may_have_another_purpose_gets_a_warning(name, value, message):
+    test = on_instance(Quick, {name: value})
+    with pytest.warns(ModelWarning, match=message):
+        test.test_keeps_its_properties()
+    assert test.fuzzed["runs"] == 2
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_similar_name_with_another_type_is_allowed():
+    members = {"protocol": "raft", "servers": [], "server": "n1", "bounds": (1, 2)}
+    in_base_class(Quick, members).test_keeps_its_properties()
+    assert len(define(on_instance(Program, {"nodes": {}, "trace": []})).hosts) == 3
+
+
+@pytest.mark.parametrize(
+    ("members", "message"),
+    [({"traces": []}, "invalid traces"), ({"scenario": "raft", "protocol": "vote-twice"}, "mean mutant")],
+)
+def test_a_wrong_class_attribute_is_refused(members, message):
+    with pytest.raises(WrongUsage, match=message):
+        in_base_class(Quick, members).test_keeps_its_properties()
+
+
+def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
+    class Base(Quick):
+        losses = 5
+
+    class Reads(Base):
+        def setup_method(self):
+            self.parameters = {"losses": self.losses}
+
+    class Ignores(Base):
+        pass
+
+    with pytest.warns(ModelWarning, match="Ignores.losses has no effect"):
+        Ignores().test_keeps_its_properties()
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("parameters", {"servers": 3}),
+        ("parameters", "{'servers': N}"),
+        ("mutant", "vote-twice"),
+        ("servers", 5),
+    ],
+)
+def test_a_colon_for_an_equals_sign_gets_a_warning(name, value):
+    with pytest.warns(ModelWarning, match=f"{name} .*has no effect"):
+        in_base_class(Quick, {"__annotations__": {name: value}}).test_keeps_its_properties()
+
+
+@pytest.mark.filterwarnings("error")
+def test_type_annotations_are_allowed():
+    annotations = {"parameters": dict[str, int], "mutant": type, "scenario": "str", "start_from": "Cluster"}
+    in_base_class(Quick, {"__annotations__": annotations}).test_keeps_its_properties()
+
+
+@pytest.mark.parametrize(("base", "name"), [(Fuzz, "parameters"), (Fuzz, "weights"), (Program, "weights")])
+def test_classes_do_not_share_a_default(base, name):
+    changed = type("Changed", (base,), {})
+    getattr(changed(), name)["crashes"] = 1
+    assert getattr(type("Child", (changed,), {}), name) == {"crashes": 1}
+    assert getattr(type("Other", (base,), {}), name) == {}
+
+
+IN_PLACE = """
+import pytest, seatrial
+class Base(seatrial.Fuzz):
+    parameters = {"servers": 2}
+    never = []
+class TestChanges(Base):
+    @classmethod
+    def setup_class(cls):
+        cls.parameters["terms"] = 1
+    @pytest.fixture(autouse=True, params=["cuts", "losses"])
+    def fault(self, request):
+        self.parameters[request.param] = 1
+        return request.param
+    def setup_method(self):
+        self.never.append("crash")
+    def test_keeps_its_properties(self, fault):
+        assert (self.parameters, self.never) == ({"servers": 2, "terms": 1, fault: 1}, ["crash"])
+class TestLater(Base):
+    def test_keeps_its_properties(self):
+        assert (self.parameters, self.never) == ({"servers": 2}, [])
+"""
+
+
+@pytest.mark.slow
+def test_a_change_in_place_ends_with_its_scope(tmp_path):
+    (tmp_path / "test_it.py").write_text(IN_PLACE)
+    result = subprocess.run([sys.executable, "-m", "pytest"], capture_output=True, text=True, check=False)
+    assert "3 passed" in result.stdout
+
+
 # Hypothesis's private names
 
 
@@ -185,6 +296,7 @@ def test_progress_waits_and_is_erased(monkeypatch):
 
 
 INTERRUPTED = """
+from seatrial.core.errors import ModelWarning
 from seatrial.testing import fuzz, progress
 
 progress.DELAY = progress.INTERVAL = 0

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from toys import below, counters
 
-from seatrial import CheckFailed, Fuzz, replay
+from seatrial import CheckFailed, Cluster, Fuzz, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
@@ -69,6 +69,23 @@ def test_simulate_finds_a_bug_beyond_the_defaults():
 @pytest.mark.parametrize("parameters", [{"limit": 2}, {"limit": st.integers(1, 3)}, st.just({"limit": 2})])
 def test_a_given_bound_is_obeyed(parameters):
     assert "wide" not in fuzz(parameters=parameters)
+
+
+def test_a_bound_of_the_starting_cluster_is_obeyed():
+    start = Cluster(COUNTER, limit=2).copy()
+    assert "wide" not in fuzz(start_from=start)
+    assert simulate(COUNTER, {}, PLAN, start_from=start).wide is None
+    with pytest.raises(CheckFailed, match="wide values"):
+        fuzz(start_from=Cluster(COUNTER, resets=0))
+
+
+@pytest.mark.slow
+def test_the_summary_has_bounds_and_faults_without_a_parameter():
+    _, *details = summary([fuzz(scenario="kubernetes")])
+    assert details == [
+        "  bounds: revisions 4, host-failures 1, host-recoveries 0, failures 0, give-ups 0",
+        "  faults that were off: crashes, cuts",
+    ]
 
 
 def test_wide_values_suit_the_given_ones():

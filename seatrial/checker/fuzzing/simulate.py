@@ -47,6 +47,7 @@ from seatrial.checker.search.verdict import (
     Violation,
     ignore_progress,
 )
+from seatrial.checker.start import given_parameters
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -263,7 +264,7 @@ def simulate(
 
     @cache
     def run_wide() -> WideRuns | None:
-        values = wide_values(case, given) if plan.runs else {}
+        values = wide_values(case, {*given, *given_parameters(start_from)}) if plan.runs else {}
         return (
             _walk_wide(partial(build, {**case.parameters, **values}), plan, on_progress, budget)
             if values

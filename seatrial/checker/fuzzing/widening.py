@@ -11,6 +11,7 @@ from contextlib import suppress
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core.errors import WrongUsage
+from seatrial.core.faults import FAULT_COUNTERS
 from seatrial.core.scenario import Scenario
 
 
@@ -63,11 +64,27 @@ def size_bounds(case: Case) -> dict[str, int | None]:
     }
 
 
+def all_bounds(case: Case) -> dict[str, int | None]:
+    """Return the `size_bounds` and the other bounds of the system, except those of the `faults_off`."""
+    sizes = size_bounds(case)
+    listed = {*sizes, *faults_off(case)}
+    limits = _system_limits(case)
+    return sizes | {name: limit for name, limit in limits.items() if name.rpartition(".")[2] not in listed}
+
+
 def faults_off(case: Case) -> list[str]:
-    """Return the fault parameters that are 0, by the names that users see."""
+    """Return the faults whose budget is 0, with or without a parameter, by the names that users see."""
     values = case.scenario.with_defaults(case.parameters)
-    return [
+    names = [
         parameter.label or parameter.name
         for parameter in case.scenario.parameters
         if parameter.is_fault and values[parameter.name] == 0
     ]
+    names += [name for name, limit in _system_limits(case).items() if name in FAULT_COUNTERS and limit == 0]
+    return list(dict.fromkeys(names))
+
+
+def _system_limits(case: Case) -> dict[str, int | None]:
+    labels = {parameter.name: parameter.label for parameter in case.scenario.parameters}
+    limits = {bound.name.replace("_", "-"): bound.limit for bound in case.system.bounds}
+    return {labels.get(name) or name: limit for name, limit in limits.items()}

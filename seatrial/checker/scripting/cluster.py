@@ -19,6 +19,7 @@ from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace, serialize
+from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
 from seatrial.core.system import Action
@@ -58,7 +59,7 @@ class Cluster:
         <n2: follower, term 1, voted for n1, log [1:v1], commit 1>
     """
 
-    __slots__ = ("_captions", "_run", "_verbs", "_watcher")
+    __slots__ = ("_captions", "_given", "_run", "_verbs", "_watcher")
 
     @with_cleanup
     def __init__(
@@ -80,8 +81,10 @@ class Cluster:
         build = partial(make_case, scenario, mutant=mutant, properties=allow_properties(properties))
         with parameter_values(resolved, parameters) as values:
             self._run = Run(build(with_capacity(resolved, defaults | values)), build)
+        self._given = frozenset(values)
         self._verbs, self._captions = verbs(self._run), list[Caption]()
         self._watcher = Watcher(self._run)
+        register_representers()
 
     def copy(self) -> Self:
         """Return an independent run with the same steps and phases.
@@ -91,6 +94,7 @@ class Cluster:
         other = object.__new__(type(self))
         other._run, other._captions = self._run.fork(), [*self._captions]
         other._verbs = type(self._verbs)(other._run)
+        other._given = self._given
         other._watcher = Watcher(other._run)
         return other
 
@@ -117,6 +121,11 @@ class Cluster:
     def added_properties(self) -> list[AddedProperty]:
         """The further properties. A search that starts from this run checks them too."""
         return [find_function(prop.source) for prop in self._run.given.scenario.all_properties if prop.source]
+
+    @property
+    def given_parameters(self) -> frozenset[str]:
+        """The names of the parameters that you set. Random runs that start here do not widen them."""
+        return self._given
 
     def __getitem__(self, name: str) -> Any:
         return self._watcher.watch(self.view[name])

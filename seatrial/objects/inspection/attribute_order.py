@@ -3,8 +3,12 @@
 If it could, that order is part of the state. A false alarm only adds states.
 """
 
-from collections.abc import Sequence
-from types import CodeType
+import gc
+import pickle
+import re
+from collections.abc import Iterator, Sequence
+from inspect import isgetsetdescriptor, isroutine
+from types import CodeType, FunctionType, ModuleType
 
 from seatrial.objects.inspection.instructions import (
     Instruction,
@@ -17,7 +21,13 @@ from seatrial.objects.inspection.instructions import (
 
 _REFLECTION = frozenset({
     "__dict__", "__dir__", "__getstate__", "__import__", "__reduce__", "__reduce_ex__", "eval", "exec",
-    "get_referents", "import_module", "pickle", "vars",
+    "get_referents", "getmembers", "getmembers_static", "import_module", "pickle", "vars",
+})  # fmt: skip
+_SPECIAL_NAME = re.compile("|".join(sorted(name for name in _REFLECTION if name.startswith("__"))))
+_PICKLERS = (pickle.dump, pickle.dumps, pickle.Pickler)
+_FORMATTERS = frozenset({
+    "__format__", "__repr__", "__str__", "ascii", "format", "format_map", "pformat", "repr",
+    "safe_substitute", "str", "substitute",
 })  # fmt: skip
 _LOOKUP_METHODS = frozenset({"clear", "get", "pop", "setdefault", "update"})
 _UNORDERED_FUNCTIONS = frozenset({"frozenset", "len", "set", "sorted"})
@@ -30,13 +40,38 @@ def may_observe_order(code: CodeType) -> bool:
     for part in nested_code(code):
         ops = instructions_of(part)
         for index, op in enumerate(ops):
-            if (
-                type(op.value) is str
-                and op.value.rpartition(".")[2] in _REFLECTION
-                and not _ignores_order(ops, index)
-            ):
+            is_named = type(op.value) is str and op.value.rpartition(".")[2] in _REFLECTION
+            if (is_named or is_reflective(op.value)) and not _ignores_order(ops, index):
                 return True
     return False
+
+
+def is_reflective(value: object) -> bool:
+    """Return whether a value names an instance dictionary, as ``"{0.__dict__}"`` does, or can get one."""
+    if isinstance(value, str):
+        return _SPECIAL_NAME.search(value) is not None
+    if isinstance(value, tuple | frozenset):
+        return any(map(is_reflective, value))
+    return any(value is pickler for pickler in _PICKLERS) or _function_name(value) in _REFLECTION
+
+
+def is_formatter(value: object) -> bool:
+    """Return whether a value is a template or a function that converts objects to text, or names one."""
+    if isinstance(value, str):
+        return "%" in value or value in _FORMATTERS
+    return value is str or _function_name(value) in _FORMATTERS
+
+
+def held_values(value: object, depth: int = 4) -> Iterator[object]:
+    """Yield a library's object and what it holds, such as the arguments of ``attrgetter`` or ``partial``."""
+    yield value
+    if depth and not isinstance(value, type | ModuleType | FunctionType):
+        for part in gc.get_referents(value):
+            yield from held_values(part, depth - 1)
+
+
+def _function_name(value: object) -> str | None:
+    return getattr(value, "__name__", None) if isroutine(value) or isgetsetdescriptor(value) else None
 
 
 def may_format(code: CodeType) -> bool:
@@ -45,8 +80,8 @@ def may_format(code: CodeType) -> bool:
     constants = (value for part in nested_code(code) for value in part.co_consts)
     return (
         Op.FORMAT in facts.kinds
-        or not facts.names.isdisjoint({"__repr__", "__str__", "ascii", "format", "pformat", "repr", "str"})
-        or any(type(value) is str and "%" in value for value in constants)
+        or not facts.names.isdisjoint(_FORMATTERS)
+        or any(map(is_formatter, constants))
     )
 
 

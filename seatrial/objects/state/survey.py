@@ -1,6 +1,5 @@
 """Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
 
-import pickle
 from argparse import Namespace
 from collections import deque
 from collections.abc import Collection, Iterable, Iterator
@@ -11,7 +10,13 @@ from inspect import isroutine
 from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
-from seatrial.objects.inspection.attribute_order import may_format, may_observe_order
+from seatrial.objects.inspection.attribute_order import (
+    held_values,
+    is_formatter,
+    is_reflective,
+    may_format,
+    may_observe_order,
+)
 from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
 from seatrial.objects.inspection.origin import is_generated, original_code
 from seatrial.objects.runtime.sets import original
@@ -22,6 +27,7 @@ from seatrial.objects.state.values import Named, get_fields
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
 _WRAPPERS = (staticmethod, classmethod, property, cached_property, partial, partialmethod, MethodType)
+_CONTAINERS = (dict, list, tuple, deque, set, frozenset)
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "IPython", "ipykernel"})
 
 
@@ -54,6 +60,7 @@ class ModelSurvey:
         """The code of each generator function, with its globals."""
         self._stored: set[str] = set()
         self._compared: set[str] = set()
+        self._strings: set[str] = set()
         self._qualified_reads: set[str] = set()
         self._namespaces: dict[int, dict[str, Any]] = {}
         self._found: dict[int, tuple[Any, Reach, str]] = {}  # by id: the object, its reach and its name
@@ -84,7 +91,8 @@ class ModelSurvey:
 
     def observes_order(self) -> bool:
         """Return whether the code could observe the order in which attributes were created."""
-        if any(id(function) in self._found for function in (vars, pickle.dump, pickle.dumps, pickle.Pickler)):
+        values = [*self._strings, *self._library_values()]
+        if any(map(is_reflective, values)):
             return True
         originals = (original_code(function.__code__) for function in self.functions())
         codes = [code for code in originals if not is_generated(code)]
@@ -92,7 +100,22 @@ class ModelSurvey:
             return True  # the survey does not follow an import inside a function
         classes = (value if isinstance(value, type) else type(value) for value, _, _ in self._found.values())
         has_namespace = any(issubclass(cls, SimpleNamespace | Namespace) for cls in classes)
-        return any(map(may_observe_order, codes)) or (has_namespace and any(map(may_format, codes)))
+        if has_namespace and (any(map(may_format, codes)) or any(map(is_formatter, values))):
+            return True
+        return any(map(may_observe_order, codes))
+
+    def _library_values(self) -> Iterator[object]:
+        """Yield the functions and objects of libraries, and their contents, which the walk does not enter."""
+        for value, _, name in self._found.values():
+            if name == "__dict__" or isinstance(
+                value, (*_CONTAINERS, Named)
+            ):  # each class has that descriptor
+                continue
+            if isinstance(value, FunctionType):
+                if is_library(str(value.__module__)) and not name.startswith("__"):  # not a generated method
+                    yield value
+            elif layout_of(type(value)).is_library:
+                yield from held_values(value)
 
     def register(self, *, is_new_model: bool = False) -> None:
         """Make constants of the objects whose identity matters."""
@@ -138,6 +161,8 @@ class ModelSurvey:
         while self._queue:
             value, reach, name = self._queue.popleft()
             value = original(value)
+            if issubclass(type(value), str):
+                self._strings.add(str.__str__(value))
             known = self._found.get(id(value))
             if type(value) in _ATOMS or (known and (known[1] >= reach or isinstance(value, type))):
                 continue

@@ -1,0 +1,51 @@
+"""Keep a setting that one test changes in place from reaching other tests."""
+
+from collections.abc import Callable
+from inspect import getattr_static
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from seatrial.testing.time_budget import FuzzTest
+
+
+class _DictPerClass:
+    """A class attribute that is another dictionary in each subclass. An empty one inherits its items."""
+
+    def __init__(self) -> None:
+        self._values = WeakKeyDictionary[type, dict[str, Any]]()
+
+    def __get__(self, instance: object, owner: type) -> dict[str, Any]:
+        own = self._values.setdefault(owner, {})
+        if not own:
+            own.update(next(filter(None, map(self._values.get, owner.__mro__)), {}))
+        return own
+
+
+def dict_per_class() -> Any:
+    """Return the default for a setting that is an empty dictionary."""
+    return _DictPerClass()
+
+
+def save_settings(cls: type[FuzzTest]) -> Callable[[], None]:
+    """Return a function that restores the contents of a class's mutable settings.
+
+    Giving the test copies instead would hide what a fixture adds to the original, such as a global variable.
+    """
+    library_class = next(base for base in cls.__mro__ if FuzzTest in base.__bases__)
+    values = [
+        getattr(base, name)
+        for base in cls.__mro__
+        for name in library_class.__annotations__
+        if isinstance(getattr_static(base, name, None), dict | list | set | _DictPerClass)
+    ]
+    saved = [(value, value.copy()) for value in values]
+
+    def restore() -> None:
+        for value, contents in saved:
+            value.clear()
+            if isinstance(value, list):
+                value.extend(contents)
+            else:
+                value.update(contents)
+
+    return restore
