@@ -16,6 +16,7 @@ from seatrial.model.raft.events import (
     ChangeRequest,
     ClientRequest,
     Crash,
+    ElectionTimeout,
     LeaveJoint,
     Restart,
     SendAppendEntries,
@@ -114,6 +115,19 @@ def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
             ),
         ),
     )
+
+
+def with_challengers(system: System, count: int | None) -> System:
+    """Let only `count` servers, from n2 on, start an election. None lets all servers."""
+    if count is None:
+        return system
+    allowed = {f"n{number}" for number in range(2, count + 2)}
+
+    def is_allowed(action: Action) -> bool:
+        return all(server in allowed for server, event in action.parts if isinstance(event, ElectionTimeout))
+
+    kinds = tuple(replace(kind, static=tuple(filter(is_allowed, kind.static))) for kind in system.kinds)
+    return replace(system, kinds=kinds, symmetries=())
 
 
 def drop_undeliverable(outcome: Outcome, severed: frozenset[Link]) -> Outcome:

@@ -9,8 +9,13 @@ from seatrial.core import faults as environment
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import Bound, Event, Local, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
-from seatrial.model.raft.events import ElectionTimeout
-from seatrial.model.raft.group import RaftBounds, drop_undeliverable, group_from_rules, servers_of
+from seatrial.model.raft.group import (
+    RaftBounds,
+    drop_undeliverable,
+    group_from_rules,
+    servers_of,
+    with_challengers,
+)
 from seatrial.model.raft.service import clients, handlers
 from seatrial.model.raft.service.clients import CLIENTS, Clients
 from seatrial.model.raft.service.events import (
@@ -54,8 +59,7 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
     """Build a cluster that runs `protocol` and serves the `commands` of its bounds."""
     servers = servers_of(bounds)
     rules = protocol(servers, bounds.batch)
-    plain = group_from_rules(rules, bounds)
-    challengers = servers if bounds.challengers is None else servers[1 : bounds.challengers + 1]
+    plain = with_challengers(group_from_rules(rules, bounds), bounds.challengers)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == ENVIRONMENT:
@@ -72,7 +76,6 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
     index = [kind.name for kind in plain.kinds].index("request")
     retried = bounds.commands if bounds.retries else ()
     added = (*client_kinds(servers, bounds.commands, retried), *read_kinds(servers, rules))
-    kinds = [_only_at(challengers, kind) if kind.name == "time-out" else kind for kind in plain.kinds]
     limits = [Bound("retries", bounds.retries, Clients, lambda local: int(local.retries))]
     if isinstance(rules, LeaseReads):
         limits.append(Bound("leases", bounds.leases, Replica, lambda server: int(server.rounds)))
@@ -85,20 +88,9 @@ def service_group(bounds: ServiceBounds, protocol: type[Sessions]) -> System:
             initial_environment,
         ),
         react=react,
-        symmetries=plain.symmetries if bounds.challengers is None else (),
-        kinds=(*kinds[:index], *added, *kinds[index + 1 :]),
+        kinds=(*plain.kinds[:index], *added, *plain.kinds[index + 1 :]),
         bounds=(*(bound for bound in plain.bounds if bound.name != "requests"), *limits),
     )
-
-
-def _only_at(servers: tuple[ServerId, ...], timeouts: ActionKind) -> ActionKind:
-    barred = [
-        action
-        for action in timeouts.static
-        for server, event in action.parts
-        if isinstance(event, ElectionTimeout) and server not in servers
-    ]
-    return evolve(timeouts, static=tuple(action for action in timeouts.static if action not in barred))
 
 
 def client_kinds(

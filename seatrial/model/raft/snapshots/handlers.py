@@ -46,16 +46,16 @@ def _with_data(message: Message, sender: SnapshotServer) -> Message:
 def _dispatch(
     rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler
 ) -> Outcome | None:
-    active = handlers.active_rules(rules, server)
+    rules = handlers.active_rules(rules, server)
     match event:
         case Compact():
-            return on_compact(active, server)
+            return on_compact(rules, server)
         case SendSnapshot(peer):
-            return on_send_snapshot(active, server, peer)
-        case SendAppendEntries(peer) | SendHeartbeat(peer) if _needs_snapshot(active, server, peer):
+            return on_send_snapshot(rules, server, peer)
+        case SendAppendEntries(peer) | SendHeartbeat(peer) if _needs_snapshot(rules, server, peer):
             return None
         case Receive(Message(source, _, InstallSnapshot() as request)):
-            return on_install_snapshot(active, server, ServerId(source), request)
+            return on_install_snapshot(rules, server, ServerId(source), request)
         case Restart():
             outcome = inner(rules, server, event)
             return outcome and Outcome(_commit_snapshot(rules, outcome.local, server.snapshot))

@@ -4,6 +4,7 @@
 compacted entry, although the state keeps them for the properties.
 """
 
+from functools import lru_cache
 from typing import cast
 
 from seatrial.core.process import replace
@@ -34,6 +35,7 @@ def with_snapshot(server: SnapshotServer, snapshot: Snapshot, suffix: Log) -> Sn
     return replace(server, durable=durable, snapshot=snapshot)
 
 
+@lru_cache(64)  # an engine tries many events on one state in a row
 def visible(server: SnapshotServer) -> SnapshotServer:
     """Return a server without its compacted entries, which its history of commits would also reveal."""
     hidden = with_snapshot(server, server.snapshot, server.durable.log[server.snapshot.index :])

@@ -59,6 +59,8 @@ class Membership(Raft):
         current = self.configuration(log, commit_index)
         servers = tuple(sorted(current.voters | current.outgoing))
         previous = replaced_configuration(log, commit_index, self.initial)
+        if (current, previous, servers) == (self.current, self.previous, self.servers):
+            return self
         return replace(self, current=current, servers=servers, previous=previous)
 
     @rule(cites="Raft paper §5.2, Ongaro's dissertation §4.2.2")

@@ -74,6 +74,13 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
             "1 lets a timeout fire at any time, 0 only without a leader and after all deliveries",
             lambda values: max(_has_later_terms(values), values["cold-start"]),
         ),
+        Parameter(
+            "challengers",
+            "servers, from n2 on, that may start an election",
+            None,
+            none_means="all servers",
+            wide=None,
+        ),
         evolve(entries, default=_enough_entries, wide=_enough_entries),
         evolve(
             in_flight, default=partial(least_in_flight, features), description="maximum messages in flight"

@@ -10,7 +10,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.combined import CombinedBounds, combined_group
 from seatrial.model.raft.features import Feature, Features, rules_for
-from seatrial.model.raft.group import servers_of
+from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
 from seatrial.properties.raft.combined.names import ETCD_SERVER, features_of
@@ -49,10 +49,11 @@ class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescr
 def _build(features: Features, values: Mapping[str, Any], protocol: type | None = None) -> System:
     given = {name.replace("-", "_"): value for name, value in values.items()}
     given.setdefault("members", values["servers"])
+    challengers = given.pop("challengers")
     is_cold = given.pop("cold_start")
     timing = Timing.ANY if given.pop("early_timeouts") else Timing.BROADCAST
     bounds = CombinedBounds(**given, learners=Feature.LEARNERS in features, timing=timing)
-    system = combined_group(bounds, features, protocol)
+    system = with_challengers(combined_group(bounds, features, protocol), challengers)
     if is_cold:
         return system
     leader, *peers = servers_of(bounds)
