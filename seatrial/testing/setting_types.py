@@ -15,7 +15,7 @@ _TYPES: dict[str, type | UnionType] = {
     "parameters": Mapping | SearchStrategy,
     "mutant": type | str | None,
     "traces": str | PathLike,
-    "recovery_steps": int,
+    "recovery_steps": int | None,
     "settings": Settings | None,
     "specification": type | None,
     "log_level": int | str,

@@ -7,6 +7,7 @@ from console import run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.check import check as search_once
+from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import rules_of
 from seatrial.model.raft.features import Feature, rules_for
 from seatrial.model.raft.rules import Raft
@@ -147,3 +148,34 @@ def test_a_mutant_that_cannot_apply_is_refused(mutant, message):
 def test_a_plain_check_of_a_combination_has_a_contested_election():
     with pytest.raises(CheckFailed, match="one-vote-per-term"):
         check("raft+pre-vote+snapshots", mutant="vote-twice")
+
+
+EVIDENCE = {
+    "pre-vote": ("leader-replaced", {"terms": 2}),
+    "check-quorum": ("leader-replaced", {"terms": 2}),
+    "single-change": ("configuration-changed", {}),
+    "joint": ("leave", {}),
+    "learners": ("learner-has-entries", {}),
+    "snapshots": ("snapshot-installed", {}),
+    "read-index": ("follower-serves-read", {}),
+    "sessions": ("retry-committed", {"requests": 1, "retries": 1}),
+    "transfer": ("leadership-transferred", {"terms": 2}),
+}
+"""For each feature, a witness or an action that shows it at work, and the bounds that this needs."""
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize("pair", [*combinations(EVIDENCE, 2)], ids="+".join)
+def test_each_pair_of_features_holds_on_three_servers(pair):
+    features = [*pair]
+    if "learners" in pair and "joint" not in pair and "single-change" not in pair:
+        features.append("single-change")
+    values = {"challengers": 1, "batch": 4}
+    if "read-index" in pair:
+        values["requests"] = 0
+    for feature in pair:
+        values |= EVIDENCE[feature][1]
+    report = search_once("+".join(["raft", *features]), values, limits=Limits(states=50_000_000))
+    occurred = {*report.result.witnesses, *(kind for kind, count in report.result.taken.items() if count)}
+    assert "holds" == report.verdict
+    assert {EVIDENCE[feature][0] for feature in pair} <= occurred

@@ -5,22 +5,25 @@ in which one leader uses all features, the leader changes under each feature alo
 """
 
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.properties.raft.further_searches import CONTESTED
 from seatrial.support.text import say
 
-MAX_STATES = 300_000
+MAX_STATES = 1_000_000
 """The sizes of these searches depend on the features, and the largest cannot be finished."""
 
 IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
 
-NEW_LEADER = {**IDLE, "terms": 2, "requests": 1}
+NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
 
 SEARCHES = (
-    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "in-flight": 4}),
+    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2, "in-flight": 3}),
+    ("terms", say("a crash during an election"), {**IDLE, "cold-start": 1, "challengers": 1, "crashes": 1}),
     ("terms", say("a second leader"), NEW_LEADER),
     ("changes", say("a new leader during a membership change"), {**NEW_LEADER, "changes": 1}),
     ("compactions", say("a new leader, with snapshots"), {**NEW_LEADER, "compactions": 1}),
-    ("reads", say("a new leader during a read"), {**NEW_LEADER, "reads": 1, "batch": 2}),
+    ("reads", say("a new leader during a read"), {**NEW_LEADER, "reads": 1}),
     ("retries", say("a repeated request"), {**IDLE, "requests": 2, "retries": 1, "batch": 3}),
     ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
     ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
@@ -36,6 +39,8 @@ def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
         own = {name: value for name, value in values.items() if name in defaults}
         if needed == "changes":
             del own["requests"]  # the default has a request only if a change needs one
+        if needed == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
+            own["requests"] = 0  # no-ops are enough to compact
         if needed in defaults:
             searches.append(FurtherSearch(purpose, own, MAX_STATES))
     return tuple(searches)
