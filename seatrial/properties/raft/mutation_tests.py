@@ -82,7 +82,7 @@ PREVOTE_TESTS = (
 )
 
 LEARNER_TESTS = (
-    mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"servers": 2, "members": 1}),
+    mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),
 )
 
 SINGLE_CHANGE_TESTS = (mutation_test(membership.ReconfigBeforeOwnTermCommit, leader_completeness, {}),)
