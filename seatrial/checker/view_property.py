@@ -8,6 +8,7 @@ objects outside the state, which is how an invariant would keep a history.
 import ast
 import inspect
 import linecache
+import sys
 from collections.abc import Callable, Sequence
 from copy import copy
 from functools import cache, cached_property, lru_cache
@@ -15,6 +16,7 @@ from traceback import walk_tb
 from typing import Any
 
 from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
+from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
@@ -45,6 +47,8 @@ def view_property(
     A bound method with Hypothesis's ``@invariant`` takes nothing, and reads ``self.cluster``. `source` is the
     reference under which traces find the function again. Raises WrongUsage if the function is unsuitable.
     """
+    if "yaml" in sys.modules:
+        register_representers()
     check = ViewCheck(function, view, processes)
     descriptions = filter(None, map(description_of, layers(function)))
     is_step = check.arity == 2

@@ -1,10 +1,12 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
+import dis
+import inspect
 from abc import ABC
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
 
 from seatrial.core.errors import WrongUsage, unknown_name
 
@@ -102,15 +104,26 @@ class Items(tuple[T, ...]):
     __hash__ = tuple.__hash__
 
     def __contains__(self, item: object) -> bool:
-        if isinstance(item, Member):
+        if isinstance(item, Member) and not any(own.__class__ is item.__class__ for own in self):
             for own in self:
-                if isinstance(own, Member) and own.name == item.name and own.__class__ is not item.__class__:
+                if isinstance(own, Member) and own.name == item.name:
                     raise WrongUsage(f"{item!r} is compared with {own!r}, of another kind; compare .name")
         return tuple.__contains__(self, item)
 
     def __getitem__(self, index: Any) -> Any:
         found = tuple.__getitem__(self, index)
         return type(self)(found) if isinstance(index, slice) else found
+
+    def __add__(self, other: Any) -> "Items[Any]":
+        return Items((*self, *other)) if isinstance(other, tuple) else NotImplemented
+
+    def __radd__(self, other: Any) -> "Items[Any]":
+        return Items((*other, *self)) if isinstance(other, tuple) else NotImplemented
+
+    def __mul__(self, count: SupportsIndex) -> "Items[T]":
+        return Items(tuple(self) * count)
+
+    __rmul__ = __mul__
 
 
 class Part:
@@ -134,16 +147,32 @@ class Member(ABC):  # `as_member` registers the subclasses
 
 
 def as_member(cls: type[T]) -> type[T]:
-    """Make a class a `Member`, and make it an error to compare one with a string, which is never equal."""
+    """Make a class a `Member`, and make it an error to compare one with a string or another kind."""
     equals = cls.__eq__
 
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
             raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
+        if not isinstance(other, cls) and isinstance(other, Member) and _is_explicit_comparison():
+            raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")
         return equals(self, other)
 
     cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
     return Member.register(cls)
+
+
+def _is_explicit_comparison() -> bool:
+    """Return whether ``==`` or ``!=`` started the comparison in progress.
+
+    Containers call ``__eq__`` too, and they may hold members of several kinds.
+    """
+    frame = inspect.currentframe()
+    while frame and (frame.f_globals is globals() or frame.f_code.co_name in {"__eq__", "__ne__"}):
+        frame = frame.f_back
+    return frame is not None and any(
+        instruction.offset == frame.f_lasti and instruction.argval in ("==", "!=")
+        for instruction in dis.get_instructions(frame.f_code)
+    )
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:

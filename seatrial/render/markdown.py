@@ -16,6 +16,9 @@ from seatrial.render.mermaid import trace_mermaid
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
+_SHORTCUTS = re.compile(r"(?<![A-Za-z0-9])((?:@\w[\w/-]*|:[\w+-]+:)+)", re.ASCII)
+"""Mentions and emoji codes. Hosts expand them after parsing, except in code, so a backslash has no effect."""
+
 
 def trace_markdown(narrative: Narrative, replayed: Replay, language: str = ENGLISH) -> str:
     """Return a trace as CommonMark, with the diagram in a Mermaid code block."""
@@ -161,7 +164,11 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
 
 def escaped(text: str, language: str = ENGLISH) -> str:
     """Translate text, and escape it so that Markdown displays it literally, on one line."""
-    plain = re.sub(r"([\\`*_\[\]<>#&|~$])", r"\\\1", printable(" ".join(localize(text, language).split())))
+    pieces = _SHORTCUTS.split(printable(" ".join(localize(text, language).split())))
+    plain = "".join(
+        code(piece) if index % 2 else re.sub(r"([\\`*_\[\]<>#&|~$])", r"\\\1", piece)
+        for index, piece in enumerate(pieces)
+    )
     return re.sub(r"^([-+=]|\d+[.)])", _escape_block_marker, plain)
 
 

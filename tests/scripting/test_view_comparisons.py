@@ -3,9 +3,11 @@
 import copy
 import pickle
 import warnings
+import weakref
 
 import attrs
 import pytest
+import yaml
 
 from seatrial import Cluster, ModelWarning, WrongUsage
 from seatrial.model.raft.state import Role
@@ -177,3 +179,85 @@ def test_a_watched_server_is_an_ordinary_view(raft):
     assert attrs.asdict(plain) == attrs.asdict(server)
     with pytest.raises(attrs.exceptions.FrozenInstanceError):
         server.term = 5
+    assert attrs.fields(ServerView) == attrs.fields(type(server))
+    assert weakref.ref(server)() is server
+    with pytest.raises(TypeError, match="'ServerView' is not"):
+        assert "v1" in server
+
+
+def run_after_commit(cluster, directory, source):
+    script = directory / "script.py"
+    script.write_text(source, encoding="utf-8")
+    variables = {"c": cluster, "a": cluster["n1"], "b": cluster["n2"], "kept": cluster.servers}
+    commit(cluster)
+    exec(compile(source, script, "exec"), variables)  # noqa: S102
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "assert a.commit_index == b.commit_index == 0",
+        "assert a.commit_index == 0\nassert b.commit_index == 0",
+        "assert a.commit_index == 0\nassert c['n3'].commit_index <= 1",
+        "assert a.commit_index == 0 and c['n3'].commit_index <= 1",
+        "assert a.commit_index == 0\nassert c['n1'].term == 1",
+        "assert a.commit_index < c.quorum",
+        "assert 'v1' not in a.committed and c.leader is not None",
+        "s = c.leader\nassert all(s.commit_index <= 1 for s in c.servers)\nassert a.commit_index == 0",
+        "assert all(s.log == a.log for s in kept)",
+        "expected = 1\nassert a.commit_index != expected",
+        "a, b, _ = c.servers\nc.request()\nassert a.log == b.log",
+        "a = c.leader\nsize = len(c.leader.log)\nc.request()\nassert len(a.log) == size",
+    ],
+)
+def test_unrelated_reads_do_not_excuse_a_stale_one(raft, tmp_path, source):
+    with pytest.warns(ModelWarning, match="stale view") as caught:
+        run_after_commit(raft, tmp_path, source)
+    assert any("stale view: <n1" in str(warning.message) for warning in caught)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "now = c.view['n1'].commit_index\nassert now > a.commit_index",
+        "now = c.view['n1'].commit_index; assert now > a.commit_index",
+        "now = c.leader.commit_index\nassert now > b.commit_index",
+        "new = c.leader\nassert new.commit_index - b.commit_index == 1",
+        "c.elect('n2')\nassert a.term < c.leader.term",
+        "assert not a.log and c[a.name].log",
+        "assert [s.log for s in kept] != [s.log for s in c.servers]",
+        "assert a.commit_index < max(s.commit_index for s in c.servers)",
+    ],
+)
+def test_before_and_after_is_silent(raft, tmp_path, recwarn, source):
+    run_after_commit(raft, tmp_path, source)
+    assert [] == recwarn.list
+
+
+def test_yaml_writes_plain_values(raft, kubernetes):
+    raft.cut("n1", "n2")
+    values = [raft.cut_links, kubernetes.serving, kubernetes["w1"].components[0].name]
+    for dump in (yaml.safe_dump, yaml.dump):
+        assert dump([(("n1", "n2"),), ("cp1",), "kubelet"]) == dump(values)
+
+
+def test_kinds_share_a_container_but_are_not_compared(kubernetes):
+    for view in (kubernetes, kubernetes.view):
+        both = view.hosts + view.nodes
+        assert len(both) == len({*view.hosts, *view.nodes})
+        for container in (both, set(both), list(both)):
+            assert view["w1"].node in container
+        with pytest.raises(WrongUsage, match="another kind"):
+            assert view.etcd.leader != view["cp1"]
+        with pytest.raises(WrongUsage, match="another kind"):
+            assert view["w1"].node == view["w1"]
+
+
+def test_combined_sequences_equal_lists(raft):
+    value = commit(raft)
+    log = raft["n1"].log
+    for twice in (log + log, tuple(log) + log, log * 2, 2 * log):
+        assert [value, value] == twice
+    collected = []
+    collected += log
+    assert type(collected) is list

@@ -1,13 +1,20 @@
-"""Find the statement of a script that reads a view, and infer from its source what it is for."""
+"""Find the statement of a script that reads a view, with its neighbours and its variables."""
 
 import ast
+import builtins
 import inspect
 import linecache
-from collections.abc import Collection, Iterator
+from collections import ChainMap
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
+from itertools import takewhile
 from traceback import walk_stack
+from types import FrameType
+from typing import Any
 
 from attrs import frozen
+
+_COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 
 
 @frozen
@@ -16,30 +23,49 @@ class CallSite:
 
     Attributes:
         depth: Its ``stacklevel``, for a function that the caller of `find_call_site` calls.
+        variables: The local and global variables.
         statement: The statement on that line, or None if there is no source.
-        following: The assertions that directly follow it.
+        preceding: The statements directly before it that take no step, nearest first.
+        following: The same for those after it.
     """
 
     file: str
     line: int
     depth: int
+    variables: Mapping[str, Any]
     statement: ast.stmt | None = None
-    following: tuple[ast.stmt, ...] = ()
+    preceding: Sequence[ast.stmt] = ()
+    following: Sequence[ast.stmt] = ()
 
     @property
     def is_assertion(self) -> bool:
         return isinstance(self.statement, ast.Assert)
 
-    def compares_states(self, field: str, fields: Collection[str]) -> bool:
-        """Return whether it reads `fields` of two variables, or `field` of another one is asserted next."""
-        variables = _variables(self.statement, fields)
-        return len(variables) > 1 or any(_variables(later, [field]) - variables for later in self.following)
+    def nearby_nodes(self) -> Iterator[ast.AST]:
+        """Yield the nodes of the statement and its neighbours, except those with their loop variables."""
+        yield from _expression_nodes(self.statement)
+        for statement in (*self.preceding, *self.following):
+            nodes = list(_expression_nodes(statement))
+            bound = _names(nodes, ast.Store)
+            yield from (node for node in nodes if not bound & _names(ast.walk(node), ast.Load))
 
-    def tests_identity(self) -> bool:
-        """Return whether it asks which member something is, as ``in`` or a comparison with a leader does."""
+    def comparisons(self) -> Iterator[list[ast.AST]]:
+        """Yield the nodes of each condition, with those of `preceding` assignments to its variables."""
+        for expression in _expressions(self.statement):
+            for condition in _conditions(expression):
+                nodes = list(ast.walk(condition))
+                for statement in self.preceding:
+                    if isinstance(statement, ast.Assert):
+                        continue
+                    if _names(ast.walk(statement), ast.Store) & _names(nodes, ast.Load):
+                        nodes.extend(_expression_nodes(statement))
+                yield nodes
+
+    def tests_identity(self, selectors: Collection[str]) -> bool:
+        """Return whether it asks which member something is, with ``in`` or an attribute in `selectors`."""
         return any(
             isinstance(node, ast.In | ast.NotIn)
-            or (isinstance(node, ast.Attribute) and node.attr == "leader")
+            or (isinstance(node, ast.Attribute) and node.attr in selectors)
             for node in _expression_nodes(self.statement)
         )
 
@@ -51,48 +77,72 @@ def find_call_site() -> CallSite | None:
         package = frame.f_globals.get("__name__", "").partition(".")[0]
         if package == "attr" or file.startswith("<attrs"):
             return None
-        if package != "seatrial":
-            statements = _statements("".join(linecache.getlines(file)))
-            return CallSite(file, line, depth, *statements.get(line, (None, ())))
+        if package == "seatrial":
+            continue
+        positions = _positions("".join(linecache.getlines(file)))
+        if line not in positions:
+            return CallSite(file, line, depth, {})
+        block, index = positions[line]
+        preceding = list(takewhile(_only_reads, reversed(block[:index])))
+        following = list(takewhile(_only_reads, block[index + 1 :]))
+        return CallSite(file, line, depth, _variables(frame), block[index], preceding, following)
     return None
 
 
+def _variables(frame: FrameType) -> ChainMap[str, Any]:
+    if frame.f_code.co_name in _COMPREHENSIONS and frame.f_back is not None:
+        return _variables(frame.f_back).new_child(frame.f_locals)
+    return ChainMap(frame.f_locals, frame.f_globals)
+
+
 @lru_cache(16)
-def _statements(source: str) -> dict[int, tuple[ast.stmt, tuple[ast.stmt, ...]]]:
-    """Return the innermost statement on each line, with the assertions that directly follow it."""
+def _positions(source: str) -> dict[int, tuple[list[ast.stmt], int]]:
+    """Return the block of the innermost statement on each line, and its index in that block."""
     try:
         tree = ast.parse(source)
     except SyntaxError:  # the file has changed
         return {}
     by_line = {}
     for parent in ast.walk(tree):
-        block = [node for node in ast.iter_child_nodes(parent) if isinstance(node, ast.stmt)]
-        following: tuple[ast.stmt, ...] = ()
-        for statement in reversed(block):
-            for line in range(statement.lineno, (statement.end_lineno or statement.lineno) + 1):
-                by_line[line] = statement, following
-            following = (statement, *following) if isinstance(statement, ast.Assert) else ()
+        for _, block in ast.iter_fields(parent):
+            if isinstance(block, list) and block and isinstance(block[0], ast.stmt):
+                for index, statement in enumerate(block):
+                    for line in range(statement.lineno, statement.end_lineno + 1):
+                        by_line[line] = block, index
     return by_line
 
 
-def _expression_nodes(statement: ast.stmt | None) -> Iterator[ast.AST]:
-    """Yield the nodes of a statement's expressions, without its body or an assertion's message."""
+def _only_reads(statement: ast.stmt) -> bool:
+    """Return whether a statement is an assertion, or a simple one that calls only built-in functions."""
+    if not isinstance(statement, ast.Assign | ast.AnnAssign | ast.Expr):
+        return isinstance(statement, ast.Assert)
+    calls = (node for node in ast.walk(statement) if isinstance(node, ast.Call))
+    return all(hasattr(builtins, ast.unparse(call.func)) for call in calls)
+
+
+def _expressions(statement: ast.stmt | None) -> list[ast.expr]:
+    """Return a statement's expressions, without its body or an assertion's message."""
+    if statement is None:
+        return []
     if isinstance(statement, ast.Assert):
-        yield from ast.walk(statement.test)
-    elif statement is not None:
-        for child in ast.iter_child_nodes(statement):
-            if isinstance(child, ast.expr):
-                yield from ast.walk(child)
+        return [statement.test]
+    return [child for child in ast.iter_child_nodes(statement) if isinstance(child, ast.expr)]
 
 
-def _variables(statement: ast.stmt | None, fields: Collection[str]) -> set[str]:
-    """Return the expressions whose `fields` a statement reads: ``old`` for ``old.log[0].term``."""
+def _expression_nodes(statement: ast.stmt | None) -> Iterator[ast.AST]:
+    for expression in _expressions(statement):
+        yield from ast.walk(expression)
 
-    def is_read(node: ast.AST) -> bool:
-        return isinstance(node, ast.Attribute) and node.attr in fields
 
-    return {
-        ast.unparse(node.value)
-        for node in _expression_nodes(statement)
-        if isinstance(node, ast.Attribute) and is_read(node) and not any(map(is_read, ast.walk(node.value)))
-    }
+def _conditions(node: ast.AST) -> Iterator[ast.AST]:
+    """Split an expression into its comparisons and the other operands of ``and`` and ``or``."""
+    is_compound = any(isinstance(inner, ast.BoolOp | ast.Compare) for inner in ast.walk(node))
+    if is_compound and not isinstance(node, ast.Compare):
+        for child in ast.iter_child_nodes(node):
+            yield from _conditions(child)
+    else:
+        yield node
+
+
+def _names(nodes: Iterable[ast.AST], context: type[ast.expr_context]) -> set[str]:
+    return {node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, context)}

@@ -1,12 +1,15 @@
-"""Warn when a script reads an outdated field of a server, host or pod that it has kept in a variable.
+"""Warn when a script reads an outdated field of a member that it has kept in a variable.
 
 Views never change, which a before-and-after comparison relies on. So `Cluster` returns proxies that give the
-old values, and warn unless the script evidently looks at another state too.
+old values, and warn unless the script evidently compares them with another state.
 """
 
+import ast
 import inspect
 import warnings
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from contextlib import suppress
+from functools import cache
 from operator import attrgetter, methodcaller
 from typing import Any
 
@@ -14,8 +17,8 @@ import attrs
 
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
-from seatrial.core.errors import ModelWarning
-from seatrial.core.view import Items, Part, identity_of
+from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.view import ClusterView, Items, Part, identity_of
 
 
 class Watcher:
@@ -24,8 +27,8 @@ class Watcher:
     def __init__(self, run: Run) -> None:
         self._run = run
         self._latest: dict[Hashable, tuple[Part, _Proxy]] = {}
-        self._seen: dict[tuple[Hashable, str], object] = {}
-        """The value of each field when the script last read it up to date."""
+        self._fetched_at: dict[Hashable, int] = {}
+        """The length of the run when the script last took each part from the cluster."""
         self._parts: dict[Hashable, Part] = {}
         self._parts_length: int | None = None
 
@@ -37,7 +40,9 @@ class Watcher:
             return value
         key = identity_of(value)
         if key not in self._latest or self._latest[key][0] != value:
-            self._latest[key] = value, _Proxy(value, self)
+            cls: type = value.__class__
+            self._latest[key] = value, _proxy_class(cls)(value, self)
+        self._fetched_at[key] = self._run.length
         return self._latest[key][1]
 
     def read(self, part: Part, name: str, getter: Callable[[Part], Any]) -> Any:
@@ -45,13 +50,10 @@ class Watcher:
         __tracebackhide__ = True
         value = getter(part)
         current = self._current(part)
-        key = identity_of(part), name
         if current is None:
             if name not in part._identified_by:  # noqa: SLF001  # hidden from users
                 self._warn_unless_compared(part, name, "it no longer exists")
-        elif (now := getter(current)) == value:
-            self._seen[key] = value
-        elif key not in self._seen or self._seen[key] != now:
+        elif (now := getter(current)) != value:
             self._warn_unless_compared(part, name, f"its {name} is now {now!r}")
         return self.watch(value)
 
@@ -64,15 +66,45 @@ class Watcher:
     def _warn_unless_compared(self, part: Part, name: str, change: str) -> None:
         __tracebackhide__ = True
         site = find_call_site()
-        fields = {*dir(part), *dir(self._run.view), "view"} - {"name", "quorum"}
-        if site is not None and not site.compares_states(name, fields):
+        if site is not None and not self._compares_states(site, part, name):
             _warn(site, part, change)
+
+    def _compares_states(self, site: CallSite, part: Part, name: str) -> bool:
+        """Return whether the field is read nearby in another state, or is compared with a current one."""
+        if any(_is_other_state(owner, part) for owner in _owners(site, site.nearby_nodes(), name)):
+            return True
+        verdicts = []
+        for nodes in site.comparisons():
+            owners = _owners(site, nodes, name)
+            if any(owner is None or _unwrap(owner) is part for owner in owners):
+                values = (_resolve(site, node) for node in nodes)
+                verdicts.append(len(owners) > 1 and any(map(self._is_fresh, values)))
+        return bool(verdicts) and all(verdicts)
+
+    def _is_fresh(self, value: Any) -> bool:
+        """Return whether a value is a whole view, or was taken from the cluster since its last step."""
+        if isinstance(value, tuple | list):
+            return bool(value) and all(isinstance(item, Part) and self._is_fresh(item) for item in value)
+        if isinstance(value, _Proxy):
+            part = _unwrap(value)
+            return self._fetched_at.get(identity_of(part)) == self._run.length and part == self._current(part)
+        return isinstance(value, ClusterView) or (isinstance(value, Part) and value == self._current(value))
+
+    def selectors(self) -> set[str]:
+        """Return the names of the properties that select one member, by its role for example."""
+        view = self._run.view
+        return {
+            name
+            for record in (view, *_parts_in(view))
+            for name, attribute in inspect.getmembers(type(record))
+            if isinstance(attribute, property) and isinstance(getattr(record, name), Part)
+        }
 
 
 class _Proxy:
     """Behaves like a part, also for ``isinstance``. A copy of it is a plain part."""
 
-    __slots__ = ("_part", "_watcher")
+    __slots__ = ("__weakref__", "_part", "_watcher")
 
     def __init__(self, part: Part, watcher: Watcher) -> None:
         self._part = part
@@ -99,12 +131,12 @@ class _Proxy:
 
     def __eq__(self, other: object) -> bool:
         __tracebackhide__ = True
-        other = other._part if isinstance(other, _Proxy) else other
+        other = _unwrap(other)
         if self._part == other:
             return True
         if isinstance(other, Part) and identity_of(other) == identity_of(self._part):
             site = find_call_site()
-            if site is not None and site.tests_identity():
+            if site is not None and site.tests_identity(self._watcher.selectors()):
                 _warn(site, self._part, f"it does not equal {other!r}, although its .name does")
         return False
 
@@ -119,6 +151,54 @@ class _Proxy:
 
     def __reduce_ex__(self, protocol: Any) -> Any:
         return self._part.__reduce_ex__(protocol)
+
+
+@cache
+def _proxy_class(cls: Any) -> type[_Proxy]:
+    """Return a proxy class with the name and the attrs fields of a part's class."""
+    return type(cls.__name__, (_Proxy,), {"__slots__": (), "__attrs_attrs__": attrs.fields(cls)})
+
+
+def _unwrap(value: Any) -> Any:
+    return value._part if isinstance(value, _Proxy) else value  # noqa: SLF001  # hidden from users
+
+
+def _is_other_state(value: object, part: Part) -> bool:
+    other = _unwrap(value)
+    return isinstance(other, Part) and identity_of(other) == identity_of(part) and other != part
+
+
+def _owners(site: CallSite, nodes: Iterable[ast.AST], name: str) -> list[Any]:
+    """Return the object of each read of a field, or None where it is unknown."""
+    return [
+        _resolve(site, node.value) for node in nodes if isinstance(node, ast.Attribute) and node.attr == name
+    ]
+
+
+def _resolve(site: CallSite, node: ast.AST) -> Any:
+    """Look up a chain of attributes and subscripts without running the script's code, or return None.
+
+    A cluster resolves to its view.
+    """
+    value: Any = None
+    match node:
+        case ast.Constant():
+            value = node.value
+        case ast.Name():
+            value = site.variables.get(node.id)
+        case ast.Attribute():
+            owner = _unwrap(_resolve(site, node.value))
+            if isinstance(owner, ClusterView | Part):
+                value = owner if node.attr == "view" else getattr(owner, node.attr, None)
+            else:
+                value = inspect.getattr_static(owner, node.attr, None)
+        case ast.Subscript():
+            owner = _resolve(site, node.value)
+            if isinstance(owner, ClusterView | Items) or type(owner) in {tuple, list, dict}:
+                with suppress(LookupError, TypeError, WrongUsage):
+                    value = owner[_unwrap(_resolve(site, node.slice))]
+    is_cluster = not isinstance(value, Part | type) and inspect.getattr_static(value, "_watcher", None)
+    return getattr(value, "view", value) if is_cluster else value
 
 
 def _has_parts(value: object) -> bool:
