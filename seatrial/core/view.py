@@ -1,7 +1,5 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
-import dis
-import inspect
 from abc import ABC
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
@@ -153,26 +151,17 @@ def as_member(cls: type[T]) -> type[T]:
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
             raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
-        if not isinstance(other, cls) and isinstance(other, Member) and _is_explicit_comparison():
-            raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")
         return equals(self, other)
 
+    def differs(self: Any, other: object) -> bool:
+        # Containers call only __eq__, so they may still hold members of several kinds.
+        if not isinstance(other, cls) and isinstance(other, Member):
+            raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")
+        return not self == other  # noqa: SIM201  # this defines !=
+
+    cls.__ne__ = differs  # type: ignore[method-assign]  # attrs has generated it
     cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
     return Member.register(cls)
-
-
-def _is_explicit_comparison() -> bool:
-    """Return whether ``==`` or ``!=`` started the comparison in progress.
-
-    Containers call ``__eq__`` too, and they may hold members of several kinds.
-    """
-    frame = inspect.currentframe()
-    while frame and (frame.f_globals is globals() or frame.f_code.co_name in {"__eq__", "__ne__"}):
-        frame = frame.f_back
-    return frame is not None and any(
-        instruction.offset == frame.f_lasti and instruction.argval in ("==", "!=")
-        for instruction in dis.get_instructions(frame.f_code)
-    )
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:

@@ -227,7 +227,7 @@ def test_parameter_types(hint, values):
             self.value = [value]
 
     report = check_on_both_engines(model(p=Cell, q=Retired))
-    assert ("holds", values) == (report.verdict, report.result.transitions)
+    assert ("holds" if values else "vacuous", values) == (report.verdict, report.result.transitions)
     assert bool(values) != bool(report.as_json()["remarks"])
 
 

@@ -250,7 +250,7 @@ def test_kinds_share_a_container_but_are_not_compared(kubernetes):
         with pytest.raises(WrongUsage, match="another kind"):
             assert view.etcd.leader != view["cp1"]
         with pytest.raises(WrongUsage, match="another kind"):
-            assert view["w1"].node == view["w1"]
+            assert view["w1"].node != view["w1"]
 
 
 def test_combined_sequences_equal_lists(raft):

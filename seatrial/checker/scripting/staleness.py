@@ -140,6 +140,10 @@ class _Proxy:
                 _warn(site, self._part, f"it does not equal {other!r}, although its .name does")
         return False
 
+    def __ne__(self, other: object) -> bool:
+        __tracebackhide__ = True
+        return self._part != _unwrap(other) and not self.__eq__(other)  # the one may refuse, the other warn
+
     def __hash__(self) -> int:
         return hash(self._part)
 
