@@ -4,7 +4,7 @@ from abc import ABC
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
 
 from seatrial.core.errors import WrongUsage, unknown_name
 
@@ -102,15 +102,26 @@ class Items(tuple[T, ...]):
     __hash__ = tuple.__hash__
 
     def __contains__(self, item: object) -> bool:
-        if isinstance(item, Member):
+        if isinstance(item, Member) and not any(own.__class__ is item.__class__ for own in self):
             for own in self:
-                if isinstance(own, Member) and own.name == item.name and own.__class__ is not item.__class__:
+                if isinstance(own, Member) and own.name == item.name:
                     raise WrongUsage(f"{item!r} is compared with {own!r}, of another kind; compare .name")
         return tuple.__contains__(self, item)
 
     def __getitem__(self, index: Any) -> Any:
         found = tuple.__getitem__(self, index)
         return type(self)(found) if isinstance(index, slice) else found
+
+    def __add__(self, other: Any) -> "Items[Any]":
+        return Items((*self, *other)) if isinstance(other, tuple) else NotImplemented
+
+    def __radd__(self, other: Any) -> "Items[Any]":
+        return Items((*other, *self)) if isinstance(other, tuple) else NotImplemented
+
+    def __mul__(self, count: SupportsIndex) -> "Items[T]":
+        return Items(tuple(self) * count)
+
+    __rmul__ = __mul__
 
 
 class Part:
@@ -134,7 +145,7 @@ class Member(ABC):  # `as_member` registers the subclasses
 
 
 def as_member(cls: type[T]) -> type[T]:
-    """Make a class a `Member`, and make it an error to compare one with a string, which is never equal."""
+    """Make a class a `Member`, and make it an error to compare one with a string or another kind."""
     equals = cls.__eq__
 
     def compare(self: Any, other: object) -> bool:
@@ -142,6 +153,13 @@ def as_member(cls: type[T]) -> type[T]:
             raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
         return equals(self, other)
 
+    def differs(self: Any, other: object) -> bool:
+        # Containers call only __eq__, so they may still hold members of several kinds.
+        if not isinstance(other, cls) and isinstance(other, Member):
+            raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")
+        return not self == other  # noqa: SIM201  # this defines !=
+
+    cls.__ne__ = differs  # type: ignore[method-assign]  # attrs has generated it
     cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
     return Member.register(cls)
 
