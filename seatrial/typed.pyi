@@ -20,7 +20,9 @@ from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.properties.kubernetes.view_parts import NodeView
 from seatrial.properties.kubernetes.view_parts import PodView
 from seatrial.properties.kubernetes.view_parts import SandboxView
+from seatrial.properties.raft.client_verbs import Read
 from seatrial.properties.raft.view import RaftView
+from seatrial.properties.raft.view import ReadView
 from seatrial.properties.raft.view import ServerView
 
 class Named(Protocol):
@@ -64,7 +66,8 @@ class Cluster(_Cluster):
         "raft-partial", "raft-partial-prevote", "raft-prevote-migration", "raft-learner", "raft-split",
         "raft-split-check-quorum", "raft-replace-members", "raft-replace-one-member", "raft-snapshots",
         "raft-snapshots-unbatched", "raft-snapshots-joint", "raft-snapshots-abandoned-change", "raft-reads",
-        "raft-reads-lease", "raft-clients", "raft-transfer", "raft-transfer-timely", "kubernetes-on-raft"
+        "raft-reads-lease", "raft-clients", "raft-transfer", "raft-transfer-timely", "raft-etcd-server",
+        "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
@@ -95,6 +98,8 @@ class RaftCluster(Cluster):
     @property
     def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
     @property
+    def reads(self) -> tuple[ReadView, ...]: ...
+    @property
     def leader(self) -> ServerView | Any:
         """The one of the `leaders` with the highest term, if any.
         """
@@ -102,12 +107,42 @@ class RaftCluster(Cluster):
     def leaders(self) -> tuple[ServerView, ...]:
         """The servers that act as leaders. One that was replaced may not know it yet.
         """
+    @property
+    def learners(self) -> tuple[str, ...]:
+        """The learners, according to the same server as `voters`.
+        """
     def members(self) -> Mapping[str, ServerView]:
         """Return what ``view[name]`` gives, by name.
         """
     @property
+    def outgoing(self) -> tuple[str, ...]:
+        """During a joint change, the old voters, according to the same server as `voters`.
+        """
+    @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`.
+        """The size of a majority of `servers`, whether they vote or not.
+        """
+    @property
+    def voters(self) -> tuple[str, ...]:
+        """The voters according to the `leader` or, without one, to the most up-to-date log.
+        """
+    def abort_transfer(self, leader: str | Named | None=None) -> None:
+        """Make a leader give up its transfer, as it does after an election timeout.
+        """
+    def add_learner(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Add a server that receives the log but does not vote.
+        """
+    def add_voter(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Add a server that counts towards the quorum at once, even before it has caught up.
+        """
+    def change_configuration(self, voters: Collection[str | Named], learners: Collection[str | Named] | None=None, *, leader: str | Named | None=None) -> None:
+        """Change to these voters and learners. By default, the learners that do not become voters stay.
+        """
+    def check_quorum(self, leader: str | Named | None=None) -> None:
+        """Let an election timeout pass at a leader. It steps down unless a quorum is up and connected.
+        """
+    def compact(self, *names: str | Named) -> None:
+        """Make servers, by default the leader, replace their committed entries with a snapshot.
         """
     def crash(self, *names: str | Named) -> None:
         """Crash processes.
@@ -120,6 +155,9 @@ class RaftCluster(Cluster):
 
         `kind` is the class of the message, such as ``RequestVote``, or the name of its handler.
         """
+    def demote(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Make a voter a learner.
+        """
     def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
         """Lose the messages in flight that match. The arguments are those of `deliver`.
         """
@@ -128,17 +166,32 @@ class RaftCluster(Cluster):
 
         Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
         """
+    def expire_lease(self, *names: str | Named) -> None:
+        """Let an election timeout pass at followers without a heartbeat, so that they answer candidates.
+        """
     def heal(self) -> None:
         """Restore every link that was cut.
         """
     def isolate(self, *names: str | Named) -> None:
         """Cut every link of some servers. Links that are cut already stay so.
         """
+    def leave_joint(self, leader: str | Named | None=None) -> None:
+        """Append the new configuration of a joint change. `settle` does so too, but `replicate` does not.
+        """
     def partition(self, *groups: Collection[str | Named]) -> None:
         """Cut the links between groups, and restore the others. Processes in no group form one more.
         """
+    def promote(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Make a learner a voter.
+        """
+    def read(self, name: str | Named | None=None) -> Read:
+        """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def remove(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Remove a voter or a learner. It keeps running, but gets no more entries.
+        """
     def replicate(self, name: str | Named | None=None, to: Collection[str | Named] | None=None) -> None:
-        """Exchange AppendEntries between a leader and the servers `to`, or all, until nothing changes.
+        """Send a leader's entries or snapshot to the servers `to`, or all, until nothing changes.
         """
     def request(self, name: str | Named | None=None) -> str:
         """Ask a leader, by default the latest, to store a new value. Return the value, such as ``"v1"``.
@@ -146,11 +199,17 @@ class RaftCluster(Cluster):
     def restart(self, *names: str | Named) -> None:
         """Restart crashed processes.
         """
+    def retry(self, request: str | Named | Read, name: str | Named | None=None) -> None:
+        """Send a result of `request` or `read` again, to a server or by default the leader.
+        """
     def settle(self) -> None:
-        """Deliver messages and do routine work until nothing changes. Nothing fails or recovers.
+        """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires.
         """
     def time_out(self, name: str | Named) -> None:
         """Make a server start an election. Its requests stay in flight.
+        """
+    def transfer(self, to: str | Named, *, leader: str | Named | None=None) -> None:
+        """Ask a leader to hand over. It accepts no requests until `settle` completes that, or it gives up.
         """
 
 class OngaroCluster(Cluster):
@@ -163,6 +222,8 @@ class OngaroCluster(Cluster):
     @property
     def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
     @property
+    def reads(self) -> tuple[ReadView, ...]: ...
+    @property
     def leader(self) -> ServerView | Any:
         """The one of the `leaders` with the highest term, if any.
         """
@@ -170,12 +231,24 @@ class OngaroCluster(Cluster):
     def leaders(self) -> tuple[ServerView, ...]:
         """The servers that act as leaders. One that was replaced may not know it yet.
         """
+    @property
+    def learners(self) -> tuple[str, ...]:
+        """The learners, according to the same server as `voters`.
+        """
     def members(self) -> Mapping[str, ServerView]:
         """Return what ``view[name]`` gives, by name.
         """
     @property
+    def outgoing(self) -> tuple[str, ...]:
+        """During a joint change, the old voters, according to the same server as `voters`.
+        """
+    @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`.
+        """The size of a majority of `servers`, whether they vote or not.
+        """
+    @property
+    def voters(self) -> tuple[str, ...]:
+        """The voters according to the `leader` or, without one, to the most up-to-date log.
         """
     def crash(self, *names: str | Named) -> None:
         """Crash processes.

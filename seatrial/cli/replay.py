@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 from attrs import asdict
 
-from seatrial.checker.case import make_case
+from seatrial.checker.case import case_of, make_case
 from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
@@ -68,7 +68,10 @@ def replay_command(
         return _replay_on_real_code(
             replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output
         )
-    publish(_report(replayed), lambda _: f"{replayed.trace.id}: {_describe(replayed)}.", form, output)
+    text = f"{replayed.trace.id}: {_describe(replayed)}."
+    if replayed.is_earlier_model:
+        text += " It ran on the model of an earlier release, which has since been corrected."
+    publish(_report(replayed), lambda _: text, form, output)
     return _exit_code(replayed)
 
 
@@ -91,6 +94,8 @@ def _play(replayed: Replay) -> int:
     from seatrial.teaching.play import LivePage, encode_run  # noqa: PLC0415
 
     case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
+    if replayed.is_earlier_model:
+        case = case_of(replayed.scenario, case.name, case.parameters, case.mutant)
     serve(LivePage(case), f"#0/{encode_run(replayed)}")
     return 0
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import wraps
 
 from seatrial._compat.first_release.running import optional_names
-from seatrial.checker.case import make_case
+from seatrial.checker.case import make_case, resolve_scenario
 from seatrial.testing import fuzz
 
 
@@ -15,5 +15,7 @@ class Fuzz(fuzz.Fuzz):
     def test_keeps_its_properties(self) -> None:  # type: ignore[override]  # wraps keeps its marks
         __tracebackhide__ = True
         if self.scenario is not None and isinstance(self.parameters, Mapping):
-            type(self).never = optional_names(make_case(self.scenario, self.parameters, self.mutant))
+            type(self).never = optional_names(
+                make_case(resolve_scenario(self.scenario), self.parameters, self.mutant)
+            )
         super().test_keeps_its_properties()

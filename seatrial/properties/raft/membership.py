@@ -32,13 +32,17 @@ def membership_properties(members: int) -> tuple[Property, Property]:
         if after.volatile is None or after.volatile.role is Role.FOLLOWER or before.leads():
             return None
         configuration = excluding(after)
-        return configuration and say("{} stands for election, but is no voter in {}", after.id, configuration)
+        if configuration is None:
+            return None
+        return say("{} stands for election, but is no voter in {}", after.id, configuration)
 
     @always(Shape.ONE, Server, cites="Raft paper §6")
     def removed_leader_steps_down(server: Server) -> PropertyResult:
         """No server leads after it has committed a configuration in which it is not a voter."""
         configuration = excluding(server) if server.leads() else None
-        return configuration and say("{} leads, but is no voter in {}", server.id, configuration)
+        if configuration is None:
+            return None
+        return say("{} leads, but is no voter in {}", server.id, configuration)
 
     return only_voters_campaign, removed_leader_steps_down
 

@@ -40,7 +40,7 @@ class RaftScenario(Scenario):
         return evolve(self, properties=properties, description=description)
 
     def adopt_mutant(self, protocol: type) -> type | None:
-        if self.protocol is None or not issubclass(protocol, Raft):
+        if self.protocol is None or Raft not in protocol.__mro__:
             return None
         return _adopt(protocol, self.protocol)
 

@@ -65,7 +65,7 @@ def test_a_preset_has_the_states_of_its_features(preset, name):
     [
         ("raft+learners", r"add \+single-change or \+joint"),
         ("raft-reads-lease+transfer", "could elect a leader during a lease"),
-        ("raft+snapshot", "did you mean snapshots"),
+        ("raft+snapshot", "use one of .* snapshots"),
         ("raft+", "no Raft feature ''"),
         ("raft-split+joint", "cannot be added to raft-split"),
     ],

@@ -1,6 +1,6 @@
 """Read the name of a combined scenario: a preset, followed by ``+feature`` for each feature to add."""
 
-from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.features import MEMBERSHIP, Feature, Features
 
 ETCD_SERVER = "raft-etcd-server"
@@ -37,7 +37,7 @@ def features_of(name: str) -> Features:
     known = [feature.value for feature in Feature]
     for word in added:
         if word not in known:
-            raise unknown_name("Raft feature", word, known, "seatrial list raft")
+            raise WrongUsage(f"there is no Raft feature {word!r}; use one of {', '.join(known)}")
     features = frozenset(map(Feature, [*PRESETS[preset].split(), *added]))
     if Feature.LEARNERS in features and not features & MEMBERSHIP:
         raise WrongUsage(
