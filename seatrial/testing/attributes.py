@@ -9,7 +9,7 @@ import builtins
 import re
 import sys
 from collections.abc import Iterator
-from inspect import getsource, isfunction
+from inspect import getsource, isfunction, signature, unwrap
 from typing import Any
 
 from seatrial.support.annotations import class_annotations
@@ -56,6 +56,14 @@ def is_read(cls: type, name: str, *, by_siblings: bool = True) -> bool:
             if name in _reads(tree, names):
                 return True
     return any(name in _class_body_reads(tree) for tree in _parse(owner))
+
+
+def is_requested(cls: type, fixture: str) -> bool:
+    """Return whether a method of a test class has a parameter with the name of a fixture."""
+    members = (
+        unwrap(member) for base in own_classes(cls) for member in vars(base).values() if callable(member)
+    )
+    return any(fixture in signature(member).parameters for member in members if isfunction(member))
 
 
 def annotated_values(cls: type) -> dict[str, object]:

@@ -14,6 +14,10 @@ class _DictPerClass:
     def __init__(self) -> None:
         self._values = WeakKeyDictionary[type, dict[str, Any]]()
 
+    def own_items(self, owner: type) -> dict[str, Any]:
+        """Return the dictionary of a class, without copying those of its bases into it."""
+        return self._values.setdefault(owner, {})
+
     def __get__(self, instance: object, owner: type) -> dict[str, Any]:
         own = self._values.setdefault(owner, {})
         if not own:
@@ -32,16 +36,20 @@ def save_settings(cls: type[FuzzTest]) -> Callable[[], None]:
     Giving the test copies instead would hide what a fixture adds to the original, such as a global variable.
     """
     library_class = next(base for base in cls.__mro__ if FuzzTest in base.__bases__)
-    values = [
-        getattr(base, name)
-        for base in cls.__mro__
-        for name in library_class.__annotations__
-        if isinstance(getattr_static(base, name, None), dict | list | set | _DictPerClass)
-    ]
+    values: list[Any] = []
+    for base in cls.__mro__:
+        for name in library_class.__annotations__:
+            value = getattr_static(base, name, None)
+            if isinstance(value, _DictPerClass):
+                values.append(value.own_items(base))
+            elif isinstance(value, dict | list | set):
+                values.append(value)
     saved = [(value, value.copy()) for value in values]
 
     def restore() -> None:
         for value, contents in saved:
+            if value == contents:  # it may be read-only
+                continue
             value.clear()
             if isinstance(value, list):
                 value.extend(contents)

@@ -133,7 +133,7 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Non
     """Make the settings that a fixture changes apply to the tests in its scope, and to no others."""
     cls = getattr(request.node, "cls", None)
     if cls is not None and issubclass(cls, FuzzTest):
-        request.node.addfinalizer(save_settings(cls))
+        request.addfinalizer(save_settings(cls))
     # If the fixture outlives a test, pytest runs the test on another instance.
     instance = getattr(fixturedef.func, "__self__", None)
     if request.scope != "function" and isinstance(instance, FuzzTest):

@@ -12,7 +12,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.scenario import Scenario
-from seatrial.testing.attributes import annotated_values, assigned_in, is_read, own_classes
+from seatrial.testing.attributes import annotated_values, assigned_in, is_read, is_requested, own_classes
 from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import is_fixture
 
@@ -45,6 +45,8 @@ class FuzzSettings:
 def _read(test: object, name: str) -> Any:
     """Return a setting. An instance attribute of another type serves another purpose."""
     if name in vars(test) and not fits_setting(name, vars(test)[name]):
+        if name in {"mutant", "recovery_steps"}:  # these names have no other use, so let validation refuse it
+            return vars(test)[name]
         _warn_if_unread(type(test), name, vars(test)[name])
         return getattr(type(test), name)
     return getattr(test, name)
@@ -70,6 +72,18 @@ def _check_annotations(cls: type, settings: Collection[str]) -> None:
             warn(message, ModelWarning, stacklevel=1)
 
 
+def _check_fixture(cls: type, owner: type, name: str) -> None:
+    """Object to a fixture that has the name of a setting."""
+    problem = (
+        f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
+        f"give it autouse=True, and set self.{name} in it"
+    )
+    if name not in {"properties", "start_from"}:
+        raise WrongUsage(problem)
+    if not is_requested(cls, name):  # tests had fixtures with these names before they were settings
+        warn(problem, ModelWarning, stacklevel=1)
+
+
 def gather_settings(test: object, settings: Collection[str]) -> None:
     """Make every setting visible as an attribute of `test`. Raises WrongUsage for one that cannot be."""
     __tracebackhide__ = True
@@ -80,11 +94,8 @@ def gather_settings(test: object, settings: Collection[str]) -> None:
         if owner is None or name in vars(test):
             continue
         value = vars(owner)[name]
-        if is_fixture(value) and name not in {"properties", "start_from"}:  # see `members` for those
-            raise WrongUsage(
-                f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
-                f"give it autouse=True, and set self.{name} in it"
-            )
+        if is_fixture(value):
+            _check_fixture(cls, owner, name)
         if owner is next(base for base in cls.__mro__ if name in vars(base)):
             continue
         # The default hides a mixin that is listed after the base class.

@@ -221,8 +221,8 @@ def test_unrelated_reads_do_not_excuse_a_stale_one(raft, tmp_path, source):
     [
         "now = c.view['n1'].commit_index\nassert now > a.commit_index",
         "now = c.view['n1'].commit_index; assert now > a.commit_index",
-        "now = c.leader.commit_index\nassert now > b.commit_index",
-        "new = c.leader\nassert new.commit_index - b.commit_index == 1",
+        "now = c.leader.commit_index\nassert now > a.commit_index",
+        "new = c.leader\nassert new.commit_index - a.commit_index == 1",
         "c.elect('n2')\nassert a.term < c.leader.term",
         "assert not a.log and c[a.name].log",
         "assert [s.log for s in kept] != [s.log for s in c.servers]",
@@ -261,3 +261,13 @@ def test_combined_sequences_equal_lists(raft):
     collected = []
     collected += log
     assert type(collected) is list
+
+
+def test_a_stale_follower_is_not_an_earlier_state_of_the_leader():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    follower = cluster["n3"]
+    cluster.request()
+    cluster.settle()
+    with pytest.warns(ModelWarning, match="stale view"):
+        assert follower.commit_index < cluster.leader.commit_index

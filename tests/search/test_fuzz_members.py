@@ -112,7 +112,7 @@ def test_state_machine_as_a_base_is_refused_when_defined():
         {"properties": [], "invariants": None, "props": {"owner": "storage team"}},
         {"properties": TOKEN.properties, "property": "one-token"},
         {"test_properties_are_documented": false, "describe_properties": false},
-        {"properties": pytest.fixture(false)},
+        {"properties": pytest.fixture(false), "test_other": lambda self, properties: None},
         {"check_invariants": false, "test_more": lambda self: self.check_invariants()},
         {"helper": asserts, "middle": lambda self: self.helper(), "setup_method": lambda self: self.middle()},
         {"checks": ["disk"], "test_more": lambda self: self.checks, "safety": "see the README"},

@@ -330,3 +330,55 @@ def test_a_terminal_shows_progress_and_statistics_after_an_interrupt(tmp_path):
     assert b"\x1b[?7l 2 runs, " in output
     assert b"raft: 2 runs, " in output
     assert b"KeyboardInterrupt" in output
+
+
+FIXTURES = """
+import pytest
+from hypothesis import settings
+from seatrial import Fuzz
+
+class Base(Fuzz):
+    scenario = "raft-election"
+    settings = settings(max_examples=1, database=None, derandomize=True)
+
+    def teardown_method(self):
+        print(type(self).__name__, self.parameters)
+
+class TestClass(Base):
+    @pytest.fixture(scope="class", autouse=True, params=[{"losses": 1}, {"crashes": 1}])
+    @classmethod
+    def configure(cls, request):
+        cls.parameters.update(request.param)
+
+class Shared(Base):
+    pass
+
+@pytest.fixture(scope="module", params=[1, 2])
+def crashes(request):
+    Shared.parameters["crashes"] = request.param
+
+@pytest.mark.usefixtures("crashes")
+class TestModule(Shared):
+    pass
+
+class TestList(Base):
+    def setup_method(self):
+        self.mutant = ["vote-twice"]
+
+class TestFixture(Base):
+    @pytest.fixture
+    def properties(self):
+        return []
+"""
+
+
+@pytest.mark.slow
+def test_each_case_of_a_fixture_has_its_own_settings(tmp_path):
+    (tmp_path / "test_it.py").write_text(FIXTURES)
+    output = subprocess.run(
+        [sys.executable, "-m", "pytest", "-s"], capture_output=True, text=True, check=False
+    ).stdout
+    assert "TestClass {'crashes': 1}" in output
+    assert "TestModule {'crashes': 2}" in output
+    assert "the mutant is an instance of list" in output
+    assert "TestFixture.properties is a fixture" in output

@@ -128,7 +128,7 @@ class Cluster:
         return self._given
 
     def __getitem__(self, name: str) -> Any:
-        return self._watcher.watch(self.view[name])
+        return self._watcher.watch_member(self.view, name)
 
     def __contains__(self, name: object) -> bool:
         return name in self.view
@@ -142,7 +142,7 @@ class Cluster:
             verb = getattr(self._verbs, name)
             return wraps(verb)(partial(self._do, verb))
         if name in dir(view := self.view):
-            return self._watcher.watch(getattr(view, name))
+            return self._watcher.watch_field(getattr(view, name))
         raise AttributeError(
             f"{self._run.case.name} has no verb or field {name!r} ({suggest_name(name, dir(self))})"
         )

@@ -31,6 +31,21 @@ class Watcher:
         """The length of the run when the script last took each part from the cluster."""
         self._parts: dict[Hashable, Part] = {}
         self._parts_length: int | None = None
+        self._selected: set[Hashable] = set()
+        """The parts that held a role when the script took them."""
+
+    def watch_member(self, view: ClusterView, name: str) -> Any:
+        """Like `watch`, for the member of a view."""
+        member = view[name]
+        roles = inspect.getmembers(type(view), lambda attribute: isinstance(attribute, property))
+        has_role = isinstance(member, Part) and any(getattr(view, role) is member for role, _ in roles)
+        return self.watch_field(member) if has_role else self.watch(member)
+
+    def watch_field(self, value: Any) -> Any:
+        """Like `watch`, for the value of a field."""
+        if isinstance(value, Part):
+            self._selected.add(identity_of(value))
+        return self.watch(value)
 
     def watch(self, value: Any) -> Any:
         """Replace a part, or the parts in a tuple, by proxies. An unchanged part keeps its proxy."""
@@ -55,7 +70,7 @@ class Watcher:
                 self._warn_unless_compared(part, name, "it no longer exists")
         elif (now := getter(current)) != value:
             self._warn_unless_compared(part, name, f"its {name} is now {now!r}")
-        return self.watch(value)
+        return self.watch_field(value)
 
     def _current(self, part: Part) -> Part | None:
         if self._parts_length != self._run.length:  # between verbs, a run only grows
@@ -78,7 +93,10 @@ class Watcher:
             owners = _owners(site, nodes, name)
             if any(owner is None or _unwrap(owner) is part for owner in owners):
                 values = (_resolve(site, node) for node in nodes)
-                verdicts.append(len(owners) > 1 and any(map(self._is_fresh, values)))
+                # Another member is a later state of this one only as its successor in a role.
+                members = {identity_of(_unwrap(owner)) for owner in owners if isinstance(owner, Part)}
+                may_be_same = len(members) < 2 or identity_of(part) in self._selected
+                verdicts.append(may_be_same and len(owners) > 1 and any(map(self._is_fresh, values)))
         return bool(verdicts) and all(verdicts)
 
     def _is_fresh(self, value: Any) -> bool:
