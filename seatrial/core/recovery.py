@@ -15,6 +15,9 @@ class Stall:
     goal: str
     message: str
     actions: tuple[Action, ...]
+    final_state: tuple[str, ...] = ()
+    """A line about each process."""
+    is_out_of_steps: bool = False
 
 
 @frozen
@@ -24,7 +27,9 @@ class Recovery:
     Attributes:
         goals: Their names.
         run: Takes a state, a source of choices and a limit on steps. Returns None if every goal is reached.
+        interval: The check follows the first run, and then one in so many.
     """
 
     goals: tuple[str, ...]
     run: Callable[[GlobalState, Random, int], Stall | None]
+    interval: int = 1

@@ -140,6 +140,8 @@ class ActionKind:
             and yields once for each. A search runs it first, to report progress and apply its limits. The
             kind must be the first, with one action at the first process. Each branch has an event for every
             process, in order.
+        background: Whether its static actions only carry on work that other actions began, as replication
+            does. The fuzzer often takes them until nothing changes, which gets its runs further.
 
     Raises:
         WrongUsage: If `static` is not a tuple, or both `urgent` and `waits_for_urgent` are set.
@@ -160,6 +162,7 @@ class ActionKind:
     required: bool = False
     repair: bool = False
     prepare: Callable[[], Iterator[None]] | None = field(default=None, eq=False, repr=False)
+    background: bool = field(default=False, kw_only=True, repr=False)
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)

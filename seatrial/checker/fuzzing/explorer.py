@@ -18,6 +18,7 @@ from contextlib import suppress
 from random import Random
 
 from seatrial.checker.fuzzing.execution import Effect, Execution, Snapshot
+from seatrial.checker.fuzzing.operations import Operations
 from seatrial.checker.fuzzing.scheduler import OutOfStepsError, Scheduler
 from seatrial.checker.fuzzing.table import Move, Node
 
@@ -35,6 +36,10 @@ LONG_RUN_RATE, MAX_TURN_LENGTH = 0.25, 300
 
 SWARM_WEIGHTS = (0.1, 1, 3)
 """Each run draws one of these factors for each action kind."""
+
+SEQUEL_RATE, OPERATIONS_RATE = 0.8, 0.75
+"""In a system with background work, turns are costly, so a run has only one. These say how often a run is the
+sequel of the last one, and how often a series of such runs takes the turns of `operations`."""
 
 Turn = Callable[[], None]
 
@@ -64,6 +69,8 @@ class Explorer:
         self._fault_weight = max((self._scheduler.user_weights[kind] for kind in self._faults), default=0)
         self._repairs = [kind for kind in kinds if table.system.kinds[kind].repair]
         self._routine = [kind for kind in kinds if kind not in self._faults]
+        self._operations = Operations(execution, self._scheduler, random, self._routine)
+        self._uses_operations = self._operations.has_background_work
         self._starts = [kind for kind in kinds if table.system.kinds[kind].name == table.system.start_kind]
         unusual = {*self._faults, *self._repairs, *self._starts}
         self._actors = [process for process, own in enumerate(table.owned) if own.keys() - unusual]
@@ -162,15 +169,13 @@ class Explorer:
 
     def _begin(self, *, swarm: bool = True, advance_rate: float = 0.0) -> None:
         """Rewind, and draw the settings of a run. `advance_rate` is the chance of starting furthest ahead."""
-        random, snapshots = self.random, self._snapshots
-        draw = random.random()
-        if random.random() < advance_rate:
-            snapshots[1:] = [self._furthest]
-        elif draw < RESTART_RATE:
-            del snapshots[1:]
-        elif draw < 1 - CONTINUE_RATE:
-            del snapshots[random.randint(1, len(snapshots)) :]
-        self.execution.restore(snapshots[-1])
+        random = self.random
+        if not self._operations.has_background_work:
+            self._rewind(advance_rate)
+        elif random.random() >= SEQUEL_RATE:
+            self._rewind(advance_rate)
+            self._uses_operations = random.random() < OPERATIONS_RATE
+            self._operations.reset()
         self._scheduler.begin_run(
             [
                 weight * random.choice(SWARM_WEIGHTS) if swarm else weight
@@ -183,10 +188,24 @@ class Explorer:
         if self._starts and not self.execution.depth:
             self._scheduler.take(self._table.static[self._starts[0]][0])
 
+    def _rewind(self, advance_rate: float) -> None:
+        random, snapshots = self.random, self._snapshots
+        draw = random.random()
+        if random.random() < advance_rate:
+            snapshots[1:] = [self._furthest]
+        elif draw < RESTART_RATE:
+            del snapshots[1:]
+        elif draw < 1 - CONTINUE_RATE:
+            del snapshots[random.randint(1, len(snapshots)) :]
+        self.execution.restore(snapshots[-1])
+
     def _play(self, turn: Turn, length: int = 1, *, probes_healing: bool = False) -> None:
         """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""
         random, execution = self.random, self.execution
         turns_left = length * max(MIN_TURNS, TURNS_FROM_START + 1.0 - len(self._snapshots))
+        if self._operations.has_background_work:
+            turns_left = 1
+            turn = self._operations.turn if self._uses_operations else turn
         fault_rate = 1 - (1 - self._fault_rate) ** self._fault_weight
         with suppress(OutOfStepsError):
             while turns_left > 0:

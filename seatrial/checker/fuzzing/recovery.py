@@ -5,34 +5,36 @@ a schedule that returns to an earlier state: if that loop is fair, it is a real 
 """
 
 from collections.abc import Hashable, Iterator, Sequence
+from functools import partial
 from random import Random
 from typing import NamedTuple
 
 from attrs import frozen
 
 from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.stalls import find_stall, shrink_stall
 from seatrial.checker.fuzzing.table import Move, Node
 from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.liveness.validation import is_obligation, unmet_since, validate_lasso
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
-from seatrial.core.recovery import Recovery
-from seatrial.core.system import Action, GlobalState, System
+from seatrial.core.recovery import Recovery, Stall
+from seatrial.core.system import Action, System
 
 
 @frozen
 class Unmet:
     """A liveness property whose goal did not hold at the end of a recovery. It may still hold later.
 
-    `actions` is the whole run, of which the last `fair_steps` were the recovery. Unless `is_property`, the
-    goal is one of the scenario's own recovery check, which ``check`` cannot decide.
+    `actions` is the whole run, of which the last `fair_steps` were the recovery. `stall` is set if the goal
+    is one of the scenario's own recovery check, which ``check`` cannot decide.
     """
 
     property: str
     message: str
     actions: tuple[Action, ...]
     fair_steps: int
-    is_property: bool = True
+    stall: Stall | None = None
 
     def __str__(self) -> str:
         return (
@@ -46,6 +48,11 @@ class Outcome(NamedTuple):
 
     unmet: Unmet | None
     is_inconclusive: bool
+
+
+def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | None) -> bool:
+    """Return whether a recovery check follows the run with this index."""
+    return bool(properties) or own is None or run % own.interval == 0
 
 
 def check_recovery(
@@ -74,11 +81,11 @@ def check_recovery(
     execution.restore(start)
     execution.is_blocked = is_blocked  # later runs must not depend on the check
     if own is not None and not unmet:
-        messages = [packet.value for packet, copies in execution.in_flight.items() for _ in range(copies)]
-        state = GlobalState(tuple(node.value for node in execution.nodes), tuple(messages))
-        if stall := own.run(state, random, max_steps):
-            actions = (*(move.action for move in execution.moves()), *stall.actions)
-            unmet.append(Unmet(stall.goal, stall.message, actions, len(stall.actions), is_property=False))
+        recover = partial(find_stall, own, random.getrandbits(64), max_steps)
+        if stall := recover(execution):
+            moves, stall = shrink_stall(execution, stall, recover)
+            actions = (*(move.action for move in moves), *stall.actions)
+            unmet.append(Unmet(stall.goal, stall.message, actions, len(stall.actions), stall))
     return Outcome(next(iter(unmet), None), is_inconclusive)
 
 

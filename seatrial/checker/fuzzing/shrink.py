@@ -152,7 +152,8 @@ class _Shrinker:
             if execution.depth + 1 >= len(self._best):
                 break
             if execution.take(move) is None and not (
-                substitute and any(execution.take(other) is not None for other in self._similar(move))
+                substitute
+                and any(execution.take(other) is not None for other in similar_moves(execution, move))
             ):
                 continue
             snapshots.append(execution.snapshot())
@@ -161,11 +162,11 @@ class _Shrinker:
                 return True
         return False
 
-    def _similar(self, move: Move) -> Iterator[Move]:
-        """Yield the moves with the same signature, those of the newest messages first."""
-        signature = _signature(move)
-        candidates = self._execution.candidates(move.kind)
-        return (other for other in reversed(candidates) if _signature(other) == signature)
+
+def similar_moves(execution: Execution, move: Move) -> Iterator[Move]:
+    """Yield the moves with the same signature, those of the newest messages first."""
+    signature = _signature(move)
+    return (other for other in reversed(execution.candidates(move.kind)) if _signature(other) == signature)
 
 
 def _signature(move: Move) -> Hashable:

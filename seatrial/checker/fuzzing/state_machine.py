@@ -17,7 +17,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import Explorer
-from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery
+from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery, is_due
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
@@ -90,6 +90,7 @@ class Machine(RuleBasedStateMachine):
         super().__init__()
         self.random = Random(0)  # noqa: S311  # not for secrets
         self.recoveries: list[bool] = []
+        self.runs = 0
 
     @initialize(seed=SEEDS)
     def start(self, seed: bytes) -> None:
@@ -147,7 +148,9 @@ class Machine(RuleBasedStateMachine):
     def _run(self, failure: Callable[[], None], seed: bytes) -> None:
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
-        if outcome := self.target.check_recovery(self.execution, self.random):
+        is_checked = is_due(self.runs, self.target.liveness, self.target.recovery)
+        self.runs += 1
+        if is_checked and (outcome := self.target.check_recovery(self.execution, self.random)):
             self.recoveries.append(not outcome.is_inconclusive)
             if outcome.unmet is not None:
                 raise NotRecovered(outcome.unmet)

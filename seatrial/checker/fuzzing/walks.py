@@ -11,7 +11,7 @@ from time import monotonic
 
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import Plan, Simulation
-from seatrial.checker.fuzzing.recovery import Unmet, check_recovery
+from seatrial.checker.fuzzing.recovery import Unmet, check_recovery, is_due
 from seatrial.checker.fuzzing.samplers import Sampler
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
@@ -191,7 +191,7 @@ class _Walker:
         while self.runs < end and not self.has_failed:
             try:
                 self.sampler.run(self.runs)
-                if self.plan.recovery_steps:
+                if self.plan.recovery_steps and is_due(self.runs, self.liveness, self.recovery):
                     random = Random(f"{self.plan.seed} {self.runs}")  # noqa: S311  # not for secrets
                     self.unmet, is_inconclusive = check_recovery(
                         self.sampler.execution, self.liveness, random, self.plan.recovery_steps, self.recovery

@@ -33,6 +33,9 @@ CATCH_UP = "followers-catch-up"
 READS = "reads-are-answered"
 TRANSFERS = "a-transfer-completes"
 
+MAX_ROUNDS = 10
+"""How often every server gets its turn to campaign. An election is uncontested, so few rounds are needed."""
+
 MAX_REACTIONS = 2**15
 """The number of reactions to memoize. Recoveries of one model repeat each other's steps."""
 
@@ -73,9 +76,10 @@ def _recover(setting: _Setting, state: GlobalState, random: Random, max_steps: i
     run = _Run(setting, state, random, max_steps)
     try:
         run.recover()
-    except _StalledError:
+    except _StalledError as error:
         goal, message = run.unmet
-        return Stall(goal, message, tuple(_describe(setting.system, *step) for step in run.steps))
+        actions = tuple(_describe(setting.system, *step) for step in run.steps)
+        return Stall(goal, message, actions, tuple(run.summaries()), isinstance(error, _OutOfStepsError))
     return None
 
 
@@ -93,7 +97,11 @@ def _describe(system: System, server: ProcessId, event: Event) -> Action:
 
 
 class _StalledError(Exception):
-    """The recovery is out of steps, or can do nothing more."""
+    """The recovery ends without reaching a goal."""
+
+
+class _OutOfStepsError(_StalledError):
+    """The recovery has used all its steps."""
 
 
 class _Run:
@@ -114,28 +122,50 @@ class _Run:
         for name in self._servers:
             self._take(name, events.Restart())
         self._deliver()
-        while not self._is_serving():
-            before = dict(self._servers)
-            for name in self._random.sample(sorted(self._servers), len(self._servers)):
-                if self._time_out(name) and self._is_serving():
-                    break
-            if self._servers == before:
-                raise _StalledError
+        self._elect()
+        leader = self._leader()
+        assert leader is not None
         if self._setting.has_reads:
-            self._read()
+            self._read(leader)
         if "transfer" in self._setting.kinds:
-            self._transfer()
+            self._transfer(leader)
+
+    def summaries(self) -> Iterator[str]:
+        """Yield a line about each server."""
+        for name, server in self._servers.items():
+            if server.volatile is None:
+                yield f"{name}: down"
+                continue
+            parts = [
+                f"{server.volatile.role.value} in term {server.durable.current_term}",
+                f"last index {len(server.durable.log)}",
+                f"commit index {server.volatile.commit_index}",
+            ]
+            if "compact" in self._setting.kinds:
+                parts.append(f"snapshot index {server.snapshot.index}")
+            if "change" in self._setting.kinds:
+                parts.append(f"configuration {self._configuration(server)}")
+            yield f"{name}: {', '.join(parts)}"
 
     # Goals
+
+    def _elect(self) -> None:
+        """Let the servers campaign in turn, until a leader serves the whole cluster."""
+        if self._is_serving():
+            return
+        for _ in range(MAX_ROUNDS):
+            for name in self._random.sample(sorted(self._servers), len(self._servers)):
+                if self._campaign(name) and self._is_serving():
+                    return
+        raise _StalledError
 
     def _is_serving(self) -> bool:
         """Let the leaders work, and return whether every member has stored a new, committed request."""
         self._settle()
-        leader = self._leader()
-        if leader is not None and leader.durable.current_term not in self._requests:
+        while (leader := self._leader()) and leader.durable.current_term not in self._requests:
+            self.unmet = (COMMITS, f"{leader.id} leads, but has not finished replicating a new request")
             self._request(leader)
             self._settle()
-            return self._is_serving()
         unmet = next(self._unmet_goals(), None)
         self.unmet = unmet or self.unmet
         return unmet is None
@@ -157,6 +187,8 @@ class _Run:
             is_told = self._setting.react(leader.id, leader, events.SendAppendEntries(name)) is not None
             if server.durable.log != log:
                 yield CATCH_UP, f"{name} lacks entries of its leader {leader.id}"
+            elif server.durable.current_term != leader.durable.current_term:
+                yield CATCH_UP, f"{name} is not in the term of its leader {leader.id}"
             elif is_told and server.running().commit_index != leader.running().commit_index:
                 yield CATCH_UP, f"{name} has not reached the commit index of its leader {leader.id}"
 
@@ -171,9 +203,7 @@ class _Run:
             self._requests[term] = value
             self._take(leader.id, events.ClientRequest(value))
 
-    def _read(self) -> None:
-        leader = self._leader()
-        assert leader is not None
+    def _read(self, leader: Server) -> None:
         members = self._members(leader)
         for name in members if self._setting.forwards else [leader.id]:
             self.unmet = (READS, f"{name} does not answer a read, although {leader.id} leads")
@@ -188,9 +218,7 @@ class _Run:
             if not self._take(name, service.Reply(command)):
                 raise _StalledError
 
-    def _transfer(self) -> None:
-        leader = self._leader()
-        assert leader is not None
+    def _transfer(self, leader: Server) -> None:
         targets = sorted(self._configuration(leader).voters - {leader.id})
         if not targets:
             return
@@ -208,6 +236,9 @@ class _Run:
         leaders: list[Server] = [server for server in self._servers.values() if server.leads()]
         return max(leaders, key=lambda server: server.durable.current_term, default=None)
 
+    def _term(self, name: ServerId) -> int:
+        return int(self._servers[name].durable.current_term)
+
     def _configuration(self, server: Server) -> Configuration:
         return configurations_in(server.durable.log, self._setting.initial)[-1]
 
@@ -224,6 +255,20 @@ class _Run:
         )
 
     # Steps
+
+    def _campaign(self, name: ServerId) -> bool:
+        """Let a server time out until it has tried a term that is new to all. Return whether it timed out.
+
+        Random timeouts allow that sooner or later. In strict turns, it could trail a removed server forever.
+        """
+        highest = max(map(self._term, self._servers))
+        term = self._term(name)
+        if not self._time_out(name):
+            return False
+        while term < self._term(name) <= highest:
+            term = self._term(name)
+            self._time_out(name)
+        return True
 
     def _time_out(self, name: ServerId) -> bool:
         """Let the leases on silent leaders expire, and a server campaign. Return whether it did."""
@@ -278,7 +323,7 @@ class _Run:
         if outcome is None:
             return False
         if len(self.steps) >= self._max_steps:
-            raise _StalledError
+            raise _OutOfStepsError
         self.steps.append((name, event))
         if isinstance(outcome.local, Failure):  # a rule has raised an exception
             self.unmet = (self.unmet[0], outcome.local.error)

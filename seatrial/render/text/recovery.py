@@ -8,19 +8,30 @@ SHOWN_STEPS = 10
 
 
 def render_unmet(unmet: Unmet) -> str:
-    """List the last steps before the recovery, and the last steps of it."""
+    """List the last steps before the recovery, and the last steps of it. A shrunk run is listed in full."""
     total = len(unmet.actions)
     start = total - unmet.fair_steps
-    lines = []
-    for title, first, end in (("before the recovery", 0, start), ("of the recovery", start, total)):
-        numbers = range(max(first, end - SHOWN_STEPS), end)
-        lines += [f"The last steps {title}:"] if numbers else []
-        for index in numbers:
-            lines += paragraph(f"{index + 1:5}. {unmet.actions[index]}", "", " " * 7)
-    if unmet.is_property:
+    stall = unmet.stall
+    if stall is None:
+        lines = _steps(unmet, "The last steps before the recovery:", max(0, start - SHOWN_STEPS), start)
+    else:
+        lines = _steps(unmet, "The steps before the recovery:", 0, start)
+    lines += _steps(unmet, "The last steps of the recovery:", max(start, total - SHOWN_STEPS), total)
+    if stall is None:
         lines.append("The goal may still be met later. Allow more steps, or decide it with seatrial check.")
     else:
-        lines.append(
-            "If the recovery has used all its steps, allow more. Otherwise, it could do nothing else."
-        )
+        lines.append("The state after the recovery:")
+        for line in stall.final_state:
+            lines += paragraph(line, "  ", " " * 6)
+        if stall.is_out_of_steps:
+            lines.append("The recovery used all its steps, so the goal may still be met later. Allow more.")
+        else:
+            lines.append("The recovery gave up before its limit, so more steps would not change the result.")
     return "\n".join(lines)
+
+
+def _steps(unmet: Unmet, title: str, first: int, end: int) -> list[str]:
+    lines = [title] if first < end else []
+    for index in range(first, end):
+        lines += paragraph(f"{index + 1:5}. {unmet.actions[index]}", "", " " * 7)
+    return lines

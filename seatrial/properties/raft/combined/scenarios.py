@@ -6,6 +6,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.combined import CombinedBounds, combined_group
@@ -38,8 +39,14 @@ CENTRAL_WITNESSES = frozenset(
 PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
 """The defaults of ``seatrial play``, with which every kind of step exists."""
 
+BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-now"})
+"""The action kinds that servers take by themselves, without a request or a timeout."""
+
 RECOVERY_STEPS = 5_000
 """Far more than a correct cluster needs to recover. A recovery that can do nothing more ends sooner."""
+
+RECOVERY_INTERVAL = 3
+"""The runs for each recovery check. With background work, a run is much shorter than a recovery."""
 
 
 class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescription):
@@ -54,6 +61,8 @@ def _build(features: Features, values: Mapping[str, Any], protocol: type | None 
     timing = Timing.ANY if given.pop("early_timeouts") else Timing.BROADCAST
     bounds = CombinedBounds(**given, learners=Feature.LEARNERS in features, timing=timing)
     system = with_challengers(combined_group(bounds, features, protocol), challengers)
+    kinds = tuple(evolve(kind, background=kind.name in BACKGROUND) for kind in system.kinds)
+    system = evolve(system, kinds=kinds)
     if is_cold:
         return system
     leader, *peers = servers_of(bounds)
@@ -76,6 +85,10 @@ class _CombinedScenario(RaftScenario):
         if not values.get("changes"):
             optional |= {"learner-has-entries"}
         return super().not_required(values) | optional
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        recovery = super().recovery(values, system)
+        return recovery and evolve(recovery, interval=RECOVERY_INTERVAL)
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         features = features_of(self.name)
