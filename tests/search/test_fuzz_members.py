@@ -116,7 +116,12 @@ def test_state_machine_as_a_base_is_refused_when_defined():
         {"check_invariants": false, "test_more": lambda self: self.check_invariants()},
         {"helper": asserts, "middle": lambda self: self.helper(), "setup_method": lambda self: self.middle()},
         {"checks": ["disk"], "test_more": lambda self: self.checks, "safety": "see the README"},
-        {"properties": ["one-token"], "cluster": ["a", "b"], "start_from": pytest.fixture(false)},
+        {
+            "properties": ["one-token"],
+            "cluster": ["a", "b"],
+            "start_from": pytest.fixture(false),
+            "test_other": lambda self, start_from: None,
+        },
         {"properties": ["disk", "http://localhost:80"], "test_more": lambda self: self.properties},
         {"scenario": lease_lock, "properties": [no_stale_write]},
     ],
