@@ -57,6 +57,20 @@ def decode_change(change: str) -> Change:
     return Change(" ".join(f"{SIGNS[part[0]]}n{part[1:]}" for part in change.split()))
 
 
+def apply_change(current: Configuration, change: Change) -> Configuration:
+    """Return the configuration after a change. One of several servers begins joint consensus."""
+    if change == "leave":
+        return evolve(current, outgoing=frozenset())
+    signs = {ServerId(part[1:]): part[0] for part in change.split()}
+    voters = {server for server, sign in signs.items() if sign == SIGNS["v"]}
+    learners = {server for server, sign in signs.items() if sign == SIGNS["l"]}
+    return Configuration(
+        voters=current.voters.difference(signs) | voters,
+        outgoing=current.voters if len(signs) > 1 else frozenset(),
+        learners=current.learners.difference(signs) | learners,
+    )
+
+
 def encode_change(target: Configuration, current: Configuration) -> str:
     """Return the change from `current` to `target` in the library's notation."""
     removed = (current.voters | current.learners) - target.voters - target.learners

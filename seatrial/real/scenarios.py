@@ -1,6 +1,7 @@
 """Derive scenarios such as ``raft@etcd``, which replace the model's servers with real nodes."""
 
 from collections.abc import Callable, Mapping, Sequence
+from copy import copy
 from functools import cache
 from typing import Any
 
@@ -10,7 +11,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
-from seatrial.core.scenario import Scenario
+from seatrial.core.scenario import Description, Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.etcd_extensions import EtcdPreVoteTransfer, EtcdReads, EtcdReadsByContext
 from seatrial.model.raft.rules import Raft
@@ -31,6 +32,8 @@ from seatrial.real.forwarding import FORWARDING, ReadDescription, with_forwardin
 from seatrial.real.group import real_group, with_first_leader
 from seatrial.real.operations import BUDGETS, OPERATIONS, STEP_DOWN, Change
 from seatrial.real.server import InstallSnapshot, RealServer, TimeoutNow
+from seatrial.real.verbs import RealVerbs
+from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
 from seatrial.support.text import say
 
@@ -89,6 +92,12 @@ class RealScenario(Scenario):
 
     driver: Callable[[], DriverClient] = field(kw_only=True, eq=False)
 
+    def at(self, values: Mapping[str, Any]) -> Scenario:
+        """Use the view of real nodes, and tell it the initial voters."""
+        description = copy(self.description)
+        description.cluster_view = real_view(values.get("members"))
+        return evolve(self, description=description)
+
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""
         capacity = parameters["in-flight"]
@@ -110,14 +119,22 @@ class RealScenario(Scenario):
         )
 
 
+def _with_real_verbs(description: Description) -> Description:
+    adapted = copy(description)
+    adapted.cluster_verbs = RealVerbs
+    return adapted
+
+
 def on_command(scenario: Scenario, command: str) -> Scenario:
     """Return `scenario` running on the driver that `command` starts (docs/guides/real-code.md).
 
     The nodes are compared with the scenario's own protocol.
     """
     rules = scenario.protocol
+    is_combined = "+" in scenario.name and ":" not in scenario.name
     if (
         rules is None
+        or is_combined
         or not issubclass(rules, Raft)
         or issubclass(rules, Membership | Snapshots | Transfer | Sessions)
     ):
@@ -222,7 +239,9 @@ def _as_variant(scenario: Scenario, model: Scenario, variant: Variant) -> Scenar
     return evolve(
         scenario,
         summary=model.summary,
-        description=ReadDescription() if variant.operation == "reads" else scenario.description,
+        description=_with_real_verbs(ReadDescription())
+        if variant.operation == "reads"
+        else scenario.description,
         build=build,
         parameters=parameters,
         properties=tuple(dict.fromkeys((*scenario.properties, *variant.witnesses))),
@@ -273,7 +292,7 @@ def _with_driver(
         independent_properties={} if has_membership else {matches_model.name: "is it the model?"},
         protocol=None if has_membership else rules,
         check_parameters=scenario.check_parameters,
-        description=scenario.description,
+        description=_with_real_verbs(scenario.description),
         never=(*scenario.never, *ONE_TERM) if has_prevote else scenario.never,
         driver=driver,
     )

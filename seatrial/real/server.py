@@ -74,6 +74,7 @@ class RealServer(Server):
         members_: The active configuration while the node is up.
         answered: The reads completed in its last step.
         compacted: The last index in its snapshot. `durable.log` still includes those entries.
+        transferee_: The target of the leadership transfer in progress, if any.
     """
 
     panic: str = ""
@@ -82,6 +83,7 @@ class RealServer(Server):
     members_: Configuration = NO_MEMBERS
     answered: tuple[Answered, ...] = ()
     compacted: int = 0
+    transferee_: ServerId | None = None
 
 
 @frozen(cache_hash=True)
@@ -278,6 +280,7 @@ def decode_server(before: Server, response: Response, event: Event = None) -> Re
         state_=response["state"],
         members_=_decode_members(view.get("members", {})),
         compacted=view.get("compact", 0),
+        transferee_=name_of(view.get("target", 0)),
         answered=tuple(_decode_read(read, view["commit"]) for read in response.get("reads", ())),
     )
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import ClassVar
 
+from seatrial.core.process import Event
 from seatrial.model.raft.events import QuorumTimeout
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.transfer.state import TransferRequest
@@ -33,10 +34,13 @@ class RaftVerbs(ClientVerbs, MembershipVerbs):
         self._require("transfer", "transfer", "transfer the leadership")
         self._known([to], "transfer", self._view.members())
         leader = self._leader(leader, "transfer the leadership of")
-        request = TransferRequest(ServerId(to))
+        request = self._transfer_event(ServerId(to))
         actions = [action for action in self._own(leader, "transfer") if (leader, request) in action.parts]
         reason = "it leads already" if to == leader else "it is not a voter"
         self._ask(leader, actions, f"transfer the leadership to {to}", reason)
+
+    def _transfer_event(self, to: ServerId) -> Event:
+        return TransferRequest(to)
 
     def abort_transfer(self, leader: str | None = None) -> None:
         """Make a leader give up its transfer, as it does after an election timeout."""

@@ -115,6 +115,8 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
             pending.append(read)
             continue
         recipient = ServerId(rules.read_index_recipient(read.origin, server.id))
+        if recipient != read.origin:
+            continue  # the client waits at the origin, so no other server can answer it
         if recipient == server.id:
             confirmed.add(ConfirmedRead(read.command, read.index))
         else:
