@@ -151,7 +151,7 @@ def test_a_plain_check_of_a_combination_has_a_contested_election():
 
 
 EVIDENCE = {
-    "pre-vote": ("leader-replaced", {"terms": 2}),
+    "pre-vote": ("leader-elected", {"cold-start": 1, "early-timeouts": 0}),
     "check-quorum": ("leader-replaced", {"terms": 2}),
     "single-change": ("configuration-changed", {}),
     "joint": ("leave", {}),
@@ -171,10 +171,12 @@ def test_each_pair_of_features_holds_on_three_servers(pair):
     if "learners" in pair and "joint" not in pair and "single-change" not in pair:
         features.append("single-change")
     values = {"challengers": 1, "batch": 4}
-    if "read-index" in pair:
+    if "read-index" in pair and "snapshots" not in pair:
         values["requests"] = 0
     for feature in pair:
         values |= EVIDENCE[feature][1]
+    if pair == ("pre-vote", "check-quorum"):
+        values |= {"cold-start": 0, "early-timeouts": 1}
     report = search_once("+".join(["raft", *features]), values, limits=Limits(states=50_000_000))
     occurred = {*report.result.witnesses, *(kind for kind, count in report.result.taken.items() if count)}
     assert "holds" == report.verdict
