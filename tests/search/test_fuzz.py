@@ -108,6 +108,23 @@ class TestClients(ReachesEveryWitness):
     parameters = SERVICE_FAULTS | {"clients": 3, "operations": 2, "keys": 2}
 
 
+@pytest.mark.slow
+class TestEtcdServer(fuzz.Fuzz):
+    """A cluster with the features of an etcd server is safe under all faults, and recovers from them."""
+
+    scenario = "raft-etcd-server"
+    parameters = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 3)
+    reaches = ("configuration-changed", "follower-serves-read", "leader-replaced", "snapshot-installed")
+    settings = settings(max_examples=4, stateful_step_count=50, derandomize=True)
+
+
+@pytest.mark.slow
+class TestAllFeatures(TestEtcdServer):
+    """So is one that also has joint consensus and sessions."""
+
+    scenario = "raft-etcd-server+joint+sessions"
+
+
 def bounds(**values: int) -> Mapping[str, int]:
     """Convert keyword arguments to scenario parameters."""
     return {name.replace("_", "-"): value for name, value in values.items()}

@@ -24,6 +24,9 @@ ROUNDS = (0, 1, 6, 6, 6)
 WEIGHTS = (0.03, 1, 1, 3)
 """Each type of operation draws one of these factors, so that a few types dominate for a while."""
 
+UNDO_RATE = 0.8
+"""How often an operation is undone if fewer processes have work after it. Idle runs waste their bounds."""
+
 REPARTITION_RATE = 0.4
 """How often a turn begins with a new partition, which may be none."""
 
@@ -62,12 +65,21 @@ class Operations:
         if random.random() < REPARTITION_RATE:
             self._repartition()
         for _ in range(random.randint(1, MAX_OPERATIONS)):
+            before = self._execution.snapshot()
+            busy = self._busy()
             for moves in self._weighted_order():
                 if self._take(moves):
                     for _ in range(random.choice(REPEATS) - 1):
                         self._take(moves)
                     break
             self._settle(random.choice(ROUNDS))
+            if len(self._busy()) < len(busy) and random.random() < UNDO_RATE:
+                self._execution.restore(before)
+
+    def _busy(self) -> set[int]:
+        """Return the processes that have background work."""
+        enabled = filter(self._execution.effect, self._work)
+        return {process for move in enabled for process, _ in move.parts if process in self._workers}
 
     def _weighted_order(self) -> list[list[Move]]:
         """Return the types of operation in a random order, in which heavier ones tend to come first."""
@@ -90,9 +102,7 @@ class Operations:
         random = self._random
         order = random.sample(self._workers, len(self._workers))
         if random.random() < 0.4:
-            busy = {
-                process for move in self._work if self._execution.effect(move) for process, _ in move.parts
-            }
+            busy = self._busy()
             order.sort(key=lambda process: process not in busy)
         size = 0 if random.random() < 0.25 else random.randint(1, max(1, len(order) // 2))
         self._minority = order[:size]

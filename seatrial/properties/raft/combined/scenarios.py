@@ -15,7 +15,7 @@ from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
 from seatrial.properties.raft.combined.names import ETCD_SERVER, features_of
-from seatrial.properties.raft.combined.parameters import RANDOM_RUNS, parameters_for, validate
+from seatrial.properties.raft.combined.parameters import parameters_for, validate
 from seatrial.properties.raft.combined.properties import properties_for
 from seatrial.properties.raft.combined.searches import further_searches
 from seatrial.properties.raft.parameters import UNRESTRICTED
@@ -35,6 +35,18 @@ CENTRAL_WITNESSES = frozenset(
         "follower-serves-read",
     }
 )
+
+RANDOM_RUNS = {
+    **UNRESTRICTED,
+    "terms": 12,
+    "requests": 5,
+    "changes": 4,
+    "reads": 5,
+    "retries": 2,
+    "batch": 2,
+    "in-flight": None,
+}
+"""The defaults of `Fuzz` and ``simulate``. With few terms, most runs would end up without a leader."""
 
 PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
 """The defaults of ``seatrial play``, with which every kind of step exists."""

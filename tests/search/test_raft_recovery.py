@@ -1,0 +1,113 @@
+"""Raft's own recovery check, and the reported bugs that random runs of combined features find."""
+
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.reads import ReadIndex
+from seatrial.render.text.recovery import render_unmet
+
+pytestmark = pytest.mark.slow
+
+FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 2)
+
+
+class NeverVotes(Raft):
+    """Elections go on forever."""
+
+    def may_vote(self, server):
+        return False
+
+
+class NeverCommits(Raft):
+    """No number of copies is enough."""
+
+    def is_replicated(self, holders):
+        return False
+
+
+class FollowerNeverCommits(Raft):
+    """A follower ignores the leader's commit index."""
+
+    def follower_commit_index(self, commit_index, leader_commit, last_new_index):
+        return commit_index
+
+
+class KeepsReadIndex(ReadIndex):
+    """A leader answers no forwarded read."""
+
+    def read_index_recipient(self, origin, leader):
+        return leader
+
+
+def unmet_of(scenario, mutant, steps=5000):
+    """Return the goal that a few runs leave unmet."""
+    name = f"{__name__}:{mutant.__name__}" if isinstance(mutant, type) else mutant
+    return simulate(scenario, {}, Plan(runs=5, late=None, recovery_steps=steps), mutant=name).simulation.unmet
+
+
+@pytest.mark.parametrize(
+    ("scenario", "mutant", "goal", "message"),
+    [
+        ("raft", NeverVotes, "a-leader-is-elected", "no server leads"),
+        ("raft", NeverCommits, "a-request-commits", "has not committed"),
+        ("raft-snapshots", FollowerNeverCommits, "followers-catch-up", "has not reached the commit index"),
+        ("raft-etcd-server", KeepsReadIndex, "reads-are-answered", "does not answer a read"),
+        ("raft-etcd-server", "lease-blocks-transfer", "a-transfer-completes", "cannot hand over"),
+    ],
+)
+def test_each_goal_can_fail(scenario, mutant, goal, message):
+    """These bugs need no earlier step, so the run shrinks to nothing. The recovery ends by itself."""
+    unmet = unmet_of(scenario, mutant)
+    assert goal == unmet.property
+    assert message in unmet.message
+    assert unmet.fair_steps == len(unmet.actions)
+    assert "more steps would not change the result" in render_unmet(unmet)
+
+
+def test_too_few_steps():
+    """The report names the limit as the cause, and shows each server."""
+    text = render_unmet(unmet_of("raft", None, steps=1))
+    assert "used all its steps" in text
+    assert "candidate in term 1, last index 0, commit index 0" in text
+
+
+@pytest.mark.parametrize("scenario", ["raft", "raft-snapshots", "raft+etcd+joint+learners"])
+def test_correct_rules_recover(scenario):
+    """No fault leaves a correct cluster stuck."""
+    report = simulate(scenario, FAULTS, Plan(runs=60, late=None, recovery_steps=5000))
+    assert report.trace is None
+    assert report.simulation.unmet is None
+
+
+def test_writes_apply_once_can_fail():
+    """Without sessions, a retried write undoes a later one."""
+    report = simulate(
+        "raft+sessions",
+        {"servers": 1, "requests": 2, "reads": 0},
+        Plan(late=None),
+        mutant="no-session-dedup",
+        property="writes-apply-once",
+    )
+    assert "holds v1 instead of v2" in report.simulation.violation.message
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("hashicorp/raft#483", "only-voters-campaign"),
+        ("RedisLabs/raft#2", "a-leader-is-elected"),
+        ("RedisLabs/raft#2-alone", "a-leader-is-elected"),
+        ("etcd-io/etcd#10589", "reads-are-answered"),
+    ],
+)
+def test_default_fuzz_finds_reported_bug(monkeypatch, name, expected):
+    """A sample of benchmarks/reported_bugs.py."""
+    monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks")
+    benchmark = import_module("reported_bugs")
+    found, _ = benchmark.fuzz(benchmark.BUGS[name], 0)
+    assert expected == found
