@@ -12,7 +12,7 @@ from seatrial.checker.fuzzing.execution import Effect, Execution
 from seatrial.checker.fuzzing.scheduler import Scheduler
 from seatrial.checker.fuzzing.table import Move, Packet
 
-MAX_OPERATIONS = 6
+MAX_OPERATIONS = 4
 """The operations in one turn."""
 
 REPEATS = (1, 1, 1, 3)
@@ -64,6 +64,8 @@ class Operations:
         random = self._random
         if random.random() < REPARTITION_RATE:
             self._repartition()
+            if self._minority and self._busy() <= {*self._minority} and random.random() < 0.6:
+                self._fail_over()
         for _ in range(random.randint(1, MAX_OPERATIONS)):
             before = self._execution.snapshot()
             busy = self._busy()
@@ -75,6 +77,20 @@ class Operations:
             self._settle(random.choice(ROUNDS))
             if len(self._busy()) < len(busy) and random.random() < UNDO_RATE:
                 self._execution.restore(before)
+
+    def _fail_over(self) -> None:
+        """Look for a type of operation that gives the idle majority work, as an election does."""
+        before = self._execution.snapshot()
+        minority = {*self._minority}
+        for moves in self._weighted_order():
+            outside = [move for move in moves if minority.isdisjoint(dict(move.parts))]
+            for _ in range(len(self._workers) + 1):
+                if not outside or not self._take(outside):
+                    break
+                if self._busy() - minority:
+                    self._settle(self._random.choice(ROUNDS))
+                    return
+            self._execution.restore(before)
 
     def _busy(self) -> set[int]:
         """Return the processes that have background work."""
