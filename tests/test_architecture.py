@@ -21,7 +21,7 @@ FILES = sorted(path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial")
 
 PURE = {
     *("abc", "bisect", "collections", "enum", "fractions", "functools", "heapq", "inspect", "itertools"),
-    *("math", "operator", "string", "types", "typing"),
+    *("math", "copy", "operator", "string", "types", "typing"),
 }
 """Standard library modules without clocks, randomness or I/O."""
 

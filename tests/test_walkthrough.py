@@ -67,7 +67,8 @@ def follow(page, directory, languages=("shell-session",)):
         if language in languages:
             for command, shown in COMMAND.findall(text):
                 ran = run(command, directory)
-                assert matches(shown, ran.stdout), f"$ {command}\n{ran.stdout}"
+                output = re.sub(r"(?m)^depth \d+: .* MiB\n", "", ran.stdout)  # progress, on a busy machine
+                assert matches(shown, output), f"$ {command}\n{ran.stdout}"
                 codes.append(ran.returncode)
         elif language == "diff":
             apply_diff(text, directory / name)

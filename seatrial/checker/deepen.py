@@ -31,6 +31,9 @@ from seatrial.core.errors import WrongUsage
 DEFAULT_SECONDS = 60.0
 """The default time limit. It does not apply to the first search."""
 
+REFINING_SECONDS = 20.0
+"""The time for deepening once a further search has found a violation."""
+
 ASSUMED_GROWTH = 8.0
 """Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0.
 
@@ -51,6 +54,20 @@ Increments = tuple[int, ...]
 
 LookaheadResult = tuple[Mapping[str, int], Violation]
 """The bounds that a violation needs, and the violation."""
+
+
+def deepen_after(all_searches: Search, search: Search, given: Mapping[str, object], limits: Limits) -> Report:
+    """Run a scenario's searches, including the further ones, and then deepen.
+
+    If both find a violation, deepening's trace is reported. A command has that id with or without further
+    searches, and it may have been cited.
+    """
+    with time_limit(limits.seconds):
+        report = deepen(search, given, limits, first_search=all_searches)
+        if report.trace is None or not report.other_searches or report.deepened:
+            return report
+        deepened = deepen(search, given, evolve(limits, seconds=REFINING_SECONDS))
+    return deepened if deepened.result.verdict is report.result.verdict else report
 
 
 def deepen(

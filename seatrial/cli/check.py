@@ -178,9 +178,9 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 return search_further(first, partial(search, is_further=True), parameters, limits)
 
         if should_deepen:
-            from seatrial.checker.deepen import deepen  # noqa: PLC0415  # it loads the simulation, too
+            from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
 
-            report = deepen(search, given, limits, first_search=all_searches)
+            report = deepen_after(all_searches, search, given, limits)
         elif is_single_search:
             report = search(given, limits)
         else:

@@ -198,7 +198,7 @@ for decorator, derandomize in ((seed(7), False), (lambda cls: cls, True)):
         {"scenario": "raft", "parameters": {"servers": 4, "crashes": 1}, "weights": {"crash": 3}},
         {"scenario": "raft", "mutant": "vote-not-persisted", "parameters": {"in-flight": None}},
         {"scenario": "raft-progress", "recovery_steps": 50, "rests": {"time-out": 4}},
-        {"scenario": "lease-lock", "mutant": "trusting"},
+        {"scenario": "lease-lock", "mutant": "trusting", "parameters": {"leases": 2, "writes": 2}},
     ):
         chosen = settings(max_examples=3, stateful_step_count=25, derandomize=derandomize, database=None)
         test = decorator(type("TestMine", (Fuzz,), {"settings": chosen, **members}))()

@@ -58,7 +58,7 @@ class CombinedBounds(MembershipBounds):
 
 
 def combined_group(bounds: CombinedBounds, features: Features, protocol: type[Raft] | None = None) -> System:
-    """Build a cluster. `protocol` is a subclass of ``rules_for(features)``, such as a mutant."""
+    """Build a cluster. `protocol` is a subclass of ``rules_for(features)``."""
     cls: Any = protocol or rules_for(features)
     servers = servers_of(bounds)
     rules = cls(servers[: bounds.members], bounds.batch)

@@ -81,9 +81,7 @@ PREVOTE_TESTS = (
     ),
 )
 
-LEARNER_TESTS = (
-    mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),
-)
+LEARNER_TESTS = (mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),)
 
 SINGLE_CHANGE_TESTS = (mutation_test(membership.ReconfigBeforeOwnTermCommit, leader_completeness, {}),)
 
