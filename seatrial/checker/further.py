@@ -51,6 +51,8 @@ def search_further(
     is_about_added = is_partial and bool(case.added)
     if has_size_bound or is_about_added:
         planned = [further for further in planned if not _changes_setting(further, case)]
+    if case.mutant is not None and has_size_bound and not _raises_a_bound(case):
+        planned = []  # the question is whether these small bounds hide the mutant
     skipped = tuple(further.purpose for further in declared if further not in planned)
     first = evolve(first, skipped_searches=skipped)
     is_plain = case.parameters == case.scenario.complete({})
@@ -86,11 +88,23 @@ def _has_own_bounds(case: Case) -> bool:
     return is_built_in or case.start is not None or case.witness is not None
 
 
+def _raises_a_bound(case: Case) -> bool:
+    """Return whether any parameter is above its default, or has lost its limit."""
+    values = case.scenario.with_defaults(case.parameters)
+    defaults = case.scenario.with_defaults(case.scenario.complete({}))
+    return any(
+        values[name] is None or values[name] > default
+        for name, default in defaults.items()
+        if isinstance(default, int)
+    )
+
+
 def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:
     """Return whether a search agrees with the parameters that the user has set."""
     scenario = case.scenario
     values = scenario.with_defaults(case.parameters)
-    if any(further.parameters[name] != values[name] for name in further.parameters.keys() & given):
+    essential = further.parameters.keys() - further.flexible
+    if any(further.parameters[name] != values[name] for name in given if name in essential):
         return False
     try:
         return scenario.complete({**further.parameters, **given}) != case.parameters

@@ -291,6 +291,8 @@ class FurtherSearch:
         purpose: What the search covers, for its line in the report.
         parameters: The values that differ from the scenario's defaults.
         max_states: A limit for a search that may be too large to finish, but finds shallow bugs.
+        flexible: The parameters that only keep the search small. A user's value replaces one of these, and
+            rules the search out if it contradicts any other.
 
     Example:
         >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
@@ -299,6 +301,7 @@ class FurtherSearch:
     purpose: str
     parameters: Mapping[str, int | None]
     max_states: int | None = None
+    flexible: frozenset[str] = frozenset()
 
 
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:

@@ -31,6 +31,7 @@ NOT_REACHED = {
 VIOLATED_ELSEWHERE = {
     *("leader-append-only", "one-vote-per-term", "term-never-goes-back"),  # test_properties
     "term-begins-with-a-candidate",  # test_raft_stability
+    "writes-apply-once",  # test_raft_recovery
     "commit-index-within-log",  # test_ongaro_safety
     # test_scenarios
     *("acknowledged-on-majority-of-disks", "created-once", "no-unauthorized-deletion", "unbound-never-runs"),

@@ -10,6 +10,7 @@ from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.render.text.recovery import render_unmet
+from seatrial.render.text.simulation import render_simulation
 
 pytestmark = pytest.mark.slow
 
@@ -44,6 +45,13 @@ class KeepsReadIndex(ReadIndex):
         return leader
 
 
+class NeverReplies(ReadIndex):
+    """A leader does not recognize its own proposals."""
+
+    def matches_proposal(self, applied, proposed):
+        return False
+
+
 def unmet_of(scenario, mutant, steps=5000):
     """Return the goal that a few runs leave unmet."""
     name = f"{__name__}:{mutant.__name__}" if isinstance(mutant, type) else mutant
@@ -56,6 +64,7 @@ def unmet_of(scenario, mutant, steps=5000):
         ("raft", NeverVotes, "a-leader-is-elected", "no server leads"),
         ("raft", NeverCommits, "a-request-commits", "has not committed"),
         ("raft-snapshots", FollowerNeverCommits, "followers-catch-up", "has not reached the commit index"),
+        ("raft-etcd-server", NeverReplies, "a-request-commits", "does not answer its client"),
         ("raft-etcd-server", KeepsReadIndex, "reads-are-answered", "does not answer a read"),
         ("raft-etcd-server", "lease-blocks-transfer", "a-transfer-completes", "cannot hand over"),
     ],
@@ -67,6 +76,11 @@ def test_each_goal_can_fail(scenario, mutant, goal, message):
     assert message in unmet.message
     assert unmet.fair_steps == len(unmet.actions)
     assert "more steps would not change the result" in render_unmet(unmet)
+
+
+def test_the_report_counts_only_the_recoveries_that_ran():
+    report = simulate("raft+pre-vote", {}, Plan(runs=7, late=None, recovery_steps=5000))
+    assert "met after 3 of 3 recoveries" in render_simulation(report)
 
 
 def test_too_few_steps():

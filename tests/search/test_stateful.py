@@ -162,7 +162,7 @@ def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
         ({"settings": {"max_examples": 1}}, "invalid settings"),
         ({"traces": __file__}, "must be a directory"),
         ({"recovery_steps": True}, "invalid recovery_steps"),
-        ({"recovery_steps": 5}, "has none to check"),
+        ({"scenario": "ongaro", "parameters": {}, "recovery_steps": 5}, "has none to check"),
     ],
 )
 def test_invalid_setting_is_rejected(members: Any, message: str, tmp_path: Path) -> None:

@@ -125,6 +125,8 @@ class _Run:
         self._elect()
         leader = self._leader()
         assert leader is not None
+        if self._setting.has_clients:
+            self._acknowledge(leader)
         if self._setting.has_reads:
             self._read(leader)
         if "transfer" in self._setting.kinds:
@@ -202,6 +204,13 @@ class _Run:
         else:
             self._requests[term] = value
             self._take(leader.id, events.ClientRequest(value))
+
+    def _acknowledge(self, leader: Server) -> None:
+        command = self._requests[leader.durable.current_term]
+        assert isinstance(command, Command)
+        self.unmet = (COMMITS, f"{leader.id} has committed a new request, but does not answer its client")
+        if not self._take(leader.id, service.Reply(command)):
+            raise _StalledError
 
     def _read(self, leader: Server) -> None:
         members = self._members(leader)

@@ -6,6 +6,7 @@ from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
 from seatrial.checker.fuzzing.plan import Strategy
+from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_off, size_bounds
 from seatrial.checker.mutation.zoo import ZooEntry
@@ -64,8 +65,9 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
         names = ", ".join(dict.fromkeys(goals))
         status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
         if report.plan.recovery_steps:
-            met = simulation.runs - simulation.inconclusive
-            status = f"met after {met:,} of {simulation.runs:,} recoveries (bounded evidence, not a proof)"
+            checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
+            met = checks - simulation.inconclusive
+            status = f"met after {met:,} of {checks:,} recoveries (bounded evidence, not a proof)"
             status += ", and the others were inconclusive" if simulation.inconclusive else ""
         yield from paragraph(f"{status}: {names}", "  ")
     if report.shortened is not None:

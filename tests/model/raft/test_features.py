@@ -150,6 +150,18 @@ def test_a_plain_check_of_a_combination_has_a_contested_election():
         check("raft+pre-vote+snapshots", mutant="vote-twice")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("given", [{"changes": 1}, {"requests": 0}])
+def test_a_bound_on_one_feature_keeps_the_search_of_another(given):
+    report = check("raft+joint+transfer", **given)
+    assert any("leadership-transferred" in search.result.witnesses for search in report.other_searches)
+
+
+def test_a_report_names_the_features_that_its_bounds_leave_unused(capsys):
+    result = run_in_process(capsys, "check", "raft+pre-vote+snapshots+transfer", "--no-deepen")
+    assert "features that these parameters leave unused: pre-vote, transfer\n" in result.out
+
+
 EVIDENCE = {
     "pre-vote": ("leader-elected", {"cold-start": 1, "early-timeouts": 0}),
     "check-quorum": ("leader-replaced", {"terms": 2}),

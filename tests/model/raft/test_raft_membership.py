@@ -115,7 +115,8 @@ def test_leader_tracks_the_progress_of_new_learners() -> None:
 
 def test_learner_takes_no_part_in_elections() -> None:
     with_learner = voters(N1, N2, learners=(N3,))
-    assert event_outcome(with_configurations(follower(N3), with_learner), ElectionTimeout(), SINGLE) is None
+    learner = with_configurations(follower(N3), voters(N1, N2), with_learner)
+    assert event_outcome(learner, ElectionTimeout(), SINGLE) is None
     outgoing = sent(with_configurations(follower(N1), with_learner), ElectionTimeout(), SINGLE)
     assert [N2] == [message.destination for message in outgoing]
     assert not SINGLE.with_active_configuration((Entry(1, with_learner),), 0).has_quorum(frozenset({N1, N3}))

@@ -13,24 +13,22 @@ from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.properties.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
-    UNRESTRICTED,
     in_flight_of_two_rounds,
     invalid,
     validate_membership,
     with_defaults,
 )
 
-RANDOM_RUNS = {
-    **UNRESTRICTED,
-    "terms": 4,
-    "requests": 3,
-    "changes": 3,
-    "reads": 2,
-    "retries": 2,
-    "batch": 2,
-    "in-flight": None,
+NEEDED_PARAMETERS = {
+    Feature.SINGLE_CHANGE: "changes",
+    Feature.JOINT: "changes",
+    Feature.LEARNERS: "changes",
+    Feature.SNAPSHOTS: "compactions",
+    Feature.READ_INDEX: "reads",
+    Feature.SESSIONS: "retries",
+    Feature.TRANSFER: "transfers",
 }
-"""The defaults of `Fuzz` and ``simulate``."""
+"""The parameter without which a feature has nothing to do."""
 
 
 def parameters_for(features: Features) -> tuple[Parameter, ...]:
@@ -90,6 +88,16 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
 
 def _has_later_terms(values: Mapping[str, Any]) -> int:
     return int(values["terms"] > 1)
+
+
+def idle_features(values: Mapping[str, Any]) -> Features:
+    """Return the features that no run with these parameters can use."""
+    idle = {feature for feature, name in NEEDED_PARAMETERS.items() if values.get(name) == 0}
+    if not _has_later_terms(values):
+        idle.add(Feature.TRANSFER)
+        if not values["cold-start"]:
+            idle.add(Feature.PRE_VOTE)
+    return frozenset(idle)
 
 
 def least_in_flight(features: Features, values: Mapping[str, Any]) -> int:

@@ -15,7 +15,7 @@ from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
 from seatrial.properties.raft.combined.names import ETCD_SERVER, features_of
-from seatrial.properties.raft.combined.parameters import parameters_for, validate
+from seatrial.properties.raft.combined.parameters import idle_features, parameters_for, validate
 from seatrial.properties.raft.combined.properties import properties_for
 from seatrial.properties.raft.combined.searches import further_searches
 from seatrial.properties.raft.parameters import UNRESTRICTED
@@ -104,8 +104,14 @@ class _CombinedScenario(RaftScenario):
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         features = features_of(self.name)
-        names = [Identifier(feature.value) for feature in Feature if feature in features]
-        return [say("features: {}", joined(", ", names))]
+        lines = [say("features: {}", _names(features))]
+        if idle := features & idle_features(parameters):
+            lines.append(say("features that these parameters leave unused: {}", _names(idle)))
+        return lines
+
+
+def _names(features: Features) -> str:
+    return joined(", ", [Identifier(feature.value) for feature in Feature if feature in features])
 
 
 @cache

@@ -15,6 +15,9 @@ MAX_STATES = 1_000_000
 
 IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
 
+WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeouts"})
+"""A user who sets one of these still gets the searches of the other features."""
+
 NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
 
 SEARCHES = (
@@ -42,5 +45,5 @@ def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
         if needed == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
             own["requests"] = 0  # no-ops are enough to compact
         if needed in defaults:
-            searches.append(FurtherSearch(purpose, own, MAX_STATES))
+            searches.append(FurtherSearch(purpose, own, MAX_STATES, WORKLOAD - {needed}))
     return tuple(searches)
