@@ -120,7 +120,7 @@ class RaftCluster(Cluster):
         """
     @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`, whether they vote or not.
+        """The size of a majority of `voters`. A joint change also needs a majority of `outgoing`.
         """
     @property
     def voters(self) -> tuple[str, ...]:
@@ -244,7 +244,7 @@ class OngaroCluster(Cluster):
         """
     @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`, whether they vote or not.
+        """The size of a majority of `voters`. A joint change also needs a majority of `outgoing`.
         """
     @property
     def voters(self) -> tuple[str, ...]:

@@ -61,8 +61,15 @@ class Script(Protocol):
     def parameters(self) -> Mapping[str, Any]:
         """The current value of each of the scenario's parameters."""
 
-    def grow(self, name: str, value: int | None) -> None:
-        """Raise a parameter that only limits the available actions, if the scenario has it."""
+    @property
+    def explicit(self) -> Collection[str]:
+        """The names of the parameters that the user has set."""
+
+    def grow(self, name: str, value: int | None, what: str) -> None:
+        """Raise a parameter that only limits the available actions, if the scenario has it.
+
+        If the user has set another value, raise NotPossible with `what` instead.
+        """
 
     def rewind(self, length: int) -> None:
         """Undo all steps but the first `length`."""
@@ -186,13 +193,19 @@ class Verbs:
             reason = f"the model is still busy after {MAX_SETTLE_STEPS:,} steps; use deliver() and take()"
             raise self.script.impossible("settle", reason)
 
-    def _known(self, names: Sequence[str], verb: str, members: Collection[str] = ()) -> Sequence[str]:
+    def _known(self, names: Sequence[Any], verb: str, members: Collection[str] = ()) -> Sequence[str]:
         """Return some names. Raises WrongUsage unless each is one of `members`, by default a process."""
         members = members or self.script.members
         if not names:
             raise WrongUsage(f"{verb} needs a name; use one of {', '.join(members)}")
         for name in names:
-            if not isinstance(name, str) or name not in members:
+            if not isinstance(name, str):
+                remedy = "one name per argument" if isinstance(name, Collection) else "a name"
+                example = next(iter(members))
+                raise WrongUsage(
+                    f"the cluster has no member {name!r}; pass {remedy}, such as {str(example)!r}"
+                )
+            if name not in members:
                 raise unknown_name("member", str(name), members, owner="the cluster")
         return names
 

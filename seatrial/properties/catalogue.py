@@ -20,7 +20,7 @@ def _raft() -> tuple[Scenario, ...]:
 
 def combined_scenario(name: str) -> Scenario | None:
     """Return the scenario for a name such as ``raft+snapshots+transfer``, or None for any other name."""
-    if not name.startswith("raft") or "+" not in name:
+    if not name.startswith(("raft", "ongaro+")) or "+" not in name:
         return None
     from seatrial.properties.raft.combined import scenarios  # noqa: PLC0415
 

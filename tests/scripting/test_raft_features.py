@@ -1,10 +1,14 @@
 """Stories in which Raft's features meet, told with verbs alone."""
 
+import pickle
+
 import pytest
 
 from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, replay
 from seatrial.model.raft.state import Role
+from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.membership import SingleChange
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 
 
 def led(scenario, **parameters):
@@ -104,6 +108,26 @@ def test_settle_sends_a_snapshot():
     cluster.restart("n3")
     cluster.settle()
     assert (1, 1) == (cluster["n3"].snapshot_index, cluster["n3"].commit_index)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", ["raft-clients", "raft-reads", "raft-reads-lease"])
+def test_settle_announces_the_commit_index(scenario):
+    cluster = Cluster(scenario)
+    cluster.request()
+    cluster.settle()
+    cluster.crash("n2")
+    cluster.restart("n2")
+    cluster.settle()
+    assert [2, 2, 2] == [server.commit_index for server in cluster.servers]
+    assert cluster.trace.id == replay(cluster.trace).trace.id
+
+
+def test_settle_sends_no_heartbeats_if_they_are_switched_off():
+    cluster = Cluster("raft-clients", heartbeats=0)
+    cluster.request()
+    cluster.settle()
+    assert 1 == cluster["n2"].commit_index
 
 
 def test_settle_completes_a_transfer_unless_the_target_is_down():
@@ -229,7 +253,16 @@ def etcd():
         (lambda cluster: cluster.transfer("n4"), "not a voter"),
         (lambda cluster: cluster.abort_transfer(), "begun none"),
         (lambda cluster: cluster.compact("n4"), "committed nothing"),
-        (lambda cluster: cluster.read("n4"), "knows no leader"),
+        (lambda cluster: cluster.read("n4"), "it is not a member"),
+        (lambda cluster: (cluster.add_learner("n4"), cluster.read("n4")), "knows no leader"),
+        (lambda cluster: (cluster.remove("n1"), cluster.settle(), cluster.read("n1")), "it is not a member"),
+        (lambda cluster: cluster.remove(None), "None is not the name of a server"),
+        (lambda cluster: cluster.change_configuration(None), "None is not the name of a server"),
+        (lambda cluster: cluster.compact(["n1"]), "one name per argument"),
+        (lambda cluster: "N3" not in cluster.voters, "no server 'N3'"),
+        (lambda cluster: "n5" not in cluster["n1"].learners, "no server 'n5'"),
+        (lambda cluster: None not in cluster.outgoing, "None is not the name of a server"),
+        (lambda cluster: cluster.voters != ["n1", "N2"], "no server 'N2'"),
         (lambda cluster: cluster.read() == "v1", r"use its \.result"),
         (lambda cluster: cluster.retry(cluster.request()), "with sessions"),
     ],
@@ -244,3 +277,84 @@ def test_a_missing_feature_is_not_taken_for_the_protocols_refusal(verb):
     with pytest.raises(WrongUsage, match=r"such as raft\+") as error:
         getattr(led("raft"), verb)("n1")
     assert not isinstance(error.value, NotPossible)
+
+
+@pytest.mark.parametrize(
+    ("scenario", "name", "value", "verb"),
+    [
+        ("raft-reads", "forwarding", 0, "read"),
+        ("raft-reads", "extra_clients", 0, "read"),
+        ("raft-reads", "challengers", 1, "elect"),
+        ("raft+no-op", "early_timeouts", 0, "elect"),
+        ("raft+snapshots", "compactions", 0, "compact"),
+        ("raft+transfer", "transfers", 0, "transfer"),
+    ],
+)
+def test_an_explicit_restriction_is_obeyed(scenario, name, value, verb):
+    cluster = led(scenario, **{name: value}).copy()
+    with pytest.raises(WrongUsage, match=f"{name}={value}"):
+        getattr(cluster, verb)("n3")
+
+
+def test_an_explicit_bound_still_grows():
+    cluster = led("raft", terms=1)
+    cluster.elect("n2")
+    assert 2 == cluster.leader.term
+
+
+def test_timely_heartbeats_prevent_an_election():
+    with pytest.raises(NotPossible, match="while it reaches the leader n1; call transfer"):
+        Cluster("raft-transfer-timely").elect("n3")
+
+
+def test_ongaro_takes_no_features():
+    with pytest.raises(WrongUsage, match="features cannot be added to ongaro; begin with one of raft"):
+        Cluster("ongaro+joint")
+
+
+class Quits(CheckQuorum):
+    def quorum_active(self, leader, heard):
+        return False
+
+
+class KeepsLeader(PreVoteOnly):
+    def leader_after_timeout(self, leader):
+        return leader
+
+
+class ObeysLease(Transfer):
+    def overrides_lease(self):
+        return False
+
+
+@pytest.mark.parametrize(
+    ("scenario", "mutant"),
+    [("raft+pre-vote", Quits), ("raft+etcd+pre-vote", KeepsLeader), ("raft+transfer", ObeysLease)],
+)
+def test_a_mutant_of_check_quorum_needs_that_feature(scenario, mutant):
+    Cluster(f"{scenario}+check-quorum", mutant=mutant)
+    with pytest.raises(WrongUsage, match="no effect without the feature check-quorum"):
+        Cluster(scenario, mutant=mutant)
+
+
+# The view of the members
+
+
+@pytest.mark.parametrize("collection", [list, tuple, set])
+def test_voters_compare_in_any_order(etcd, collection):
+    voters = collection(["n2", etcd["n3"], "n1"])
+    assert (True, False) == (voters == etcd.voters, etcd.voters != voters)
+    assert collection(["n2", "n4", "n1"]) != etcd.voters
+
+
+def test_a_view_can_be_pickled(etcd):
+    assert etcd.view == pickle.loads(pickle.dumps(etcd.view))  # noqa: S301  # our own data
+
+
+def test_the_quorum_counts_only_voters(etcd):
+    cluster = etcd.copy()
+    cluster.add_learner("n4")
+    cluster.settle()
+    assert 2 == cluster.quorum
+    cluster.promote("n4")
+    assert 3 == cluster.quorum

@@ -59,7 +59,7 @@ class Cluster:
         <n2: follower, term 1, voted for n1, log [1:v1], commit 1>
     """
 
-    __slots__ = ("_captions", "_given", "_run", "_verbs", "_watcher")
+    __slots__ = ("_captions", "_run", "_verbs", "_watcher")
 
     @with_cleanup
     def __init__(
@@ -80,8 +80,7 @@ class Cluster:
         scenario, mutant = _outside_main(scenario), _outside_main(mutant)
         build = partial(make_case, scenario, mutant=mutant, properties=allow_properties(properties))
         with parameter_values(resolved, parameters) as values:
-            self._run = Run(build(with_capacity(resolved, defaults | values)), build)
-        self._given = frozenset(values)
+            self._run = Run(build(with_capacity(resolved, defaults | values)), build, frozenset(values))
         self._verbs, self._captions = verbs(self._run), list[Caption]()
         self._watcher = Watcher(self._run)
         register_representers()
@@ -94,7 +93,6 @@ class Cluster:
         other = object.__new__(type(self))
         other._run, other._captions = self._run.fork(), [*self._captions]
         other._verbs = type(self._verbs)(other._run)
-        other._given = self._given
         other._watcher = Watcher(other._run)
         return other
 
@@ -125,7 +123,7 @@ class Cluster:
     @property
     def given_parameters(self) -> frozenset[str]:
         """The names of the parameters that you set. Random runs that start here do not widen them."""
-        return self._given
+        return self._run.explicit
 
     def __getitem__(self, name: str) -> Any:
         return self._watcher.watch_member(self.view, name)

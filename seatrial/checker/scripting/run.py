@@ -35,7 +35,8 @@ MAX_LISTED = 12
 class Run:
     """A run that a script extends and rewinds. `build` returns the case for some parameter values."""
 
-    def __init__(self, case: Case, build: Callable[[Values], Case]) -> None:
+    def __init__(self, case: Case, build: Callable[[Values], Case], explicit: frozenset[str]) -> None:
+        self.explicit = explicit
         self.given, self._build, self._budgets = case, build, budgets_of(case)
         self._describer = Describer(case.scenario)
         self.actions: list[Action] = []
@@ -155,8 +156,11 @@ class Run:
     def parameters(self) -> Values:
         return self.case.scenario.with_defaults(self.case.parameters)
 
-    def grow(self, name: str, value: int | None) -> None:
+    def grow(self, name: str, value: int | None, what: str) -> None:
         if self.parameters.get(name, value) != value:
+            if name in self.explicit:
+                setting = f"{name.replace('-', '_')}={self.parameters[name]}"
+                raise self.impossible(what, f"{setting} rules it out; omit that parameter")
             self.given = self._build({**self.given.parameters, name: value})
             self._open({**self.case.parameters, name: value})
 

@@ -8,7 +8,7 @@ from seatrial.core.faults import Ask, Environment
 from seatrial.core.process import Message
 from seatrial.core.system import Action
 from seatrial.core.verbs import Verbs
-from seatrial.model.raft.events import SendAppendEntries
+from seatrial.model.raft.events import DoesNotLead, SendAppendEntries
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.snapshots.state import SendSnapshot
 from seatrial.properties.raft.view import RaftView, last_entry_id
@@ -21,6 +21,9 @@ MAX_ELECTIONS = 3
 the second may fail because the others have already voted in the next one.
 """
 
+_SWITCHES = {"snapshots": "compactions", "transfer": "transfers"}
+"""The parameter that turns off the steps of a feature."""
+
 
 class BasicVerbs(Verbs):
     """Elections, requests and replication. `settle` does a leader's work, but lets no timeout fire."""
@@ -30,7 +33,7 @@ class BasicVerbs(Verbs):
         self._running(name, "start an election at")
         what = f"start an election at {name}"
         if not self._own(name, "time-out"):
-            self.script.grow("challengers", None)
+            self.script.grow("challengers", None, what)
         timeouts = self._own(name, "time-out")
         if any(map(self.script.try_take, timeouts)):
             return
@@ -38,6 +41,8 @@ class BasicVerbs(Verbs):
         if name not in (*server.voters, *server.outgoing):
             status = "a learner" if name in server.learners else "not a member"
             raise self.script.impossible(what, f"it is {status} in its own configuration")
+        if not server.is_leader and (reason := self._why_too_early(name, timeouts)):
+            raise self.script.impossible(what, reason)
         self.script.take_first(timeouts, what)
 
     def elect(self, name: str, voters: Collection[str] | None = None) -> None:
@@ -124,6 +129,9 @@ class BasicVerbs(Verbs):
         It is not NotPossible, so that a test which expects a refusal cannot pass for lack of the feature.
         """
         if not self.script.candidates(kind):
+            switch = _SWITCHES.get(feature)
+            if switch and self.script.parameters.get(switch) == 0:
+                raise WrongUsage(f"cannot {what}: {switch}=0 rules it out; omit that parameter")
             raise WrongUsage(
                 f"cannot {what}: this scenario has no such step; "
                 f"use one with the feature {feature}, such as raft+{feature}"
@@ -174,6 +182,20 @@ class BasicVerbs(Verbs):
             remedy = f"the leader is {leader.name}" if leader else "call elect() first"
             raise self.script.impossible(f"{what} {name}", f"it is {role}; {remedy}")
         return server.name
+
+    def _why_too_early(self, name: str, timeouts: Sequence[Action]) -> str | None:
+        """Return the reason, if the scenario assumes that a leader's heartbeats prevent a timeout."""
+        cause = "with early_timeouts=0" if "early-timeouts" in self.script.parameters else "in this scenario"
+        for leader in self._view.leaders:
+            is_guard = any((leader.name, DoesNotLead()) in action.parts for action in timeouts)
+            if is_guard and frozenset((name, leader.name)) not in self.script.cuts:
+                remedy = "use a scenario with arbitrary timeouts, such as raft"
+                if self.script.candidates("transfer"):
+                    remedy = f"call transfer({name!r})"
+                elif self.script.candidates("crash"):
+                    remedy = f"call crash({leader.name!r}) first"
+                return f"{cause}, no server times out while it reaches the leader {leader.name}; {remedy}"
+        return None
 
     def _why_not_elected(self, name: str, asked: Collection[str]) -> str:
         view, reasons = self._view, dict[str, list[str]]()

@@ -1,7 +1,7 @@
 """The verbs of the clients of a Raft cluster that has a state machine."""
 
 from collections.abc import Iterable, Iterator
-from itertools import count
+from itertools import count, product
 from typing import Never
 
 from seatrial.core.errors import WrongUsage
@@ -58,10 +58,13 @@ class ClientVerbs(BasicVerbs):
         self._reply(self.script.candidates("reply"))  # so that the read must see the finished writes
         command = self._new_command(map(numbered_read, count(1)))
         if not self._view[name].is_leader:
-            self.script.grow("forwarding", 1)
+            self.script.grow("forwarding", 1, f"read at {name}, which does not lead")
         if not any(map(self.script.try_take, self._calls(command, name))):
             reason = "it knows no leader to ask; call settle() first"
-            if not self.script.candidates("confirm"):
+            view = self._view
+            if name not in (*view.voters, *view.outgoing, *view.learners):
+                reason = "it is not a member; read at a voter or a learner"
+            elif not self.script.candidates("confirm"):
                 reason = "without the feature read-index, a read needs a leader that accepts requests"
             raise self.script.impossible(f"read at {name}", reason)
         return Read(self.script, command.client)
@@ -73,6 +76,8 @@ class ClientVerbs(BasicVerbs):
         self._running(name, "retry at")
         commands = {action: dict(action.parts)[CLIENTS].command for action in self._at(name, "retry")}
         if isinstance(request, Read):
+            if not self._view[name].is_leader:
+                self.script.grow("forwarding", 1, f"retry a read at {name}, which does not lead")
             actions = [action for action, command in commands.items() if command.client == request.client]
         else:
             actions = [action for action, command in commands.items() if str(command) == request]
@@ -92,7 +97,22 @@ class ClientVerbs(BasicVerbs):
             self._reply(
                 action for action in self.script.candidates("reply") if _command_of(action).method == GET
             )
+        self._announce_commits()
         self._reply(self._numbered_replies())
+
+    def _announce_commits(self) -> None:
+        """Send heartbeats to followers that lag: with a fixed workload, replication sends only entries."""
+        if EXTRA_CLIENTS not in self.script.parameters:
+            return
+        view = self._view
+        for leader, peer in product(view.leaders, view.servers):
+            is_reachable = peer.is_up and frozenset((leader.name, peer.name)) not in self.script.cuts
+            if is_reachable and peer.commit_index < leader.commit_index:
+                if "heartbeats" not in self.script.explicit:
+                    self.script.grow("heartbeats", 1, "send a heartbeat")
+                for action in self._own(leader.name, "heartbeat"):
+                    if action.parts[0][1].peer == peer.name:
+                        self._attempt(action)
 
     def _confirm_reads(self) -> bool:
         """Send the heartbeats for pending reads, and return whether that changed anything."""
@@ -148,7 +168,7 @@ class ClientVerbs(BasicVerbs):
         used = {operation.id[0] for operation in self._operations()}
         number, command = next(pair for pair in enumerate(commands, start=1) if pair[1].client not in used)
         if not self.script.with_event(Call(command)):
-            self.script.grow(EXTRA_CLIENTS, 2 * number)
+            self.script.grow(EXTRA_CLIENTS, 2 * number, "add a client")
         return command
 
     def _calls(self, command: Command, name: str) -> list[Action]:

@@ -1,6 +1,6 @@
 """The verbs that change the members of a Raft cluster."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.events import ChangeRequest
@@ -70,9 +70,11 @@ class MembershipVerbs(BasicVerbs):
         self._ask(leader, self._own(leader, "leave"), "leave the joint configuration", reason)
 
     def _servers(self, names: Collection[str]) -> frozenset[ServerId]:
-        names = [names] if isinstance(names, str) else names
+        names = names if isinstance(names, Iterable) and not isinstance(names, str) else [names]
         for name in names:
-            if not isinstance(name, str) or name not in self._view:
+            if not isinstance(name, str):
+                raise WrongUsage(f"{name!r} is not the name of a server; pass one such as 'n1'")
+            if name not in self._view:
                 count = len(self._view.servers)
                 raise WrongUsage(
                     f"the cluster has no server {name!r}; "

@@ -17,10 +17,14 @@ from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
 
 FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
+
+_CHECK_QUORUM_RULES = frozenset({"quorum_active", "leader_after_timeout", "overrides_lease"})
+"""The rules that pre-vote or transfer have, but that matter only with check-quorum."""
 
 
 @frozen
@@ -84,9 +88,15 @@ def _adopt(protocol: type, target: type) -> type | None:
     """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
     own = [cls for cls in protocol.__mro__ if not _is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if _is_variant(cls) and cls not in target.__mro__]
+    rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
+    has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
+    for name in rules:
+        if name in _CHECK_QUORUM_RULES and name in rules_of(target) and not has_check_quorum:
+            raise TypeError(
+                f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
+            )
     if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
         return protocol
-    rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):
         raise TypeError(

@@ -1,12 +1,13 @@
 """The state of a Raft cluster, as users' properties and scripts see it."""
 
 from collections.abc import Collection, Hashable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
 from typing import Any, ClassVar, Literal, Self, cast, get_args
 
 from attrs import frozen
 
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.process import replace
 from seatrial.core.view import (
@@ -44,17 +45,46 @@ class _Links(Items[tuple[str, ...]]):
 
 
 class _Names(Items[str]):
-    """The names of some servers. They also equal a set, and ``in`` also takes a server."""
+    """The names of some servers. Comparisons ignore the order, take servers too, and refuse unknown names."""
 
     __slots__ = ()
 
-    def __eq__(self, other: object) -> bool:
-        return set(self) == other if isinstance(other, set | frozenset) else super().__eq__(other)
+    _servers: ClassVar[tuple[str, ...]] = ()
+    """The names of all servers of the cluster; see `_names_among`."""
 
-    __hash__ = tuple.__hash__
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, _Names):
+            return sorted(self) == sorted(other)
+        if isinstance(other, tuple | list | AbstractSet):
+            return sorted(self) == sorted(map(self._name, other))
+        return super().__eq__(other)
+
+    def __hash__(self) -> int:
+        return hash(tuple(sorted(self)))
 
     def __contains__(self, server: object) -> bool:
-        return super().__contains__(name_of(server))
+        return super().__contains__(self._name(server))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _restore_names, (self._servers, tuple(self))
+
+    def _name(self, server: object) -> str:
+        name = name_of(server)
+        if not isinstance(name, str):
+            raise WrongUsage(f"{name!r} is not the name of a server; pass one such as 'n1'")
+        if self._servers and name not in self._servers:
+            raise unknown_name("server", name, self._servers, owner="the cluster")
+        return name
+
+
+@cache
+def _names_among(servers: tuple[str, ...]) -> type[_Names]:
+    """Return the class for the names in a cluster that has these servers."""
+    return type(_Names.__name__, (_Names,), {"__slots__": (), "_servers": servers})
+
+
+def _restore_names(servers: tuple[str, ...], names: tuple[str, ...]) -> _Names:
+    return _names_among(servers)(names)
 
 
 _NOBODY = _Names()
@@ -219,8 +249,8 @@ class RaftView(ClusterView):
 
     @property
     def quorum(self) -> int:
-        """The size of a majority of `servers`, whether they vote or not."""
-        return len(self.servers) // 2 + 1
+        """The size of a majority of `voters`. A joint change also needs a majority of `outgoing`."""
+        return len(self.voters) // 2 + 1
 
     @staticmethod
     def project(local: Any) -> Hashable:
@@ -234,8 +264,18 @@ class RaftView(ClusterView):
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
         views = [part.view for part in parts if type(part) is _Server]
-        initial = _Names([view.name for view in views[: cls._initial_voters]])
-        servers = Items([view if view.voters else replace(view, voters=initial) for view in views])
+        everyone = tuple(view.name for view in views)
+        names = _names_among(everyone)
+        initial = everyone[: cls._initial_voters]
+        servers = Items(
+            replace(
+                view,
+                voters=names(view.voters or initial),
+                outgoing=names(view.outgoing),
+                learners=names(view.learners),
+            )
+            for view in views
+        )
         cut_links = next((part for part in parts if type(part) is _Links), _Links())
         reads = next((part for part in parts if type(part) is _Reads), _Reads())
         return cls(servers, cut_links, reads=reads)
@@ -257,7 +297,17 @@ class RaftView(ClusterView):
 @cache
 def view_with_members(count: int) -> type[RaftView]:
     """Return the view of a cluster whose first configuration has only the first `count` servers."""
-    return type(RaftView.__name__, (RaftView,), {"__slots__": (), "_initial_voters": count})
+
+    def reduce(view: RaftView) -> tuple[Any, ...]:  # pickle cannot find this class by its name
+        return _restore_view, (count, view.servers, view.cut_links, view.reads)
+
+    return type(
+        RaftView.__name__, (RaftView,), {"__slots__": (), "_initial_voters": count, "__reduce__": reduce}
+    )
+
+
+def _restore_view(count: int, *fields: Any) -> RaftView:
+    return view_with_members(count)(*fields)
 
 
 def last_entry_id(server: ServerView) -> tuple[int, int]:

@@ -58,6 +58,7 @@ _CLUSTER = (
 _EXTRA_CLIENTS = OptionalParameter(
     "extra-clients", "further clients that write once, and as many that read once", 0, maximum=MAX_SIZE
 )
+_HEARTBEATS = OptionalParameter("heartbeats", "1 lets leaders send empty AppendEntries", 0, maximum=1)
 _RETRIES = Parameter(
     "retries", "requests that are sent again, or arrive late", 1, enables=("retry-committed",), is_fault=True
 )
@@ -116,7 +117,7 @@ def _scenario(
     return _ServiceScenario(
         name=name,
         summary=summary,
-        parameters=(*parameters, _EXTRA_CLIENTS),
+        parameters=(*parameters, _EXTRA_CLIENTS, _HEARTBEATS),
         build=build,
         protocol=protocol,
         check_parameters=lambda values: validate({"requests": 0, **values}),
