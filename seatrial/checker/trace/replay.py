@@ -145,7 +145,8 @@ def _replay_or_fall_back(trace: Trace) -> Replay:
             return earlier
         raise
     is_reproduced = replayed.finding is not None and replayed.trace.property == trace.property
-    return replayed if is_reproduced else _replay_on_earlier_model(trace) or replayed
+    earlier = None if is_reproduced else _replay_on_earlier_model(trace)
+    return replayed if earlier is None or earlier.finding is None else earlier
 
 
 def _replay_on_earlier_model(trace: Trace) -> Replay | None:
@@ -155,7 +156,7 @@ def _replay_on_earlier_model(trace: Trace) -> Replay | None:
         replayed = _replay(trace, lambda scenario: scenario.earlier_model() or scenario)
     except WrongUsage:
         return None
-    return None if replayed.finding is None else evolve(replayed, is_earlier_model=True)
+    return evolve(replayed, is_earlier_model=True)
 
 
 def replay_stored(stored: Trace, source: str) -> Replay:

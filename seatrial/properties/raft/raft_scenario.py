@@ -46,7 +46,7 @@ class RaftScenario(Scenario):
     def adopt_mutant(self, protocol: type) -> type | None:
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
-        return _adopt(protocol, self.protocol)
+        return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
 
     def parameter_hint(self, name: str) -> str | None:
         feature = {"prevote": "pre-vote", "reads": "read-index", "changes": "joint", "members": "joint"}.get(
@@ -84,13 +84,13 @@ def _is_variant(cls: type) -> bool:
 
 
 @cache
-def _adopt(protocol: type, target: type) -> type | None:
+def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
     own = [cls for cls in protocol.__mro__ if not _is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if _is_variant(cls) and cls not in target.__mro__]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
-    for name in rules:
+    for name in () if is_preset else rules:  # released presets accept these mutants
         if name in _CHECK_QUORUM_RULES and name in rules_of(target) and not has_check_quorum:
             raise TypeError(
                 f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
