@@ -51,8 +51,6 @@ def search_further(
     is_about_added = is_partial and bool(case.added)
     if has_size_bound or is_about_added:
         planned = [further for further in planned if not _changes_setting(further, case)]
-    if case.mutant is not None and has_size_bound and not _raises_a_bound(case):
-        planned = []  # the question is whether these small bounds hide the mutant
     skipped = tuple(further.purpose for further in declared if further not in planned)
     first = evolve(first, skipped_searches=skipped)
     is_plain = case.parameters == case.scenario.complete({})
@@ -86,17 +84,6 @@ def _has_own_bounds(case: Case) -> bool:
     """Return whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
     is_built_in = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
     return is_built_in or case.start is not None or case.witness is not None
-
-
-def _raises_a_bound(case: Case) -> bool:
-    """Return whether any parameter is above its default, or has lost its limit."""
-    values = case.scenario.with_defaults(case.parameters)
-    defaults = case.scenario.with_defaults(case.scenario.complete({}))
-    return any(
-        values[name] is None or values[name] > default
-        for name, default in defaults.items()
-        if isinstance(default, int)
-    )
 
 
 def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:

@@ -45,7 +45,7 @@ def model(most=inf, **faults):
     ],
 )
 def test_a_crash_counts_against_every_budget_that_names_the_process(crashes, states):
-    assert states == check(model(crashes=crashes), never=["any-action"]).result.states
+    assert states == check(model(crashes=crashes), never=[] if crashes else ["any-action"]).result.states
 
 
 def test_faults_without_a_limit_are_not_counted():

@@ -191,7 +191,7 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> No
     assert "500 random runs looked further ahead" in result.out
 
 
-@pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1")])
+@pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1", "--in-flight", "2")])
 def test_explicit_bounds_or_no_deepen_disable_deepening(
     run: Callable[..., CliResult], args: tuple[str, ...]
 ) -> None:

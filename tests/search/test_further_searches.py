@@ -96,8 +96,7 @@ def test_deepen_false_runs_one_search():
 
 @pytest.mark.slow
 def test_given_bounds_are_obeyed_exactly():
-    assert not check("raft", mutant=VotesForAll, in_flight=2).other_searches
-    report = check("raft", in_flight=2, requests=2, terms=2)
+    report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
     assert [(2, 2)] == [
         (item.parameters["in-flight"], item.parameters["terms"]) for item in report.other_searches
     ]

@@ -8,6 +8,9 @@ import pytest
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.store import GET
+from seatrial.model.raft.variants.clients import Sessions
+from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation import render_simulation
@@ -52,6 +55,20 @@ class NeverReplies(ReadIndex):
         return False
 
 
+class IgnoresReads(Sessions):
+    """A leader does not recognize the reads that it has logged."""
+
+    def matches_proposal(self, applied, proposed):
+        return applied == proposed and proposed.method != GET
+
+
+class NeverChanges(Membership):
+    """A leader always waits for an earlier change."""
+
+    def is_configuration_committed(self, log, commit_index):
+        return False
+
+
 def unmet_of(scenario, mutant, steps=5000):
     """Return the goal that a few runs leave unmet."""
     name = f"{__name__}:{mutant.__name__}" if isinstance(mutant, type) else mutant
@@ -65,6 +82,8 @@ def unmet_of(scenario, mutant, steps=5000):
         ("raft", NeverCommits, "a-request-commits", "has not committed"),
         ("raft-snapshots", FollowerNeverCommits, "followers-catch-up", "has not reached the commit index"),
         ("raft-etcd-server", NeverReplies, "a-request-commits", "does not answer its client"),
+        ("raft+sessions", IgnoresReads, "reads-are-answered", "does not answer a read"),
+        ("raft-etcd-server", NeverChanges, "a-change-completes", "cannot remove"),
         ("raft-etcd-server", KeepsReadIndex, "reads-are-answered", "does not answer a read"),
         ("raft-etcd-server", "lease-blocks-transfer", "a-transfer-completes", "cannot hand over"),
     ],

@@ -162,12 +162,16 @@ def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
         ({"settings": {"max_examples": 1}}, "invalid settings"),
         ({"traces": __file__}, "must be a directory"),
         ({"recovery_steps": True}, "invalid recovery_steps"),
-        ({"scenario": "ongaro", "parameters": {}, "recovery_steps": 5}, "has none to check"),
     ],
 )
 def test_invalid_setting_is_rejected(members: Any, message: str, tmp_path: Path) -> None:
     with pytest.raises(WrongUsage, match=message):
         statistics(tmp_path, **members)
+
+
+def test_recovery_steps_need_a_goal(tmp_path):
+    with pytest.raises(WrongUsage, match="has none to check"):
+        fuzz(tmp_path, scenario="kubernetes-writes", recovery_steps=5)().test_keeps_its_properties()
 
 
 def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -155,6 +155,16 @@ def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
     assert text in render_simulation(simulate("raft-election", {"servers": 2}, PLAN, mutant=mutant))
 
 
+def test_a_bound_that_would_change_the_starting_run_stays():
+    story = Cluster("raft")
+    story.elect("n1")
+    story.request()
+    story.request()
+    story.settle()
+    wide = simulate("raft", {}, Plan(runs=2, late=None), start_from=story).wide.case.parameters
+    assert (1, None) == (wide["batch"], wide["in-flight"])
+
+
 def test_a_failure_with_wide_bounds_is_replayed_from_the_database():
     options = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=20)
     for phases in ([Phase.generate], [Phase.reuse]):

@@ -26,7 +26,7 @@ def output_of(result: CliResult) -> str:
 def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     """Tight bounds can hide the bug, so the report suggests which to raise."""
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
-    arguments = ("check", "raft", "--mutant", name, "--requests", 0)
+    arguments = ("check", "raft", "--mutant", name, "--requests", 0, "--no-deepen")
     result = run(*arguments)
     assert result.code == 0
     assert (
@@ -54,6 +54,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
     """The report shows the first deviation."""
     name = write_mutant("def role_after_term_update(self, role): return role")
     arguments = ("check", "raft", "--mutant", name, "--property", "one-vote-per-term", "--requests", 0)
+    arguments += ("--no-deepen",)
     result = run(*arguments)
     assert result.code == 0
     assert (

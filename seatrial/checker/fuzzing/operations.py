@@ -79,7 +79,7 @@ class Operations:
                 self._execution.restore(before)
 
     def _fail_over(self) -> None:
-        """Look for a type of operation that gives the idle majority work, as an election does."""
+        """Look for a type of operation that gives the idle majority work."""
         before = self._execution.snapshot()
         minority = {*self._minority}
         for moves in self._weighted_order():
@@ -114,7 +114,7 @@ class Operations:
         return taken is not None
 
     def _repartition(self) -> None:
-        """Cut off a minority, often with a process that has background work, such as a leader."""
+        """Cut off a minority, often with a process that has background work."""
         random = self._random
         order = random.sample(self._workers, len(self._workers))
         if random.random() < 0.4:

@@ -10,9 +10,11 @@ from contextlib import suppress
 
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.monitoring.monitor import build_system
+from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
-from seatrial.core.scenario import Scenario
+from seatrial.registry.catalogue import find_mutant
 
 
 def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
@@ -33,19 +35,24 @@ def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
             wide = min(wide, parameter.maximum)
         if wide is None or wide > current:
             raised[parameter.name] = parameter.validate(wide, values)
-    if _are_valid(scenario, values | raised):
+    if _are_valid(case, values | raised):
         return raised
     valid: dict[str, int | None] = {}
     for name, value in raised.items():
-        if _are_valid(scenario, values | valid | {name: value}):
+        if _are_valid(case, values | valid | {name: value}):
             valid[name] = value
     return valid
 
 
-def _are_valid(scenario: Scenario, values: Mapping[str, object]) -> bool:
+def _are_valid(case: Case, values: Mapping[str, object]) -> bool:
+    """Return whether values are consistent, and allow the steps of the starting run, if there is one."""
     with suppress(WrongUsage):
-        scenario.complete(values)
-        return True
+        parameters = case.scenario.complete(values)
+        if case.start is None:
+            return True
+        mutant = None if case.mutant is None else find_mutant(case.scenario, case.mutant)[0]
+        system, _ = build_system(case.scenario.at(parameters), parameters, mutant)
+        return len(follow(system, case.start.actions)) == len(case.start.actions)
     return False
 
 

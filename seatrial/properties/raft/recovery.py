@@ -31,6 +31,7 @@ ELECTED = "a-leader-is-elected"
 COMMITS = "a-request-commits"
 CATCH_UP = "followers-catch-up"
 READS = "reads-are-answered"
+CHANGES = "a-change-completes"
 TRANSFERS = "a-transfer-completes"
 
 MAX_ROUNDS = 10
@@ -65,10 +66,12 @@ def recovery_of(system: System, protocol: type, members: int, *, forwards: bool)
         forwards=forwards,
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
-    if setting.has_reads:
+    if setting.has_clients:
         goals.append(READS)
     if "transfer" in setting.kinds:
         goals.append(TRANSFERS)
+    if "change" in setting.kinds:
+        goals.append(CHANGES)
     return Recovery(tuple(goals), partial(_recover, setting))
 
 
@@ -127,10 +130,11 @@ class _Run:
         assert leader is not None
         if self._setting.has_clients:
             self._acknowledge(leader)
-        if self._setting.has_reads:
             self._read(leader)
         if "transfer" in self._setting.kinds:
             self._transfer(leader)
+        if "change" in self._setting.kinds:
+            self._change()
 
     def summaries(self) -> Iterator[str]:
         """Yield a line about each server."""
@@ -214,16 +218,19 @@ class _Run:
 
     def _read(self, leader: Server) -> None:
         members = self._members(leader)
-        for name in members if self._setting.forwards else [leader.id]:
+        for name in members if self._setting.forwards and self._setting.has_reads else [leader.id]:
             self.unmet = (READS, f"{name} does not answer a read, although {leader.id} leads")
             command = Command(f"probe of {name}", 1, GET, "probe")
             self._take(name, service.Submit(command))
             self._deliver()
             if "start-lease" in self._setting.kinds:
                 self._take(leader.id, service.StartLease())
-            for peer in members:
-                self._take(leader.id, service.Confirm(peer))
-            self._deliver()
+            if self._setting.has_reads:
+                for peer in members:
+                    self._take(leader.id, service.Confirm(peer))
+                self._deliver()
+            else:  # the read goes through the log
+                self._settle()
             if not self._take(name, service.Reply(command)):
                 raise _StalledError
 
@@ -237,6 +244,24 @@ class _Run:
         self._take(leader.id, SendTimeoutNow(target))
         self._deliver()
         if not self._servers[target].leads():
+            raise _StalledError
+
+    def _change(self) -> None:
+        """Remove a voter other than the leader, if there is one."""
+        self._elect()
+        leader = self._leader()
+        assert leader is not None
+        current = self._configuration(leader)
+        others = sorted(current.voters - {leader.id})
+        if not others:
+            return
+        removed = self._random.choice(others)
+        target = Configuration(current.voters - {removed}, learners=current.learners)
+        self.unmet = (CHANGES, f"{leader.id} leads, but cannot remove {removed}")
+        self._take(leader.id, events.ChangeRequest(target))
+        self._settle()
+        leader = self._servers[leader.id]
+        if self._configuration(leader) != target or leader.running().commit_index < len(leader.durable.log):
             raise _StalledError
 
     # The state

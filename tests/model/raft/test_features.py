@@ -145,9 +145,10 @@ def test_a_mutant_that_cannot_apply_is_refused(mutant, message):
 
 
 @pytest.mark.slow
-def test_a_plain_check_of_a_combination_has_a_contested_election():
+@pytest.mark.parametrize("given", [{}, {"requests": 1}])
+def test_a_check_of_a_combination_has_a_contested_election(given):
     with pytest.raises(CheckFailed, match="one-vote-per-term"):
-        check("raft+pre-vote+snapshots", mutant="vote-twice")
+        check("raft+pre-vote+snapshots", mutant="vote-twice", **given)
 
 
 @pytest.mark.slow

@@ -81,7 +81,7 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
         ),
         evolve(entries, default=_enough_entries, wide=_enough_entries),
         evolve(
-            in_flight, default=partial(least_in_flight, features), description="maximum messages in flight"
+            in_flight, default=partial(_default_in_flight, features), description="maximum messages in flight"
         ),
     )
 
@@ -98,6 +98,12 @@ def idle_features(values: Mapping[str, Any]) -> Features:
         if not values["cold-start"]:
             idle.add(Feature.PRE_VOTE)
     return frozenset(idle)
+
+
+def _default_in_flight(features: Features, values: Mapping[str, Any]) -> int:
+    """Add room for a second candidate, if the first election can be contested."""
+    is_contested = values["cold-start"] and values["challengers"] != 1
+    return least_in_flight(features, values) + int(is_contested)
 
 
 def least_in_flight(features: Features, values: Mapping[str, Any]) -> int:

@@ -21,7 +21,7 @@ WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeout
 NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
 
 SEARCHES = (
-    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2, "in-flight": 3}),
+    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2}),
     ("terms", say("a crash during an election"), {**IDLE, "cold-start": 1, "challengers": 1, "crashes": 1}),
     ("terms", say("a second leader"), NEW_LEADER),
     ("changes", say("a new leader during a membership change"), {**NEW_LEADER, "changes": 1}),
