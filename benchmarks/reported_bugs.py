@@ -74,6 +74,13 @@ class HalfConfirmsRead(ReadIndex):
         return 2 * len(acks.intersection(self.servers)) >= len(self.servers)
 
 
+class ReadsOneEntryEarly(ReadIndex):
+    """A server answers a read when it has yet to apply the entry at the read index."""
+
+    def has_applied_read_index(self, applied: int, read_index: int) -> bool:
+        return applied >= read_index - 1
+
+
 class SnapshotOmitsSessions(SessionSnapshots):
     """A snapshot has the store, but not the sessions."""
 
@@ -120,11 +127,12 @@ GROUPS = {
         "vote-twice": Bug("vote-twice"),
         "local-read": Bug("local-read"),
         "no-session-dedup": Bug("no-session-dedup", "raft-etcd-server+sessions"),
+        "RedisLabs/raft#34": Bug(HalfConfirmsRead),
+        "reads-one-entry-early": Bug(ReadsOneEntryEarly),
     },
     "held-out": {
         "eBay/NuRaft#668": Bug(VoterForgetsLastTerm),
         "hashicorp/raft#398": Bug(TransferToNonVoter),
-        "RedisLabs/raft#34": Bug(HalfConfirmsRead),
         "canonical/raft#235": Bug(DemotedLeaderStays),
         "scylladb/scylladb#10618": Bug(DemotedCandidateAbstains, "raft-etcd-server+joint"),
         "snapshot-omits-sessions": Bug(SnapshotOmitsSessions, "raft-etcd-server+sessions"),

@@ -30,6 +30,9 @@ UNDO_RATE = 0.8
 REPARTITION_RATE = 0.4
 """How often a turn begins with a new partition, which may be none."""
 
+PROBE_RATE = 0.1
+"""How often a turn ends with operations that are undone, and so use up none of the bounds."""
+
 
 class Operations:
     """Takes turns of operations, which are the actions of `kinds` other than background work."""
@@ -77,6 +80,47 @@ class Operations:
             self._settle(random.choice(ROUNDS))
             if len(self._busy()) < len(busy) and random.random() < UNDO_RATE:
                 self._execution.restore(before)
+        if self._minority and random.random() < PROBE_RATE and self._busy() - {*self._minority}:
+            self._probe()
+
+    def _probe(self) -> None:
+        """Try each type of operation on the majority, followed by each on the minority, and undo them all."""
+        before = self._execution.snapshot()
+        minority = {*self._minority}
+        for moves in self._weighted_order():
+            if self._take([move for move in moves if minority.isdisjoint(dict(move.parts))]):
+                unsettled = self._execution.nodes
+                self._settle(max(ROUNDS))
+                if self._execution.nodes != unsettled:
+                    self._probe_minority()
+                self._execution.restore(before)
+
+    def _probe_minority(self) -> None:
+        """Try each type of operation on the minority. While it has work, they build on each other."""
+        execution = self._execution
+        minority = {*self._minority}
+        for moves in self._weighted_order():
+            before = execution.snapshot()
+            if not self._take([move for move in moves if not minority.isdisjoint(dict(move.parts))]):
+                continue
+            if sent := [packet for packet in execution.in_flight if packet not in before.in_flight]:
+                self._reconnect(sent)
+                execution.restore(before)
+            else:
+                self._settle(1)
+                if not self._busy() & minority:
+                    execution.restore(before)
+
+    def _reconnect(self, packets: Collection[Packet]) -> None:
+        """Let messages cross the partition, with each kind of background work held back in turn."""
+        minority = self._minority
+        self._minority = []
+        self._deliver(packets)
+        delivered = self._execution.snapshot()
+        for kind in sorted({move.kind for move in self._work if self._execution.effect(move)}):
+            self._execution.restore(delivered)
+            self._settle(2, held_back=kind)
+        self._minority = minority
 
     def _fail_over(self) -> None:
         """Look for a type of operation that gives the idle majority work."""
@@ -85,7 +129,7 @@ class Operations:
         for moves in self._weighted_order():
             outside = [move for move in moves if minority.isdisjoint(dict(move.parts))]
             for _ in range(len(self._workers) + 1):
-                if not outside or not self._take(outside):
+                if not self._take(outside):
                     break
                 if self._busy() - minority:
                     self._settle(self._random.choice(ROUNDS))
@@ -107,6 +151,8 @@ class Operations:
         return [self._types[index] for index in sorted(delays, key=delays.__getitem__)]
 
     def _take(self, moves: Sequence[Move]) -> bool:
+        if not moves:
+            return False
         kind = moves[0].kind
         taken = self._scheduler.take_any((kind,), {kind: moves}, self._has_effect)
         if taken is not None:
@@ -125,13 +171,13 @@ class Operations:
         if random.random() < 0.2:
             self._deliver(self._execution.in_flight)
 
-    def _settle(self, rounds: int) -> None:
+    def _settle(self, rounds: int, held_back: int | None = None) -> None:
         """Do the background work. Work that changes no process is undone, which keeps the run short."""
         execution = self._execution
         for _ in range(rounds):
             start = execution.nodes
             for move in self._work:
-                if execution.effect(move) is None:
+                if move.kind == held_back or execution.effect(move) is None:
                     continue
                 before = execution.snapshot()
                 self._deliver(self._scheduler.take(move) or ())

@@ -194,3 +194,12 @@ def test_each_pair_of_features_holds_on_three_servers(pair):
     occurred = {*report.result.witnesses, *(kind for kind, count in report.result.taken.items() if count)}
     assert "holds" == report.verdict
     assert {EVIDENCE[feature][0] for feature in pair} <= occurred
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["raft+pre-vote", "raft-etcd-server"])
+def test_a_contested_election_has_room_for_two_winners(name):
+    scenario = find_scenario(name)
+    contested = scenario.further_searches(scenario)[0]
+    report = search_once(name, contested.parameters, mutant="vote-twice", property="election-safety")
+    assert report.result.violated
