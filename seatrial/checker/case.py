@@ -113,7 +113,8 @@ class Case:
                 violation = evolve(violation, message=validation.message or violation.message)
             captions = tuple(caption for caption in self.start.trace.captions if caption.start < length)
             captions += (Caption(length, f"After {self.start.trace.title or self.start.trace.id}"),)
-        trace = make_trace(self.name, self.parameters, self.mutant, self.whole_system, violation, fair=fair)
+        parameters = self.scenario.to_stored(self.parameters)
+        trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
         return evolve(trace, captions=captions, property_source=prop.source if prop else None)
 
     def without_secondary(self) -> "Case":
@@ -170,7 +171,9 @@ def make_case(
     if run.scenario.name != found.name:
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
     inherited = inherited_properties(start_from, run.trace)
-    case = build({**run.trace.parameters, **given}, mutant or run.trace.mutant, inherited=inherited)
+    case = build(
+        {**found.from_stored(run.trace.parameters), **given}, mutant or run.trace.mutant, inherited=inherited
+    )
     start = start_of(run, case.system, case.without_secondary().checked)
     liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
     return evolve(case, system=start.rest(), liveness=liveness, start=start)

@@ -400,6 +400,18 @@ class Scenario:
         """Return the scenario as it was before a correction, for the traces that only replay there."""
         return None
 
+    def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return parameter values as a trace or a checkpoint records them."""
+        return values
+
+    def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the values that recorded ones stand for. An absent parameter may differ from its default."""
+        return values
+
+    def is_outdated(self, values: Mapping[str, Any]) -> bool:
+        """Return whether parameter values select the model of an earlier release."""
+        return False
+
     def stored_payload(self, message: Json) -> Json:
         """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
 

@@ -26,6 +26,17 @@ class Script(Protocol):
         """The current state."""
 
     @property
+    def locals(self) -> tuple[Any, ...]:
+        """The local states of `state`."""
+
+    def local(self, process: str) -> Any:
+        """Return the local state of a process."""
+
+    @property
+    def actions(self) -> Sequence[Action]:
+        """The steps so far."""
+
+    @property
     def view(self) -> Any:
         """The `ClusterView` of the current state."""
 
@@ -180,10 +191,10 @@ class Verbs:
 
     def _attempt(self, action: Action, is_selected: Callable[[Any], bool] = lambda _: True) -> bool:
         """Take an action and deliver what follows. Undo that, and return False, if no process has changed."""
-        length, before = self.script.length, self.script.state.locals
+        length, before = self.script.length, self.script.locals
         if self.script.try_take(action):
             self._drain(is_selected)
-            if self.script.state.locals != before:
+            if self.script.locals != before:
                 return True
             self.script.rewind(length)
         return False

@@ -1,7 +1,7 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
 from abc import ABC
-from collections.abc import Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
@@ -122,6 +122,17 @@ class Items(tuple[T, ...]):
         return Items(tuple(self) * count)
 
     __rmul__ = __mul__
+
+
+class Links(Items[tuple[str, ...]]):
+    """Links have no direction, so ``in`` takes the two ends in any order."""
+
+    __slots__ = ()
+
+    def __contains__(self, link: object) -> bool:
+        if isinstance(link, str) or not isinstance(link, Collection) or len(link) != 2:
+            raise WrongUsage(f"{link!r} is not a link; give its two ends, as in ('n1', 'n2')")
+        return super().__contains__(tuple(sorted(map(name_of, link))))
 
 
 class Part:

@@ -54,12 +54,13 @@ def budgets_of(case: Case) -> list[str]:
 def usage(system: System, states: Iterable[GlobalState]) -> dict[str, int]:
     """Return the highest value of each bounded quantity in some states, by the name of its parameter."""
     local_states = {local for state in states for local in state.locals}
-    return {
-        _dashed(bound.name): max(
-            (bound.measure(local) for local in local_states if isinstance(local, bound.of)), default=0
-        )
-        for bound in system.bounds
-    }
+    used: dict[str, int] = {}
+    for bound in system.bounds:
+        for local in local_states:
+            if isinstance(local, bound.of):
+                name = _dashed(bound.name)
+                used[name] = max(used.get(name, 0), bound.measure(local))
+    return used
 
 
 def raised(case: Case, values: Values, minimums: Mapping[str, int]) -> Values:

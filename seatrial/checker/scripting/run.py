@@ -50,6 +50,7 @@ class Run:
         self.system: System = without_bounds(self.case.system)
         self._execution = Execution(Table(self.system, self.case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
+        self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._by_event: dict[Event, list[Action]] = {}
         for action in self._static:
             for _, event in action.parts:
@@ -77,11 +78,14 @@ class Run:
 
     @property
     def state(self) -> GlobalState:
-        return self.system.global_state(self._locals, tuple(self.in_flight))
+        return self.system.global_state(self.locals, tuple(self.in_flight))
 
     @property
-    def _locals(self) -> tuple[Any, ...]:
+    def locals(self) -> tuple[Any, ...]:
         return tuple([node.value for node in self._execution.nodes])
+
+    def local(self, process: str) -> Any:
+        return self._execution.nodes[self._positions[process]].value
 
     @property
     def view(self) -> Any:
@@ -101,7 +105,7 @@ class Run:
 
     @property
     def cuts(self) -> Collection[frozenset[str]]:
-        return {*map(frozenset, self.case.scenario.description.cuts(self._locals))}
+        return {*map(frozenset, self.case.scenario.description.cuts(self.locals))}
 
     @property
     def length(self) -> int:
@@ -110,6 +114,8 @@ class Run:
     def candidates(self, *kinds: str) -> list[Action]:
         indexes = (index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds)
         moves = [move for index in indexes for move in self._execution.candidates(index)]
+        if not self._execution.in_flight:
+            return [move.action for move in moves]
         ages = {packet: age for age, packet in enumerate(self._execution.in_flight)}
         return [move.action for move in sorted(moves, key=lambda move: ages.get(move.packet, -1))]  # type: ignore[arg-type]  # None has no age
 
@@ -128,21 +134,30 @@ class Run:
             )
         if action.message is None and action.branch is None and action not in self._static:
             return False
+        before = self._execution.nodes
         if self._execution.take(self._move(action)) is None:
             return False
         assert self._execution.history is not None
         self.actions.append(self._execution.history[0].action)
         self._snapshots.append(self._execution.snapshot())
         self._raise_if_violated()
-        used = usage(self.case.system, [GlobalState(self._locals)])
+        changed = [
+            new.value for old, new in zip(before, self._execution.nodes, strict=True) if old is not new
+        ]
+        if changed:
+            self._raise_budgets(changed)
+        return True
+
+    def _raise_budgets(self, changed: Sequence[Any]) -> None:
+        """Double the budgets that some local states have used up."""
+        used = usage(self.case.system, [GlobalState(tuple(changed))])
         spent = {
             name: 2 * used[name]
             for name in self._budgets
-            if used.get(name, 0) >= (self.case.parameters[name] or 0)
+            if name in used and used[name] >= (self.case.parameters.get(name) or 0)
         }
         if spent and (values := raised(self.case, self.case.parameters, spent)) != self.case.parameters:
             self._open(values)
-        return True
 
     def take_first(self, actions: Iterable[Action], what: str) -> None:
         __tracebackhide__ = True

@@ -208,7 +208,7 @@ def steps_on(variant: Callable[[Scenario], Scenario], trace: Trace) -> tuple[Ste
 def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None) -> Replay:
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
-    parameters = scenario.complete(trace.parameters)
+    parameters = scenario.complete(scenario.from_stored(trace.parameters))
     model = scenario.at(parameters)
     model = variant(model) if variant else model.for_trace(trace.actions)
     scenario = evolve(model, mutation_tests=scenario.mutation_tests)
@@ -263,6 +263,7 @@ def _replay_system(
         raise
     steps = steps_of(system, run, abridge=trace.abridged)
     replayed = Replay(evolve(trace, steps=steps), scenario, system, run, None, None)
+    replayed = evolve(replayed, is_earlier_model=scenario.is_outdated(scenario.from_stored(trace.parameters)))
     if isinstance(prop, LivenessProperty):
         return _replay_liveness(replayed, prop)
     if trace.loop is not None:

@@ -62,7 +62,7 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
             cluster(Spec(stacked(3), plan=(Create(Pod("web")),), budgets=Budgets(revisions=1)))
     """
     rules = make_rules(spec, protocol)
-    states = tuple(_initial_states(spec))
+    states = tuple(initial_states(spec))
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == FAULTS:
@@ -115,7 +115,7 @@ def _identities(spec: Spec) -> Iterator[Identity]:
         yield Identity(proxy_on(worker.name), Role.PROXY, worker.name)
 
 
-def _initial_states(spec: Spec) -> Iterator[ProcessState]:
+def initial_states(spec: Spec) -> Iterator[ProcessState]:
     """Yield each process's initial state. Processes on failed hosts start crashed."""
     data = data_of(spec.stored)
     yield store_of(spec.topology.member_hosts, data, spec.dead)

@@ -170,6 +170,11 @@ def proxy_on(host: str) -> ProcessId:
     return ProcessId(f"proxy-{host}")
 
 
+def host_of(process: str) -> str:
+    """Return the host of a process such as ``kubelet-w1``, or an empty string if it has none."""
+    return process.partition("-")[2]
+
+
 ROLE_NAMES = {
     Role.SCHEDULER: "scheduler",
     Role.REPLICA_SET: "replicaset",

@@ -13,6 +13,7 @@ from seatrial.model.kubernetes.api.requests import (
     Heartbeat,
     Report,
     Request,
+    Resize,
     Taint,
     Update,
 )
@@ -76,6 +77,8 @@ def describe_request(request: Request) -> str:  # noqa: PLR0911  # one return pe
             return say("renew the lease of node {}", node)
         case Taint(node):
             return say("taint node {}", node)
+        case Resize():
+            return str(request)
 
 
 def _explain_request(apiserver: Apiserver, message: Message, *, admits: bool) -> str:

@@ -8,9 +8,10 @@ from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.runtime import Sandbox, in_order
+from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.traffic import stale_backend
-from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of
+from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.support.text import joined, say
 
 Locals = tuple[Any, ...]

@@ -1,78 +1,36 @@
-"""The whole cluster, with every modelled component and with etcd on Raft. Too large to exhaust: fuzz it."""
+"""The whole cluster, with every modelled component and with etcd on Raft."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
+from functools import cache, partial
 from typing import Any
 
+from attrs import frozen
+
 from seatrial.core.faults import ENVIRONMENT, Environment
-from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.process import Message
-from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import System
-from seatrial.model.kubernetes.api.objects import Endpoints, Node, Pod, ProcessState, Role, Thing, Value
-from seatrial.model.kubernetes.api.requests import Create, Payload
-from seatrial.model.kubernetes.full_cluster import full_cluster
-from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.runtime import in_order
-from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
-from seatrial.model.kubernetes.store.replicated import ReplicatedStore
-from seatrial.model.kubernetes.topology import Topology, external, stacked
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.kubernetes.whole.system import whole_cluster
 from seatrial.model.raft.state import Server
-from seatrial.properties.kubernetes import access, components, pods, store, traffic
-from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
-from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
-from seatrial.properties.kubernetes.parameters import DESCRIPTIONS, LABELS
+from seatrial.properties.kubernetes.whole.layout import layout_of
+from seatrial.properties.kubernetes.whole.parameters import (
+    FIRST_REVISION_PARAMETERS,
+    REVISION,
+    parameters,
+    validate,
+)
+from seatrial.properties.kubernetes.whole.properties import PROPERTIES
+from seatrial.properties.kubernetes.whole.verbs import WholeClusterVerbs
 from seatrial.properties.kubernetes.wording import with_host_names
-from seatrial.properties.raft import reachability as raft_witnesses
-from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
-from seatrial.support.text import say
 
-SPARE_POD_NAMES = 4
-"""Names for replacement pods. Each adds actions at every node."""
-
-ALL_SPARE_POD_NAMES = 6
-"""Enough for two replacements while terminating pods fill all three workers. Used if there are user pods."""
-
-MAX_HOSTS = 7
-"""The largest number of control-plane nodes, and of etcd members."""
-
-
-def failover_and_pods(state: ProcessState) -> ProcessState:
-    """Project a local state onto pod sandboxes, evictions and the first change of etcd's leader."""
-    if not isinstance(state, ReplicatedStore):
-        return pods.running_pods(state)
-    newest = max(state.members, key=lambda member: member.data.revision)
-    has_eviction = any(pod.evicted for pod in newest.data.values(Pod))
-    return ReplicatedStore(state.id, (), failover=state.failover if has_eviction else None)
-
-
-@sometimes(Shape.ONE, ReplicatedStore)
-def etcd_fails_over(etcd: ReplicatedStore) -> PropertyResult:
-    """A second etcd leader takes over the requests."""
-    return None if etcd.failover is None else say("{} takes over the requests", etcd.leader)
-
-
-@sometimes(Shape.STEP, ReplicatedStore)
-def pod_evicted_after_failover(before: ReplicatedStore, after: ReplicatedStore) -> PropertyResult:
-    """A pod is evicted after a change of etcd's leader."""
-    return None if before.failover is None else witnesses.pod_evicted(before, after)
-
-
-@sometimes(Shape.ALL, ProcessState, projection=failover_and_pods)
-def pod_replaced_after_failover(states: tuple[ProcessState, ...]) -> PropertyResult:
-    """A pod is evicted, and a replacement that was created after a change of etcd's leader runs."""
-    failover = next((state.failover for state in states if isinstance(state, ReplicatedStore)), None)
-    if failover is None:
-        return None
-    for kubelet in (state for state in states if isinstance(state, Kubelet)):
-        for sandbox in in_order(kubelet.sandboxes):
-            if sandbox.is_running and sandbox.uid > failover:  # a pod's uid is the revision that created it
-                return say("{} starts to run on {}", sandbox.pod, kubelet.node)
-    return None
+OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
+"""The action kinds that need a mutant, or a fault at the right moment."""
 
 
 class FullClusterDescription(KubernetesDescription):
@@ -83,6 +41,7 @@ class FullClusterDescription(KubernetesDescription):
     """
 
     is_folded = True
+    cluster_verbs = WholeClusterVerbs
 
     def __init__(self, prefix: str = "cp") -> None:
         self._prefix = prefix
@@ -123,127 +82,69 @@ class FullClusterDescription(KubernetesDescription):
         return RAFT_DESCRIPTION if isinstance(local, Server | Environment) else KUBERNETES_DESCRIPTION
 
 
-def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
-    """A Service's two pods run on two of three workers, while a user creates and reads objects."""
-    nodes = (W1, W2, W3)
-    stored: tuple[Value, ...] = (
-        Pod("p1", 1, W1, address(W1)),
-        Pod("p2", 2, W2, address(W2)),
-        Endpoints("web", frozenset({address(W1), address(W2)})),
-        *(Node(node, capacity=2) for node in nodes),
-        *map(lease, nodes),
-    )
-    runs = {W1: (("p1", 1),), W2: (("p2", 2),)}
-    bare_pods = tuple(f"app{number}" for number in range(1, values["user-pods"] + 1))
-    return Spec(
-        topology=topology,
-        workers=tuple(Worker(node, capacity=2, runs=runs.get(node, ()), has_proxy=True) for node in nodes),
-        components=(Role.SCHEDULER, Role.REPLICA_SET, Role.NODE_LIFECYCLE, Role.ENDPOINTS),
-        elects=True,
-        shares_leases=True,
-        replicas=2,
-        stored=stored,
-        plan=tuple(Create(Thing(name)) for name in "abc"),
-        bare_pods=bare_pods,
-        user_reads=True,
-        balancer=True,
-        checks_health=True,
-        mortal=(*topology.hosts, *nodes),
-        partitions_kubelets=True,
-        budgets=Budgets(
-            revisions=len(stored) + (ALL_SPARE_POD_NAMES if bare_pods else SPARE_POD_NAMES),
-            deaths=values["deaths"],
-            returns=values["returns"],
-            cuts=values["cuts"],
-            failures=values["failures"],
-            give_ups=3,
-        ),
-    )
+@frozen
+class WholeClusterScenario(ClusterScenario):
+    """A whole cluster. The parameter ``revision`` selects its model. Old files lack it, and mean 1."""
+
+    def at(self, values: Mapping[str, Any]) -> Scenario:
+        if not self.is_outdated(values):
+            return self
+        from seatrial._compat.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
+
+        return first_revision(self)
+
+    def is_outdated(self, values: Mapping[str, Any]) -> bool:
+        return bool(values.get("revision", REVISION) < REVISION)
+
+    def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        if not self.is_outdated(values):
+            return values
+        return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
+
+    def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        return {"revision": 1, **values}
+
+    def adopt_mutant(self, protocol: type) -> type | None:
+        return _adopt(protocol) if issubclass(protocol, Kubernetes) else None
 
 
-def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes: str) -> Scenario:
-    """Define a whole cluster. `sizes` names the parameters whose values `topology` takes."""
+@cache
+def _adopt(protocol: type[Kubernetes]) -> type[WholeCluster]:
+    """Add the rules of a whole cluster to a subclass of the basic ones."""
+    if issubclass(protocol, WholeCluster):
+        return protocol
+    if protocol is Kubernetes:
+        return WholeCluster
+    members = {"__slots__": (), "__module__": protocol.__module__, "__doc__": protocol.__doc__}
+    return type(protocol.__name__, (protocol, WholeCluster), members)
 
-    def spec(values: Mapping[str, Any]) -> Spec:
-        values = scenario.with_defaults(values)
-        return _spec(topology(*(values[size] for size in sizes)), values)
 
+def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
     def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
-        values = scenario.with_defaults(values)
-        return full_cluster(
-            spec(values), terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
-        )
+        return whole_cluster(layout_of(scenario.with_defaults(values)), _adopt(protocol or WholeCluster))
 
-    scenario: Scenario = ClusterScenario(
+    declared = parameters(is_external=is_external)
+    scenario: Scenario = WholeClusterScenario(
         name=name,
         summary=summary,
-        parameters=(
-            Parameter("terms", "the highest term", 12, minimum=1, maximum=MAX_SIZE),
-            Parameter("batches", "log entries, each with a batch of write requests", 100, maximum=MAX_SIZE),
-            Parameter(
-                "deaths",
-                DESCRIPTIONS["deaths"],
-                4,
-                enables=("host-died", "return"),
-                label=LABELS["deaths"],
-                is_fault=True,
-            ),
-            Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100, label=LABELS["returns"]),
-            Parameter("cuts", DESCRIPTIONS["cuts"], 4, is_fault=True),
-            Parameter("failures", DESCRIPTIONS["failures"], 1, is_fault=True),
-            *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),
-            OptionalParameter("user-pods", "pods that a user creates with kubectl", 0, maximum=MAX_SIZE),
-        ),
+        parameters=declared,
+        check_parameters=partial(validate, declared),
         build=build,
-        spec=spec,
-        properties=(
-            raft_safety.election_safety,
-            raft_safety.log_matching,
-            raft_safety.leader_completeness,
-            raft_safety.state_machine_safety,
-            access.all_traffic_via_apiserver,
-            store.quorum_read_is_current,
-            pods.at_most_one,
-            pods.addresses_unique,
-            pods.node_within_capacity,
-            pods.bound_once,
-            pods.unbound_never_runs,
-            pods.no_orphaned_pods,
-            pods.pods_survive_disconnection,
-            components.lease_is_taken_when_expired,
-            components.leader_holds_lease,
-            components.taint_requires_missed_heartbeat,
-            components.endpoints_are_ready,
-            components.no_pod_goes_to_a_tainted_node,
-            traffic.health_check_is_accurate,
-            traffic.forwards_only_to_healthy,
-            raft_witnesses.leader_replaced,
-            store.write_acknowledged,
-            witnesses.host_died,
-            etcd_fails_over,
-            pod_evicted_after_failover,
-            pod_replaced_after_failover,
-        ),
-        protocol=Kubernetes,
+        spec=lambda values: layout_of(scenario.with_defaults(values)).spec,
+        properties=PROPERTIES,
+        protocol=WholeCluster,
         expected="incomplete",
-        description=FullClusterDescription("db" if "members" in sizes else "cp"),
-        never=("turn-away", "lose-contact"),
+        description=FullClusterDescription("db" if is_external else "cp"),
+        never=OCCASIONAL_KINDS,
     )
     return scenario
 
 
 FULL_CLUSTERS = (
     _scenario(
-        "kubernetes-stacked",
-        "A whole cluster with stacked etcd on Raft, for fuzzing.",
-        stacked,
-        "control-planes",
+        "kubernetes-stacked", "A whole cluster with stacked etcd on Raft, for fuzzing.", is_external=False
     ),
     _scenario(
-        "kubernetes-external",
-        "A whole cluster with external etcd on Raft, for fuzzing.",
-        external,
-        "control-planes",
-        "members",
+        "kubernetes-external", "A whole cluster with external etcd on Raft, for fuzzing.", is_external=True
     ),
 )

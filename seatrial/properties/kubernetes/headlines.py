@@ -13,7 +13,6 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.state import Server
-from seatrial.model.raft.variants.new_leader import NO_OP
 from seatrial.properties.kubernetes.explanation import Locals, store_in, view_of
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import HostView
@@ -100,9 +99,8 @@ def _requests(before: Locals, after: Locals, action: Action) -> list[Request]:
     if isinstance(old, ReplicatedStore) and isinstance(new, ReplicatedStore):
         applied = max(new.applied)
         server = [local for local in after if isinstance(local, Server)][new.applied.index(applied)]
-        values = (str(entry.value) for entry in server.durable.log[max(old.applied) : applied])
-        batches = (new.batches[int(value.removeprefix("v")) - 1] for value in values if value != NO_OP)
-        messages = [message for batch in batches for message in batch]
+        entries = server.durable.log[max(old.applied) : applied]
+        messages = [message for entry in entries for message in new.requests_in(entry)]
     return [message.payload.request for message in messages if isinstance(message.payload, Ask)]
 
 

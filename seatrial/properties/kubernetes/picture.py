@@ -14,9 +14,10 @@ from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Thing
 from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of
+from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import (
     ComponentView,
     EtcdView,

@@ -7,16 +7,17 @@ lists again, and a standby lists only while the holder of its lease cannot reach
 
 from collections.abc import Hashable, Iterator
 
+from seatrial.core.process import ProcessId
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Leadership, Lease, Role
 from seatrial.model.kubernetes.api.requests import Ask, Update
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.spec import apiserver_on, kubelet_on
+from seatrial.model.kubernetes.spec import apiserver_on, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.etcd_routine import EtcdRoutine
-from seatrial.properties.kubernetes.view import committed, host_of
+from seatrial.properties.kubernetes.view import committed
 
 ON_WORKERS = ("end", "static-pod", "restart-container", "start", "lose-contact")
 """The kinds of the steps that a worker takes without the control plane."""
@@ -48,7 +49,8 @@ class Routine(EtcdRoutine):
 
     def _clients(self) -> Iterator[str]:
         """Yield the leading components or their successors, and then the kubelets and proxies."""
-        serving, states = self._view.serving, self.script.state.locals
+        serving = {*map(host_of, self._serving_apiservers())}
+        states = self.script.locals
         if not serving:
             return
         by_role: dict[Role, list[Component]] = {}
@@ -97,6 +99,9 @@ class Routine(EtcdRoutine):
         requests = (payload.request for payload in payloads if isinstance(payload, Ask))
         return any(not (isinstance(item, Update) and isinstance(item.value, Lease)) for item in requests)
 
+    def _serving_apiservers(self) -> set[ProcessId]:
+        return {*map(apiserver_on, self._view.serving)}
+
     def _node_leases(self) -> list[Lease]:
         return [
             item for item in committed(self._local(ETCD)).values(Lease) if not isinstance(item, Leadership)
@@ -104,7 +109,8 @@ class Routine(EtcdRoutine):
 
     def _renew_node_leases(self, monitor: str) -> None:
         """Renew each lease that a node lifecycle controller has already seen, if its kubelet can."""
-        seen, apiservers = self._local(monitor).memory.remembered, {*map(apiserver_on, self._view.serving)}
+        seen = self._local(monitor).memory.remembered
+        apiservers = self._serving_apiservers()
         for lease in self._node_leases():
             renewals = self._at(kubelet_on(lease.name), "renew") if lease in seen else ()
             if any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals):

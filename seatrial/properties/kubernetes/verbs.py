@@ -1,9 +1,8 @@
 """Kubernetes' verbs for scripted runs."""
 
-from collections.abc import Collection, Hashable, Iterator, Mapping
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
-from seatrial.core.faults import Partition
 from seatrial.core.process import Message
 from seatrial.core.system import Action
 from seatrial.core.view import Label
@@ -11,11 +10,10 @@ from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.api.requests import Create, Result
 from seatrial.model.kubernetes.events import CutMember, Submit
 from seatrial.model.kubernetes.faults import CutOff, Die, Return
-from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on
+from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on, host_of
 from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine
-from seatrial.properties.kubernetes.view import host_of
 from seatrial.support.text import listed
 
 
@@ -58,7 +56,7 @@ class KubernetesVerbs(Routine):
             if reason := self._why_unreachable(name):
                 raise self.script.impossible(f"reconcile {name}", reason)
             self._require_api(f"reconcile {name}")
-            self._commit()
+            self._prepare()
             for client in (client for client in self._clients() if name in client.split("-")):
                 self._reconcile(client)
                 for action in self._at(client, *ON_WORKERS):
@@ -73,13 +71,13 @@ class KubernetesVerbs(Routine):
         if not submissions:
             reason = "no user of this scenario has one to create now; kubernetes-stacked and -external have"
             raise self.script.impossible("create a pod", f"{reason}, unless user_pods is 0")
-        if self._submit(submissions, "create a pod") is not Result.ACKNOWLEDGED:
+        if self._submit([action for action, _ in submissions], "create a pod") is not Result.ACKNOWLEDGED:
             raise self.script.impossible("create a pod", "the API server refuses it")
         return str(_pod_of(submissions[0][1]))
 
     def request(self) -> str:
         """Send the next request of the scenario's user, and return ``"acknowledged"`` or ``"refused"``."""
-        submissions = [(act, event) for act, event in self._submissions() if act.parts[0][0] != KUBECTL.id]
+        submissions = [act for act, _ in self._submissions() if act.parts[0][0] != KUBECTL.id]
         self._require_api("send a request")
         if not submissions:
             raise self.script.impossible("send a request", "the scenario's user has none to send now")
@@ -94,18 +92,27 @@ class KubernetesVerbs(Routine):
             if event.via in entrances and event.number == len(self._local(user).outcomes) + 1:
                 yield action, event
 
-    def _submit(self, submissions: list[tuple[Action, Submit]], what: str) -> Result:
-        user = submissions[0][0].parts[0][0]
+    def _submit(self, submissions: Sequence[Action], what: str) -> Result:
+        user = submissions[0].parts[0][0]
         if (pending := self._local(user).waits) is not None:
             raise self.script.impossible(what, f"{user} still waits for: {pending}; call settle()")
-        self._take_all("probe")
-        self._commit()
-        self.script.take_first((action for action, _ in submissions), what)
-        self._commit()
-        if self._local(user).waits is not None:
+        self._prepare_request()
+        self.script.take_first(submissions, what)
+        self._finish_request()
+        if self._local(user).waits is not None or self._local(user).outcomes[-1][1] is Result.UNKNOWN:
             reason = "the load balancer does not forward it to an API server that can answer"
             raise self.script.impossible(what, reason)
         return self._local(user).outcomes[-1][1]  # type: ignore[no-any-return]
+
+    def _prepare(self) -> None:
+        self._commit()
+
+    def _prepare_request(self) -> None:
+        self._take_all("probe")
+        self._commit()
+
+    def _finish_request(self) -> None:
+        self._commit()
 
     def _require_api(self, what: str) -> None:
         if outage := self._view.outage:
@@ -178,7 +185,7 @@ class KubernetesVerbs(Routine):
     def cut(self, first: str, second: str) -> None:
         """Fail: the model cuts all links of a worker or an etcd member, with `isolate`."""
         what = f"cut the link between {first} and {second}"
-        raise self.script.impossible(what, "the Kubernetes model has no single links; use isolate()")
+        raise self.script.impossible(what, "only a whole cluster has single links; use isolate()")
 
     def deliver(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
         """Deliver the messages in flight that match. A host stands for its processes and its etcd member."""
@@ -208,15 +215,12 @@ class KubernetesVerbs(Routine):
     def _cuts(self) -> dict[str, list[Action]]:
         """Return the actions that cut off each host."""
         cuts: dict[str, list[Action]] = {}
-        members = iter(self._view.etcd.members)
         for action, event in self._events("cut"):
             match event:
                 case CutOff(client):
                     cuts.setdefault(host_of(client), []).append(action)
                 case CutMember(host):
                     cuts[host] = [action]
-                case Partition():  # one for each Raft server, in order
-                    cuts[next(members).name] = [action]
         return cuts
 
     def _host_of(self, process: str) -> str:

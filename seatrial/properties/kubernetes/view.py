@@ -3,10 +3,10 @@
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from typing import Any, Self, cast
 
-from attrs import astuple, frozen
+from attrs import astuple, evolve, frozen
 
 from seatrial.core.faults import Environment
-from seatrial.core.view import ClusterView, Items, hash_states
+from seatrial.core.view import ClusterView, Items, Links, hash_states
 from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -16,11 +16,16 @@ from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
+from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
-from seatrial.model.raft.state import Server
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.servers import Group, last_configuration
+from seatrial.model.raft.state import Server, term_at
+from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart
 from seatrial.properties.kubernetes.view_parts import (
     Addresses,
+    ApiLabel,
     ComponentLabel,
     ComponentView,
     EtcdView,
@@ -52,6 +57,7 @@ class KubernetesView(ClusterView):
         endpoints: The addresses behind the Service.
         objects: The names of other objects, such as ConfigMaps.
         balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
+        cut_links: In a whole cluster, the links that are cut, each as its two ends in order.
     """
 
     hosts: tuple[HostView, ...]
@@ -61,6 +67,7 @@ class KubernetesView(ClusterView):
     endpoints: tuple[str, ...]
     objects: tuple[str, ...]
     balancer: tuple[str, ...] | None
+    cut_links: tuple[tuple[str, ...], ...] = Links()
 
     @property
     def control_planes(self) -> tuple[HostView, ...]:
@@ -69,8 +76,8 @@ class KubernetesView(ClusterView):
 
     @property
     def workers(self) -> tuple[HostView, ...]:
-        """The hosts that have a kubelet or a kube-proxy."""
-        return self._hosts_with("kubelet", "proxy")
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster."""
+        return Items([host for host in self._hosts_with("kubelet", "proxy") if host.api is None])
 
     @property
     def sandboxes(self) -> tuple[SandboxView, ...]:
@@ -85,9 +92,16 @@ class KubernetesView(ClusterView):
     @property
     def serving(self) -> tuple[str, ...]:
         """The control-plane nodes whose API server is up and reaches a quorum of etcd."""
+        if any(host.api for host in self.hosts):
+            return Items([host.name for host in self.hosts if host.api in {"serving", "degraded"}])
         connected = self.etcd.connected if self.etcd.has_quorum else ()
         hosts = (host for host in self.control_planes if connected and host.runs("apiserver"))
         return Items([host.name for host in hosts if host.member is None or host.member in connected])
+
+    @property
+    def degraded(self) -> tuple[str, ...]:
+        """The `serving` nodes on which some requests go to a member without a leader, and time out."""
+        return Items([host.name for host in self.hosts if host.api == "degraded"])
 
     @property
     def outage(self) -> str | None:
@@ -101,7 +115,7 @@ class KubernetesView(ClusterView):
         return say("no API server that is up reaches a quorum of etcd")
 
     @staticmethod
-    def project(local: Any) -> Hashable:  # noqa: PLR0911  # one return per case
+    def project(local: Any) -> Hashable:  # noqa: C901, PLR0911  # one return per case
         match local:
             case Store():
                 return _store(local)
@@ -116,10 +130,12 @@ class KubernetesView(ClusterView):
                 return _Process(_component(local.id, is_up=local.is_up), routes=_sorted(local.backends))
             case Balancer():
                 return _Pool(Items(map(host_of, local.pool)))
+            case Network():
+                return Network(dead=local.dead, cut=local.cut, links=local.links, zones=local.zones)
             case Faults():
                 return _Faults(local.dead, frozenset(map(host_of, local.cut)))
             case Server():
-                return _Server(local.leads(), local.durable.current_term)
+                return _server(local)
             case Environment():
                 return _Links(local.cut_links)
         return None
@@ -127,10 +143,13 @@ class KubernetesView(ClusterView):
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
         single = {type(part): part for part in parts}
-        store, faults = single[_Store], single[_Faults]
+        store = single[_Store]
+        network = single.get(Network)
+        faults = single[_Faults] if network is None else _Faults(network.dead, frozenset())
+        servers = [part for part in parts if type(part) is ServerPart]
         members = store.members
-        if _Links in single:
-            members = _with_raft(members, [part for part in parts if type(part) is _Server], single[_Links])
+        if servers:
+            members = _with_raft(members, servers, single.get(_Links, _Links(frozenset())))
         by_host: dict[str, list[_Process]] = {}
         for process in (part for part in parts if type(part) is _Process):
             by_host.setdefault(process.component.host, []).append(process)
@@ -152,8 +171,41 @@ class KubernetesView(ClusterView):
             for name in sorted(by_host, key=lambda name: (name[0], len(name), name))
         )
         balancer = single[_Pool].hosts if _Pool in single else None
-        return cls(
+        view = cls(
             Items(hosts), EtcdView(members), store.nodes, store.pods, store.endpoints, store.objects, balancer
+        )
+        if network is None:
+            return view
+        group = Group(tuple(member.name for member in members), store.founders)
+        return view._with_links(network, Connectivity(network, group, servers))
+
+    def _with_links(self, network: Network, connectivity: Connectivity) -> Self:
+        """Add what follows from the links and the configuration of a whole cluster."""
+        members = {
+            member.name: evolve(member, is_cut_off=connectivity.is_member_cut_off(member.name))
+            for member in self.etcd.members
+            if member.name in connectivity.voters
+        }
+        apis = {
+            host.name: connectivity.api_on(host.name) if host.runs("apiserver") else ApiLabel("down")
+            for host in self.control_planes
+        }
+        zones = dict(network.zones)
+        hosts = (
+            evolve(
+                host,
+                is_cut_off=connectivity.is_cut_off(host.name, list(apis)),
+                member=members.get(host.name),
+                zone=zones.get(host.name),
+                api=apis.get(host.name),
+            )
+            for host in self.hosts
+        )
+        return evolve(
+            self,
+            hosts=Items(hosts),
+            etcd=EtcdView(Items(members.values()), frozenset(connectivity.connected)),
+            cut_links=Links(sorted(Items(sorted(map(str, link))) for link in network.links)),
         )
 
     def members(self) -> Mapping[str, HostView | PodView]:
@@ -170,11 +222,6 @@ class KubernetesView(ClusterView):
 
     def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
         return Items([host for host in self.hosts if any(item.name in names for item in host.components)])
-
-
-def host_of(process: str) -> str:
-    """Return the host of a process such as ``kubelet-w1``, or an empty string if it has none."""
-    return process.partition("-")[2]
 
 
 def committed(store: Store) -> Data:
@@ -202,15 +249,10 @@ class _Store:
     pods: tuple[PodView, ...]
     endpoints: tuple[str, ...]
     objects: tuple[str, ...]
+    founders: frozenset[str]
 
     def __hash__(self) -> int:
         return hash((hash_states((*self.members, *self.nodes, *self.pods)), self.endpoints, self.objects))
-
-
-@frozen
-class _Server:
-    leads: bool
-    term: int
 
 
 @frozen
@@ -242,11 +284,20 @@ def _store(store: Store) -> _Store:
         Items(map(_pod, data.values(Pod))),
         _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
         Items(thing.name for thing in data.values(Thing)),
+        store.founders if isinstance(store, ReplicatedStore) else frozenset(),
     )
 
 
+def _server(server: Server) -> ServerPart:
+    log = server.durable.log
+    index, configuration = last_configuration(log)
+    configured_at = (term_at(log, index) or 0, index)
+    is_up = server.volatile is not None
+    return ServerPart(is_up, server.leads(), server.durable.current_term, configuration, configured_at)
+
+
 def _with_raft(
-    members: Sequence[MemberView], servers: Sequence[_Server], links: _Links
+    members: Sequence[MemberView], servers: Sequence[ServerPart], links: _Links
 ) -> tuple[MemberView, ...]:
     def is_cut_off(index: int) -> bool:
         return 0 < sum(server_of(index) in link for link in links.cut) == len(members) - 1
@@ -270,7 +321,7 @@ def _node(node: Node) -> NodeView:
 def _pod(pod: Pod) -> PodView:
     phase: Phase = "Terminating" if pod.deleting else "Running" if pod.address else "Pending"
     node, address = pod.node and str(pod.node), pod.address and str(pod.address)
-    return PodView(pod.name, node, cast("Phase", PhaseLabel(phase)), address, isinstance(pod, BarePod))
+    return PodView(pod.name, node, cast("Phase", PhaseLabel(phase)), address, type(pod) is BarePod)
 
 
 def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:

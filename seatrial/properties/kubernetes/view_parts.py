@@ -55,6 +55,14 @@ class ComponentLabel(Label):
     values = COMPONENTS
 
 
+class ApiLabel(Label):
+    """How the requests through an API server fare."""
+
+    __slots__ = ()
+    noun = "state of an API server"
+    values = ("serving", "degraded", "failing", "down")
+
+
 class Addresses(Items[str]):
     """IP addresses of pods. Looking for a pod or its name among them is an error."""
 
@@ -125,6 +133,7 @@ class EtcdView(Part):
     """
 
     members: tuple[MemberView, ...]
+    _connected: frozenset[str] | None = None
 
     _identified_by = ()
 
@@ -141,7 +150,12 @@ class EtcdView(Part):
 
     @property
     def connected(self) -> tuple[MemberView, ...]:
-        """The members that are up, and not cut off from any others."""
+        """The members that are up, and linked to the leader or to one that can become it.
+
+        Without a quorum, they are the largest group that is left.
+        """
+        if self._connected is not None:
+            return Items([member for member in self.members if member.name in self._connected])
         is_alone = len(self.members) == 1
         return Items(
             [member for member in self.members if member.is_up and (is_alone or not member.is_cut_off)]
@@ -268,6 +282,9 @@ class HostView(Part):
         routes: The addresses to which its kube-proxy sends the Service's traffic.
         member: Its etcd member, if any.
         node: Its Node object, if any.
+        zone: Its zone, if the cluster has zones.
+        api: For a control-plane node of a whole cluster, whether its API server is ``"serving"``,
+            ``"failing"`` or ``"down"``. It is ``"degraded"`` if only some of its etcd members have a leader.
     """
 
     name: str
@@ -278,6 +295,8 @@ class HostView(Part):
     routes: tuple[str, ...]
     member: MemberView | None
     node: NodeView | None
+    zone: str | None = None
+    api: str | None = None
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""
@@ -289,6 +308,8 @@ class HostView(Part):
 
     def __repr__(self) -> str:
         status = _status(is_up=self.is_up) + ", cut off" * self.is_cut_off
+        if self.api in {"degraded", "failing"}:
+            status += f", API {self.api}"
         if not self.is_up:
             return f"<{self.name}: {status}>"
         components = (

@@ -1,6 +1,6 @@
 """The state of a Raft cluster, as users' properties and scripts see it."""
 
-from collections.abc import Collection, Hashable, Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
 from typing import Any, ClassVar, Literal, Self, cast, get_args
@@ -14,6 +14,7 @@ from seatrial.core.view import (
     ClusterView,
     Items,
     Label,
+    Links,
     Part,
     as_member,
     hash_states,
@@ -31,17 +32,6 @@ RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
 class _Role(Label):
     __slots__ = ()
     noun, values = "role", get_args(RoleName)
-
-
-class _Links(Items[tuple[str, ...]]):
-    """Links have no direction, so ``in`` takes the two ends in any order."""
-
-    __slots__ = ()
-
-    def __contains__(self, link: object) -> bool:
-        if isinstance(link, str) or not isinstance(link, Collection) or len(link) != 2:
-            raise WrongUsage(f"{link!r} is not a link; give its two ends, as in ('n1', 'n2')")
-        return super().__contains__(tuple(sorted(map(name_of, link))))
 
 
 class _Names(Items[str]):
@@ -216,7 +206,7 @@ class RaftView(ClusterView):
     """The number of servers in the first configuration, or None for all."""
 
     servers: tuple[ServerView, ...]
-    cut_links: tuple[tuple[str, ...], ...] = _Links()
+    cut_links: tuple[tuple[str, ...], ...] = Links()
     reads: tuple[ReadView, ...] = _Reads()
 
     @property
@@ -255,7 +245,7 @@ class RaftView(ClusterView):
     @staticmethod
     def project(local: Any) -> Hashable:
         if isinstance(local, Environment):
-            return _Links(sorted(Items(sorted(map(str, link))) for link in local.cut_links))
+            return Links(sorted(Items(sorted(map(str, link))) for link in local.cut_links))
         if isinstance(local, Clients):
             reads = (item for item in local.operations if item.method == GET)
             return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
@@ -276,7 +266,7 @@ class RaftView(ClusterView):
             )
             for view in views
         )
-        cut_links = next((part for part in parts if type(part) is _Links), _Links())
+        cut_links = next((part for part in parts if type(part) is Links), Links())
         reads = next((part for part in parts if type(part) is _Reads), _Reads())
         return cls(servers, cut_links, reads=reads)
 

@@ -74,9 +74,8 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
 
 def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
     """Return the values of a class among items, in the order of their keys."""
-    return tuple(
-        item.value for item in sorted(items, key=lambda item: item.key) if isinstance(item.value, kind)
-    )
+    found = [(item.key, item.value) for item in items if isinstance(item.value, kind)]
+    return tuple([value for _, value in sorted(found, key=lambda pair: pair[0])])
 
 
 def data_of(values: Iterable[Value]) -> Data:

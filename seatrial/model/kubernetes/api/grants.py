@@ -12,6 +12,7 @@ from seatrial.model.kubernetes.api.requests import (
     Create,
     Delete,
     Request,
+    Resize,
     SingleTaint,
     Taint,
     Update,
@@ -22,7 +23,15 @@ Grant = tuple[type[Request], str]
 
 GRANTS: Mapping[Role, frozenset[Grant]] = {
     Role.USER: frozenset(
-        {(Create, "pod"), (Delete, "pod"), (Create, "thing"), (Update, "thing"), (Delete, "thing")}
+        {
+            (Create, "pod"),
+            (Delete, "pod"),
+            (Create, "thing"),
+            (Update, "thing"),
+            (Delete, "thing"),
+            (Delete, "node"),
+            (Resize, "scale"),
+        }
     ),
     Role.KUBELET: frozenset(),
     Role.PROXY: frozenset(),
@@ -53,5 +62,7 @@ def kind_of(request: Request) -> str:
             return key[0]
         case Taint():
             return "node"
+        case Resize():
+            return "scale"
         case _:
             return "pod"

@@ -77,6 +77,15 @@ class BarePod(Pod):
 
 
 @frozen(cache_hash=True)
+class StatefulPod(BarePod):
+    """A StatefulSet's pod in a whole cluster. The ReplicaSet and the Service ignore it."""
+
+    @property
+    def ordinal(self) -> int:
+        return int(self.name.rpartition("-")[2])
+
+
+@frozen(cache_hash=True)
 class Node:
     """A Node object, with its capacity in pods.
 
@@ -214,7 +223,22 @@ class Thing:
         return say("thing {}", self.name)
 
 
-Value = Pod | Node | Lease | Endpoints | Thing
+@frozen(cache_hash=True)
+class Scale:
+    """The desired number of pods of a Deployment or a StatefulSet."""
+
+    name: str
+    replicas: int
+
+    @property
+    def key(self) -> Key:
+        return ("scale", self.name)
+
+    def __str__(self) -> str:
+        return say("{} with replicas: {}", self.name, self.replicas)
+
+
+Value = Pod | Node | Lease | Endpoints | Thing | Scale
 
 
 class Role(Enum):

@@ -121,7 +121,18 @@ class SingleTaint(Taint):
         )
 
 
-Request = Create | Update | Delete | Bind | Report | Ended | Heartbeat | Taint
+@frozen(cache_hash=True)
+class Resize:
+    """Set the desired number of pods of a workload, as ``kubectl scale`` does."""
+
+    name: str
+    replicas: int
+
+    def __str__(self) -> str:
+        return say("scale {} to {}", self.name, self.replicas)
+
+
+Request = Create | Update | Delete | Bind | Report | Ended | Heartbeat | Taint | Resize
 
 
 @frozen(cache_hash=True)

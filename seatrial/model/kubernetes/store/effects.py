@@ -10,7 +10,7 @@ from attrs import frozen
 
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.data import Data
-from seatrial.model.kubernetes.api.objects import Key, Lease, Node, Pod, TaintEffect, Value
+from seatrial.model.kubernetes.api.objects import Key, Lease, Node, Pod, Scale, TaintEffect, Value
 from seatrial.model.kubernetes.api.requests import (
     Bind,
     Create,
@@ -19,6 +19,7 @@ from seatrial.model.kubernetes.api.requests import (
     Heartbeat,
     Report,
     Request,
+    Resize,
     Result,
     SingleTaint,
     Taint,
@@ -119,6 +120,11 @@ def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:
     return StoreWrite(item.key, changed)
 
 
+def on_resize(rules: Kubernetes, resize: Resize, data: Data) -> Effect:
+    scale = Scale(resize.name, resize.replicas)
+    return REFUSED if data.find(scale.key) is None else StoreWrite(scale.key, scale)
+
+
 EFFECTS: dict[type[Request], Callable[[Kubernetes, Any, Data], Effect]] = {
     Create: on_create,
     Update: on_update,
@@ -129,4 +135,5 @@ EFFECTS: dict[type[Request], Callable[[Kubernetes, Any, Data], Effect]] = {
     Heartbeat: on_heartbeat,
     Taint: on_taint,
     SingleTaint: on_taint,
+    Resize: on_resize,
 }

@@ -17,6 +17,8 @@ from seatrial.model.kubernetes.api.objects import (
     NodeName,
     Pod,
     Role,
+    Scale,
+    StatefulPod,
     Thing,
     UnreadyPod,
 )
@@ -48,6 +50,8 @@ def listing_for(
     )
     if role is Role.REPLICA_SET and rules is not None and rules.needs_pod_status(data.values(Pod)):
         items = _with_status(items, data)
+    if role is Role.STATEFUL_SET and data.values(Scale):  # several pods start in order, each once it is ready
+        items |= {Item(value.key, value, 0) for value in data.values(Node)}
     return Listing(items, session, is_cached, revision)
 
 
@@ -108,4 +112,10 @@ PROJECTIONS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
     (Role.ENDPOINTS, Endpoints): _all_fields,
     (Role.PROXY, Endpoints): _all_fields,
     (Role.USER, Thing): _all_fields,
+    (Role.KUBELET, StatefulPod): _local_pod,
+    (Role.SCHEDULER, StatefulPod): _placement_fields,
+    (Role.NODE_LIFECYCLE, StatefulPod): _placement_fields,
+    (Role.STATEFUL_SET, StatefulPod): _all_fields,
+    (Role.STATEFUL_SET, Scale): _all_fields,
+    (Role.REPLICA_SET, Scale): _all_fields,
 }

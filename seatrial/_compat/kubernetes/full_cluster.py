@@ -1,10 +1,18 @@
-"""Build a cluster whose etcd members run the Raft model."""
+"""The whole cluster up to release 0.3, on which its traces open. Never correct it."""
 
 from collections.abc import Iterator
 from functools import partial
 
 from attrs import evolve
 
+from seatrial._compat.kubernetes import replicated
+from seatrial._compat.kubernetes.replicated import (
+    Apply,
+    MissesLeader,
+    Poll,
+    Propose,
+    Read,
+)
 from seatrial.core.faults import ENVIRONMENT, Partition, Reunite
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
@@ -16,16 +24,7 @@ from seatrial.model.kubernetes.events import CrashMember, RestartMember, Show
 from seatrial.model.kubernetes.faults import FAULTS, Spend
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
-from seatrial.model.kubernetes.store import replicated
-from seatrial.model.kubernetes.store.replicated import (
-    Apply,
-    MissesLeader,
-    Poll,
-    Propose,
-    Read,
-    ReplicatedStore,
-    server_of,
-)
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.raft.events import Crash, Restart
 from seatrial.model.raft.group import RaftBounds, raft_group

@@ -1,0 +1,20 @@
+"""Mutants of the write path in a whole cluster."""
+
+from seatrial.core.rule import mutant
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+
+
+@mutant("forward-across-cut", cites="kubernetes/kubernetes#72796")
+class ForwardAcrossCut(WholeCluster):
+    """A write reaches the leader although its member is cut off from it."""
+
+    def can_forward_request(self, *, is_linked: bool) -> bool:
+        return True
+
+
+@mutant("requests-outlive-host", cites="etcd, measured: a write that only a dead host had received")
+class RequestsOutliveHost(WholeCluster):
+    """A request that only a dead host has received can still be committed and answered."""
+
+    def requests_survive_crash(self) -> bool:
+        return True

@@ -1,0 +1,190 @@
+"""The routine actions of the API's clients, of the API servers and of the load balancer."""
+
+from collections.abc import Iterator
+from itertools import product
+
+from seatrial.core.process import Message, ProcessId
+from seatrial.core.system import Action, Parts
+from seatrial.model.kubernetes import events as basic
+from seatrial.model.kubernetes.actions import external
+from seatrial.model.kubernetes.api.objects import NodeName, Role
+from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
+from seatrial.model.kubernetes.faults import FAULTS
+from seatrial.model.kubernetes.spec import (
+    BALANCER,
+    KUBECTL,
+    USER,
+    apiserver_on,
+    component_on,
+    host_of,
+    kubelet_on,
+    proxy_on,
+)
+from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.model.kubernetes.whole import events
+from seatrial.model.kubernetes.whole.actions.parts import (
+    PASSED,
+    ask_store,
+    elected_programs,
+    survey,
+    through_servers,
+)
+from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
+from seatrial.model.kubernetes.whole.network import Carries, Choose, Connect, HasChosen, Stranded, is_local
+from seatrial.model.kubernetes.whole.servers import Group
+from seatrial.support.text import say
+
+
+def lists(layout: Layout, group: Group) -> Iterator[Action]:
+    for client, role, node in _clients(layout):
+        for apiserver, route in _routes(layout, client):
+            parts = (
+                (client, events.CanRead()),
+                *route,
+                (apiserver, basic.Serve()),
+                (client, events.BeginRead(basic.Show(client, role, node, apiserver))),
+                (FAULTS, PASSED),
+                *through_servers(group),
+                (ETCD, PASSED),
+            )
+            yield Action("list", parts, description=say("{} lists through {}", client, apiserver))
+
+
+def renewals(layout: Layout) -> Iterator[Action]:
+    """Yield the node lease renewals. Each reaches a member in one atomic step."""
+    for node in layout.spec.nodes:
+        kubelet = kubelet_on(node)
+        for apiserver, route in _routes(layout, kubelet):
+            heartbeat = Message(kubelet, apiserver, Ask(Heartbeat(node), kubelet))
+            parts = (
+                (kubelet, basic.Renew()),
+                *route,
+                (apiserver, basic.Admit(heartbeat)),
+                *ask_store(basic.Transact(heartbeat)),
+            )
+            yield Action(
+                "renew", parts, description=say("{} renews its lease through {}", kubelet, apiserver)
+            )
+
+
+def exits(layout: Layout, group: Group) -> Iterator[Action]:
+    """Yield the exits of leaders that cannot renew their lease. A new process is on standby at once."""
+    for host in layout.control_hosts:
+        fails = (*survey(group, events.CheckStore(host)), (apiserver_on(host), PASSED))
+        for program, processes in elected_programs(layout, host).items():
+            restarts = tuple(product(processes, (basic.Crash(), basic.Restart())))
+            text = say("the {} on {} cannot renew its lease, and exits", program, host)
+            for process in processes:
+                yield Action("exit", ((process, events.Leads()), *fails, *restarts), description=text)
+
+
+def lost_contacts(layout: Layout) -> Iterator[Action]:
+    for worker in layout.workers:
+        for client in (kubelet_on(worker), proxy_on(worker)):
+            parts = ((FAULTS, Stranded(client, layout.control_hosts)), (client, basic.LoseContact()))
+            yield Action(
+                "lose-contact", parts, description=say("{} notices that it reaches no apiserver", client)
+            )
+
+
+def _clients(layout: Layout) -> Iterator[tuple[ProcessId, Role, NodeName | None]]:
+    for host, role in layout.spec.placed:
+        yield component_on(host, role), role, None
+    for node in layout.spec.nodes:
+        yield kubelet_on(node), Role.KUBELET, node
+        yield proxy_on(node), Role.PROXY, None
+
+
+def _routes(layout: Layout, client: ProcessId) -> Iterator[tuple[ProcessId, Parts]]:
+    """Yield each API server that a client may use, with the guards of the way there."""
+    own = host_of(client)
+    if own in layout.control_hosts and is_local(client, own):
+        yield apiserver_on(own), ()
+        return
+    for host in layout.control_hosts:
+        yield apiserver_on(host), ((FAULTS, Connect(client, host)), (BALANCER, PASSED))
+
+
+# Users
+
+
+def submissions(layout: Layout) -> Iterator[Action]:
+    for action in external.submissions(layout.spec):
+        [(client, event)] = action.parts
+        if client != USER:
+            yield action
+            continue
+        for host in (None, *layout.control_hosts):
+            via = BALANCER if host is None else apiserver_on(host)
+            parts = ((USER, basic.Submit(event.number, event.request, via)), (FAULTS, HasChosen(USER, host)))
+            yield Action("submit", parts, description=say("{} asks {}: {}", USER, via, event.request))
+
+
+def request_timeouts(layout: Layout) -> Iterator[Action]:
+    users = [USER]
+    if layout.spec.bare_pods:
+        users.append(KUBECTL.id)
+    if layout.limits["operations"] or layout.limits["forced_deletions"]:
+        users.append(OPERATOR.id)
+    for user in users:
+        yield Action("give-up", ((user, basic.GiveUp()),), description=say("{} gives up waiting", user))
+
+
+def reads(layout: Layout, group: Group) -> Iterator[Action]:
+    """Yield the user's linearizable and cached reads. A cache may be as new as any member."""
+    for host in layout.control_hosts:
+        apiserver = apiserver_on(host)
+        arrives = ((FAULTS, Carries(USER, host)), (apiserver, basic.Serve()))
+        show = basic.Show(USER, Role.USER, None, apiserver)
+        parts = ((USER, basic.BeginList()), *arrives, *survey(group, show))
+        yield Action("read", parts, description=say("{0} reads through the quorum, by {1}", USER, apiserver))
+        cached = ((USER, basic.BeginList(is_cached=True)), *arrives, (apiserver, events.HasCache()))
+        for member in (host,) if host in group.hosts else group.hosts:
+            show = basic.Show(USER, Role.USER, None, apiserver, member, is_quorum=False)
+            text = say("{0} reads what the member on {2} has, by {1}", USER, apiserver, member)
+            yield Action("read", (*cached, *ask_store(show)), description=text)
+        parts = (*cached, (apiserver, basic.ServeCached(USER, Role.USER, None)))
+        yield Action("read", parts, description=say("{} lists from the cache of {}", USER, apiserver))
+
+
+def failed_reads(layout: Layout, group: Group) -> Iterator[Action]:
+    for host in layout.control_hosts:
+        apiserver = apiserver_on(host)
+        parts = ((USER, events.FailRead()), *survey(group, events.CheckStore(host)), (apiserver, PASSED))
+        yield Action("failed-read", parts, description=say("a request to {} for objects fails", apiserver))
+
+
+# API servers and the load balancer
+
+
+def watches(layout: Layout, group: Group, *, ends: bool) -> Iterator[Action]:
+    for host in layout.control_hosts:
+        apiserver = apiserver_on(host)
+        parts = (*survey(group, events.WatchStore(host, ends)), (apiserver, PASSED))
+        if ends:
+            yield Action(
+                "drop-cache", parts, description=say("{} loses its watch, and drops its cache", apiserver)
+            )
+        else:
+            yield Action("watch", parts, description=say("{} is sent new events", apiserver))
+
+
+def probes(layout: Layout, group: Group) -> Iterator[Action]:
+    for host, passed in product(layout.control_hosts, (True, False)):
+        apiserver = apiserver_on(host)
+        check = events.CheckHealth(host, passed, layout.uses_readyz)
+        parts = (*survey(group, check), (apiserver, PASSED), (BALANCER, PASSED))
+        template = "{} passes the check of the {}" if passed else "{} fails the check of the {}"
+        yield Action("probe", parts, description=say(template, apiserver, BALANCER))
+
+
+def choices(layout: Layout) -> Iterator[Action]:
+    """Yield the changes of the server that gets the next request."""
+    options: list[tuple[str, str | None]] = [(USER, None)]
+    for host in layout.control_hosts:
+        options += [(USER, host), (BALANCER, host)]
+        if host not in layout.member_hosts:
+            options += [(apiserver_on(host), member) for member in layout.member_hosts]
+    for chooser, chosen in options:
+        text = say("{} turns to {}", chooser, chosen or BALANCER)
+        yield Action("choose", ((FAULTS, Choose(chooser, chosen)),), description=text)

@@ -1,0 +1,193 @@
+"""The further events of the API's clients in a whole cluster, where requests fail and etcd is restored."""
+
+from functools import partial
+from typing import Any
+
+from attrs import frozen
+
+from seatrial.core.process import Outcome, Receive, replace
+from seatrial.model.kubernetes import user
+from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.objects import Pod, Thing
+from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
+from seatrial.model.kubernetes.control_plane import component
+from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected
+from seatrial.model.kubernetes.events import BeginList, GiveUp, Submit
+from seatrial.model.kubernetes.node import kubelet, proxy
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.node.proxy import Proxy
+from seatrial.model.kubernetes.rules import Handler, Handlers, Kubernetes
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.events import (
+    BeginRead,
+    CanRead,
+    FailRead,
+    Forget,
+    Leads,
+    Lost,
+    Order,
+    RestoreBackup,
+)
+from seatrial.model.kubernetes.whole.survey import Query
+
+
+@frozen(cache_hash=True)
+class ClusterUser(User):
+    """A user who does not expect the `forgotten` objects, which a deletion or a restore has taken."""
+
+    forgotten: frozenset[str] = frozenset()
+
+    @property
+    def acknowledged(self) -> frozenset[str]:
+        return super().acknowledged - self.forgotten
+
+
+@frozen(cache_hash=True)
+class StaleMemory(kubelet.Memory):
+    """The memory of a kubelet that has missed a restore. It never learns that its `phantoms` are gone."""
+
+    phantoms: frozenset[Item] = frozenset()
+
+
+# Lists
+
+
+def on_can_read(begin: Handler, rules: Kubernetes, client: Any, event: CanRead) -> Outcome | None:
+    return begin(rules, client, BeginList(session=client.session)) and Outcome(client)
+
+
+def on_begin_read(begin: Handler, rules: Kubernetes, client: Any, event: BeginRead) -> Outcome | None:
+    outcome = begin(rules, client, BeginList(session=client.session))
+    return outcome and Outcome(outcome.local, passes=Query(replace(event.show, session=client.session)))
+
+
+def on_lost_list(rules: Kubernetes, client: Component | Kubelet | Proxy, event: Lost) -> Outcome:
+    """A client may list again once its response is lost."""
+    if not isinstance(event.payload, Listing) or event.payload.session != client.session:
+        return Outcome(client)
+    if isinstance(client, Proxy):
+        return Outcome(replace(client, lists=False))
+    return Outcome(replace(client, memory=client.memory and replace(client.memory, lists=False)))
+
+
+def _listing_handlers(handlers: Handlers) -> Handlers:
+    begin = handlers[BeginList]
+    return {
+        **handlers,
+        CanRead: partial(on_can_read, begin),
+        BeginRead: partial(on_begin_read, begin),
+        Lost: on_lost_list,
+    }
+
+
+# Schedulers and controllers
+
+
+def on_component_receive(rules: Kubernetes, local: Component, event: Receive) -> Outcome | None:
+    if isinstance(event.message.payload, Answer):
+        return Outcome(_without_expectations(local))
+    return component.on_receive(rules, local, event)
+
+
+def on_component_lost(rules: Kubernetes, local: Component, event: Lost) -> Outcome:
+    if isinstance(event.payload, Listing):
+        return on_lost_list(rules, local, event)
+    return Outcome(_without_expectations(local))
+
+
+def on_leads(rules: Kubernetes, local: Component, event: Leads) -> Outcome | None:
+    return Outcome(local) if local.leads and rules.exits_without_lease() else None
+
+
+def _without_expectations(local: Component) -> Component:
+    """Stop waiting for bindings and new pods, so that the next list decides whether to ask again."""
+    if local.memory is None:
+        return local
+    kept = frozenset(item for item in local.memory.remembered if not isinstance(item, Assumed | Expected))
+    return replace(local, memory=replace(local.memory, remembered=kept))
+
+
+# Kubelets
+
+
+def on_kubelet_receive(rules: Kubernetes, local: Kubelet, event: Receive) -> Outcome | None:
+    listing = event.message.payload
+    if isinstance(local.memory, StaleMemory) and isinstance(listing, Listing):
+        listed = {item.value.uid for item in listing.items if isinstance(item.value, Pod)}
+        phantoms = frozenset(
+            item
+            for item in local.memory.phantoms
+            if isinstance(item.value, Pod) and item.value.uid not in listed
+        )
+        local = replace(local, memory=replace(local.memory, phantoms=phantoms))
+        event = Receive(replace(event.message, payload=replace(listing, items=listing.items | phantoms)))
+    return kubelet.on_receive(rules, local, event)
+
+
+def on_kubelet_restore(rules: Kubernetes, local: Kubelet, event: RestoreBackup) -> Outcome:
+    """Unless the revision is bumped, a kubelet keeps the pods that the backup lacks (kubernetes#131115)."""
+    assert event.data is not None
+    if local.memory is None:
+        return Outcome(local, passes=event)
+    bound = {pod.uid for pod in event.data.values(Pod) if pod.node == local.node}
+    phantoms = frozenset(
+        Item(("phantom", str(sandbox.uid)), Pod(sandbox.pod, sandbox.uid, local.node, sandbox.address), 0)
+        for sandbox in local.sandboxes
+        if sandbox.uid not in bound and not sandbox.is_ending and not event.bumps_revision
+    )
+    memory = StaleMemory(phantoms=phantoms) if phantoms else kubelet.Memory()
+    return Outcome(replace(local, memory=memory), passes=event)
+
+
+# Users
+
+
+def on_order(rules: Kubernetes, local: User, event: Order) -> Outcome | None:
+    return user.on_submit(rules, local, Submit(len(local.outcomes) + 1, event.request, BALANCER))
+
+
+def on_user_lost(rules: Kubernetes, local: User, event: Lost) -> Outcome:
+    if not isinstance(event.payload, Ask | Answer):
+        return Outcome(replace(local, reads=None, due=frozenset()))
+    is_pending = event.payload.number == len(local.outcomes) + 1
+    return (user.on_give_up(rules, local, GiveUp()) if is_pending else None) or Outcome(local)
+
+
+def on_fail_read(rules: Kubernetes, local: User, event: FailRead) -> Outcome | None:
+    return Outcome(local) if local.reads is None else None
+
+
+def on_forget(rules: Kubernetes, local: ClusterUser, event: Forget) -> Outcome:
+    return Outcome(replace(local, forgotten=local.forgotten | {event.name}))
+
+
+def on_user_restore(rules: Kubernetes, local: ClusterUser, event: RestoreBackup) -> Outcome:
+    assert event.data is not None
+    lost = local.acknowledged - {thing.name for thing in event.data.values(Thing)}
+    return Outcome(replace(local, forgotten=local.forgotten | lost), passes=event)
+
+
+HANDLERS: dict[type, Handlers] = {
+    Component: {
+        **_listing_handlers(component.HANDLERS),
+        Receive: on_component_receive,
+        Lost: on_component_lost,
+        Leads: on_leads,
+    },
+    Kubelet: {
+        **_listing_handlers(kubelet.HANDLERS),
+        Receive: on_kubelet_receive,
+        RestoreBackup: on_kubelet_restore,
+    },
+    Proxy: _listing_handlers(proxy.HANDLERS),
+    ClusterUser: {
+        **user.HANDLERS,
+        Order: on_order,
+        Lost: on_user_lost,
+        FailRead: on_fail_read,
+        Forget: on_forget,
+        RestoreBackup: on_user_restore,
+    },
+}

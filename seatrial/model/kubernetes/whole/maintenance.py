@@ -1,0 +1,118 @@
+"""An operator's work on etcd: starting, adding and removing members, backups and restores."""
+
+from seatrial.core.process import Outcome, replace
+from seatrial.model.kubernetes.api.objects import Pod
+from seatrial.model.kubernetes.events import CrashMember, RestartMember, Save
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
+from seatrial.model.kubernetes.whole.events import ChangeMembers, HasBackup, Join, RestoreBackup, Retire
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.kubernetes.whole.survey import Status, Survey
+from seatrial.model.kubernetes.whole.writes import on_crash_member
+from seatrial.model.raft.events import ChangeRequest, Restart
+from seatrial.model.raft.quorum import is_quorum
+from seatrial.model.raft.state import Configuration
+
+UNHEALTHY = "etcdserver: unhealthy cluster"
+NOT_STARTED = "etcdserver: re-configuration failed due to not enough started members"
+EXISTS = "etcdserver: Peer URLs already exists"
+NOT_FOUND = "etcdserver: member not found"
+
+
+def refusal_to_add(store: ReplicatedStore, survey: Survey, leader: Status, host: str) -> str | None:
+    """Return etcd's error for adding a voter, as its ``mayAddMember`` does by default."""
+    size = len(leader.voters)
+    started = sum(not store.is_vacant(voter) for voter in leader.voters)
+    if size > 1 and not is_quorum(started, size + 1):
+        return NOT_STARTED
+    if len(survey.voters_near(leader)) < size:
+        return UNHEALTHY
+    return EXISTS if host in leader.voters else None
+
+
+def refusal_to_remove(store: ReplicatedStore, survey: Survey, leader: Status, host: str) -> str | None:
+    """Return etcd's error for removing a voter, as its ``mayRemoveMember`` does by default."""
+    if host not in leader.voters:
+        return NOT_FOUND
+    remaining = leader.voters - {host}
+    if not remaining or not is_quorum(sum(not store.is_vacant(voter) for voter in remaining), len(remaining)):
+        return NOT_STARTED
+    active = {peer.host for peer in survey.voters_near(leader)}
+    return UNHEALTHY if host in active and not is_quorum(len(active) - 1, len(remaining)) else None
+
+
+def on_change(
+    rules: Kubernetes, store: ReplicatedStore, event: ChangeMembers, survey: Survey
+) -> Outcome | None:
+    leader = survey.leader
+    if leader is None or leader.host != event.leader:
+        return None
+    is_applying = store.applied[store.index_of(leader.host)] < leader.commit_index
+    is_exiting = store.is_vacant(event.member) and survey.status_of(event.member) is not None
+    refusal = refusal_to_add if event.adds else refusal_to_remove
+    if is_applying or is_exiting or refusal(store, survey, leader, event.member):
+        return None
+    voters = frozenset(server_of(store.index_of(host)) for host in leader.voters ^ {event.member})
+    return Outcome(store, passes=ChangeRequest(Configuration(voters)))
+
+
+def on_join(rules: Kubernetes, store: ReplicatedStore, event: Join) -> Outcome | None:
+    """The source must know that the host was added again, and not merely have missed its removal."""
+    assert event.durable is not None
+    removed_at = dict(store.vacant).get(event.member)
+    position = store.index_of(event.member)
+    if removed_at is None or store.members[position].is_up:
+        return None
+    if event.configured_at <= removed_at or event.durable.commit_index_ < removed_at:
+        return None
+    source = store.index_of(event.source)
+    if store.applied[source] < store.applied[position]:
+        return None
+    applied = list(store.applied)
+    applied[position] = applied[source]
+    store = replace(store, applied=tuple(applied), vacant=store.vacant - {(event.member, removed_at)})
+    return Outcome(store.with_member(replace(store.members[source], id=event.member)), passes=event)
+
+
+def on_retire(rules: WholeCluster, store: ReplicatedStore, event: Retire) -> Outcome | None:
+    return on_crash_member(rules, store, CrashMember(event.member)) if store.is_vacant(event.member) else None
+
+
+def on_restart_member(rules: Kubernetes, store: ReplicatedStore, event: RestartMember) -> Outcome | None:
+    member = store.members[store.index_of(event.member)]
+    if member.is_up or store.is_vacant(member.id):
+        return None
+    return Outcome(store.with_member(replace(member, is_up=True)), passes=Restart())
+
+
+def on_save(rules: Kubernetes, store: ReplicatedStore, event: Save) -> Outcome | None:
+    """A snapshot needs no quorum, so that of a member which is cut off is stale."""
+    member = store.members[store.index_of(event.member)]
+    return Outcome(replace(store, snapshot=member.data)) if member.is_up else None
+
+
+def on_has_backup(rules: Kubernetes, store: ReplicatedStore, event: HasBackup) -> Outcome | None:
+    return None if store.snapshot is None else Outcome(store)
+
+
+def on_restore(
+    rules: Kubernetes, store: ReplicatedStore, event: RestoreBackup, survey: Survey
+) -> Outcome | None:
+    """The model's revision always grows, because it also provides the UIDs of pods."""
+    voters = frozenset(
+        host for host in store.hosts if host not in survey.network.dead and not store.is_vacant(host)
+    )
+    if store.snapshot is None or not voters or any(member.is_up for member in store.members):
+        return None
+    latest = store.latest
+    data = replace(rules.restore_snapshot(store.snapshot, latest), revision=latest.revision + 1)
+    bound = {(pod.uid, pod.node) for pod in data.values(Pod)}
+    disowned = {pod.uid for pod in latest.values(Pod) if (pod.uid, pod.node) not in bound}
+    store = replace(
+        store,
+        members=tuple(replace(member, data=data, term=1) for member in store.members),
+        applied=(1,) * len(store.members),
+        vacant=frozenset((host, 1) for host in store.hosts if host not in voters),
+        disowned=store.disowned | disowned,
+    )
+    return Outcome(store, passes=replace(event, voters=voters, data=data))

@@ -1,0 +1,145 @@
+"""The links between hosts, and the server that each client has chosen."""
+
+from attrs import frozen
+
+from seatrial.core.process import Event, Outcome, replace
+from seatrial.model.kubernetes import faults
+from seatrial.model.kubernetes.faults import Faults
+from seatrial.model.kubernetes.spec import BALANCER, USER, host_of, proxy_on
+
+Link = frozenset[str]
+"""Two hosts. The load balancer counts as one."""
+
+
+@frozen(cache_hash=True)
+class Network(Faults):
+    """The faults of a whole cluster, with counters for its further budgets.
+
+    Attributes:
+        links: The links that are cut.
+        choices: Pairs of a chooser and the host that it prefers. The load balancer, the user and a worker
+            choose an API server, and an API server chooses an etcd member.
+        zones: Pairs of a host and its zone. They never change.
+    """
+
+    links: frozenset[Link] = frozenset()
+    choices: frozenset[tuple[str, str]] = frozenset()
+    zones: tuple[tuple[str, str], ...] = ()
+    stops: int = 0
+    operations: int = 0
+    forced_deletions: int = 0
+    member_changes: int = 0
+    halts: int = 0
+    restores: int = 0
+
+    def are_linked(self, first: str, second: str) -> bool:
+        return frozenset((first, second)) not in self.links
+
+    def choice_of(self, chooser: str) -> str | None:
+        return dict(self.choices).get(chooser)
+
+    def carries(self, client: str, host: str) -> bool:
+        """Return whether the links between a client and the API server on a host are up."""
+        if client in self.cut:
+            return False
+        if is_local(client, host) or (client == USER and self.choice_of(USER) is not None):
+            return True
+        if not self.are_linked(BALANCER, host):
+            return False
+        origin = host_of(client)
+        return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
+
+
+def is_local(client: str, host: str) -> bool:
+    """Return whether a client bypasses the load balancer. With kubeadm, kube-proxy never does."""
+    return host_of(client) == host and client != proxy_on(host)
+
+
+@frozen(cache_hash=True)
+class CutLinks:
+    """Cut some links, of which at least one is up."""
+
+    links: frozenset[Link]
+
+
+@frozen(cache_hash=True)
+class HealLinks:
+    """Restore some links, or all. At least one must be cut."""
+
+    links: frozenset[Link] | None = None
+
+
+@frozen(cache_hash=True)
+class Linked:
+    """Guard: the link between two hosts is up, or is not."""
+
+    first: str
+    second: str
+    is_up: bool = True
+
+
+@frozen(cache_hash=True)
+class Carries:
+    """Guard: the links between a client and the API server on a host are up, or are not."""
+
+    client: str
+    host: str
+    is_up: bool = True
+
+
+@frozen(cache_hash=True)
+class Stranded:
+    """Guard: a client reaches none of these hosts."""
+
+    client: str
+    hosts: tuple[str, ...]
+
+
+@frozen(cache_hash=True)
+class Choose:
+    """A chooser turns to another host, or back to its default."""
+
+    chooser: str
+    host: str | None
+
+
+@frozen(cache_hash=True)
+class HasChosen:
+    """Guard: a chooser prefers this host, or has its default."""
+
+    chooser: str
+    host: str | None
+
+
+@frozen(cache_hash=True)
+class Connect:
+    """Guard: the load balancer can connect a client to a host. The network fills in its pin, `held`."""
+
+    client: str
+    host: str
+    held: str | None = None
+
+
+def react(network: Network, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
+    """Apply a fault or check a guard. Return None if the event is disabled."""
+    match event:
+        case Carries(client, host, is_up):
+            return Outcome(network) if network.carries(client, host) == is_up else None
+        case Linked(first, second, is_up):
+            return Outcome(network) if network.are_linked(first, second) == is_up else None
+        case Connect(client, host) if network.carries(client, host):
+            return Outcome(network, passes=replace(event, held=network.choice_of(host_of(client))))
+        case Stranded(client, hosts):
+            is_connected = any(host not in network.dead and network.carries(client, host) for host in hosts)
+            return None if is_connected else Outcome(network)
+        case CutLinks(links) if not links <= network.links:
+            return Outcome(replace(network, links=network.links | links, cuts=network.cuts + 1))
+        case HealLinks(links):
+            remaining = frozenset() if links is None else network.links - links
+            return None if remaining == network.links else Outcome(replace(network, links=remaining))
+        case Choose(chooser, host) if network.choice_of(chooser) != host:
+            others = frozenset(pair for pair in network.choices if pair[0] != chooser)
+            return Outcome(replace(network, choices=others if host is None else others | {(chooser, host)}))
+        case HasChosen(chooser, host) if network.choice_of(chooser) == host:
+            return Outcome(network)
+    return faults.react(network, event)

@@ -1,0 +1,135 @@
+"""The Raft servers of a whole cluster, which have etcd's rules with PreVote, CheckQuorum and membership."""
+
+from collections.abc import Collection, Sequence
+from functools import lru_cache
+
+from attrs import frozen
+
+from seatrial.core.process import Event, Outcome, replace
+from seatrial.model.kubernetes.store.replicated import server_of
+from seatrial.model.kubernetes.whole.events import Append, ApplyLog, Campaign, Join, Lead, RestoreBackup
+from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
+from seatrial.model.raft import events, handlers
+from seatrial.model.raft.features import Feature, rules_for
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Configuration, Durable, Entry, Log, Server, ServerId, term_at
+
+FEATURES = frozenset({Feature.ETCD, Feature.PRE_VOTE, Feature.CHECK_QUORUM, Feature.SINGLE_CHANGE})
+
+MAX_ENTRIES = 100_000
+"""The limit on one AppendEntries, which no log reaches."""
+
+CACHE_SIZE = 1 << 10
+"""The number of statuses to memoize. Every read asks each server for its own."""
+
+
+@frozen(cache_hash=True)
+class Group:
+    """The hosts of the Raft servers, in order, and those of the initial configuration."""
+
+    hosts: tuple[str, ...]
+    founders: frozenset[str]
+
+    def server_on(self, host: str) -> ServerId:
+        return server_of(self.hosts.index(host))
+
+    def servers_on(self, hosts: Collection[str]) -> frozenset[ServerId]:
+        return frozenset(map(self.server_on, hosts))
+
+    def host_of(self, server: str) -> str:
+        return self.hosts[int(server.removeprefix("n")) - 1]
+
+    def voters_in(self, configuration: Configuration | None) -> frozenset[str]:
+        return self.founders if configuration is None else frozenset(map(self.host_of, configuration.voters))
+
+    def rules(self) -> Raft:
+        return rules_for(FEATURES)(tuple(sorted(self.servers_on(self.founders))), MAX_ENTRIES)
+
+    def initial_states(self) -> Sequence[Server]:
+        servers = (Server(self.server_on(host)) for host in self.hosts)
+        founders = self.servers_on(self.founders)
+        return [server if server.id in founders else replace(server, volatile=None) for server in servers]
+
+
+def last_configuration(log: Log) -> tuple[int, Configuration | None]:
+    """Return the index and the value of a log's last configuration, or 0 and None."""
+    for index in range(len(log), 0, -1):
+        value = log[index - 1].value
+        if isinstance(value, Configuration):
+            return index, value
+    return 0, None
+
+
+@lru_cache(CACHE_SIZE)
+def status_of(group: Group, server: Server) -> Status:
+    """Return the status of a running server."""
+    log = server.durable.log
+    term = server.durable.current_term
+    _, configuration = last_configuration(log)
+    status = Status(group.host_of(server.id), term, server.leads(), group.voters_in(configuration))
+    if not status.leads:
+        return status
+    commit_index = server.running().commit_index
+    return replace(status, commit_index=commit_index, is_established=term_at(log, commit_index) == term)
+
+
+def react(group: Group, rules: Raft, server: Server, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
+    """Handle an event of the cluster, or else one of Raft."""
+    match event:
+        case Survey(question, network, statuses):
+            if server.volatile is None:
+                return Outcome(server, passes=event)
+            return Outcome(server, passes=Survey(question, network, (*statuses, status_of(group, server))))
+        case Lead():
+            append = Append(group.host_of(server.id), server.durable.current_term)
+            return Outcome(server, passes=Query(append)) if server.leads() else None
+        case ApplyLog(member):
+            if server.volatile is None:
+                return None
+            committed = server.durable.log[: server.volatile.commit_index]
+            return Outcome(server, passes=Query(ApplyLog(member, committed)))
+        case Campaign():
+            return _campaign(group, rules, server, event)
+        case Join(durable=None):
+            return _export(group, server, event)
+        case Join():
+            return _join(group, rules, server, event)
+        case RestoreBackup():
+            return Outcome(_restored(group, server, event.voters), passes=event)
+    return handlers.react(rules, server, event)
+
+
+def _campaign(group: Group, rules: Raft, server: Server, event: Campaign) -> Outcome | None:
+    host = group.host_of(server.id)
+    if host in event.expired:
+        timeout = events.QuorumTimeout(frozenset()) if server.leads() else events.LeaderTimeout()
+        expired = handlers.react(rules, server, timeout)
+        server = server if expired is None else expired.local
+    if host != event.member:
+        return Outcome(server, passes=event)
+    outcome = handlers.react(rules, server, events.ElectionTimeout())
+    return outcome and Outcome(outcome.local, outcome.sends, event)
+
+
+def _export(group: Group, source: Server, event: Join) -> Outcome | None:
+    index, configuration = last_configuration(source.durable.log)
+    if source.volatile is None or event.member not in group.voters_in(configuration):
+        return None
+    durable = replace(source.durable, commit_index_=source.volatile.commit_index)
+    return Outcome(source, passes=replace(event, durable=durable, configured_at=index))
+
+
+def _join(group: Group, rules: Raft, server: Server, event: Join) -> Outcome | None:
+    """Start a new member. etcd gives it a new id; here it has an old one, so it must not vote again."""
+    assert event.durable is not None
+    term = max(server.durable.current_term, event.durable.current_term)
+    durable = replace(event.durable, current_term=term, voted_for=group.server_on(event.member))
+    return handlers.react(rules, replace(server, durable=durable), events.Restart())
+
+
+def _restored(group: Group, server: Server, voters: frozenset[str]) -> Server:
+    """Return a stopped server of a new cluster, whose log begins with its configuration."""
+    if group.host_of(server.id) not in voters:
+        return Server(server.id, volatile=None)
+    log = (Entry(1, Configuration(group.servers_on(voters))),)
+    return Server(server.id, Durable(current_term=1, log=log, commit_index_=1), volatile=None)

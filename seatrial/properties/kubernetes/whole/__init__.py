@@ -1,0 +1,1 @@
+"""The parameters, properties and verbs of ``kubernetes-stacked`` and ``kubernetes-external``."""

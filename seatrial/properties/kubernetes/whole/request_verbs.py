@@ -1,0 +1,190 @@
+"""The verbs with which a user writes and reads through a chosen API server, or through the load balancer."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Literal, Self
+
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.view import Items, Label
+from seatrial.model.kubernetes.api.data import values_in
+from seatrial.model.kubernetes.api.objects import Role, Thing
+from seatrial.model.kubernetes.api.requests import Listing, Result
+from seatrial.model.kubernetes.events import ServeCached, Show
+from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
+from seatrial.model.kubernetes.whole.network import Choose
+from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
+from seatrial.properties.kubernetes.whole.routine import WholeRoutine
+
+
+class _Result(Label):
+    def __bool__(self) -> bool:
+        raise WrongUsage(
+            f"the result {str(self)!r} is used as a condition; compare it with {self.values[0]!r}"
+        )
+
+    __slots__ = ("__dict__",)
+
+
+class WriteResult(_Result):
+    """The result of a write, with the `name` of its object. After a timeout, the object may still appear."""
+
+    __slots__ = ()
+    noun = "result of a write"
+    values = ("acknowledged", "refused", "timeout", "unreachable")
+
+    name: str
+
+
+class ReadResult(_Result):
+    """The result of a read."""
+
+    __slots__ = ()
+    noun = "result of a read"
+    values = ("ok", "refused", "timeout", "unreachable")
+
+    _objects: tuple[str, ...] | None = None
+
+    @classmethod
+    def of(cls, listing: Listing) -> Self:
+        result = cls("ok")
+        result._objects = Items(thing.name for thing in values_in(listing.items, Thing))
+        return result
+
+    @property
+    def objects(self) -> tuple[str, ...]:
+        """The names of the objects that it returned."""
+        if self._objects is None:
+            raise WrongUsage(f"the read has no objects, because its result is {str(self)!r}")
+        return self._objects
+
+    def __contains__(self, name: object) -> bool:
+        return name in self.objects
+
+
+class RequestVerbs(WholeRoutine):
+    """`via` is a control-plane host, or None for the load balancer. Servers get requests in turn."""
+
+    def write(self, via: str | None = None) -> WriteResult:
+        """Create an object, and return ``"acknowledged"``, ``"timeout"`` or ``"unreachable"``."""
+        host = self._route_in_turn(via, len(self._local(USER).outcomes))
+        return self._write(via, host)
+
+    def read(self, via: str | None = None, *, cached: bool = False) -> ReadResult:
+        """List the objects. A `cached` read may be stale, and is ``"refused"`` once the cache is dropped."""
+        count = sum(action.kind in {"read", "failed-read"} for action in self.script.actions)
+        self._commit(everywhere=True)
+        return self._read(via, self._route_in_turn(via, count), cached=cached)
+
+    def outcomes(
+        self, request: Literal["write", "read", "cached-read", "readyz"], via: str | None = None
+    ) -> frozenset[str]:
+        """Return the results of a request for every server that it may reach. No step is taken."""
+        requests: dict[str, Callable[[str | None, str | None], str]] = {
+            "write": self._write,
+            "read": partial(self._read, cached=False),
+            "cached-read": partial(self._read, cached=True),
+            "readyz": self._readyz,
+        }
+        if request not in requests:
+            raise unknown_name("request", str(request), requests, owner="outcomes()")
+        start = self.script.length
+        self._commit(everywhere=True)
+        hosts = self._entrances(via)
+        prepared = self.script.length
+        results = set()
+        for host in hosts:
+            for member in endpoints_of(self._store, self._network, host) or [None]:
+                self._route(via, host, member)
+                results.add(str(requests[request](via, host)))
+                self.script.rewind(prepared)
+        uses_readyz = HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
+        if not hosts or (via is None and uses_readyz and {*hosts} <= {*self._view.degraded}):
+            results.add("unreachable")  # every backend has failed its latest check
+        self.script.rewind(start)
+        return _Outcomes(results)
+
+    def _entrances(self, via: str | None) -> list[str]:
+        if via is not None:
+            return [*self._known([via], "via", self._control_hosts)]
+        self._prepare()
+        return self._pool
+
+    def _route_in_turn(self, via: str | None, turn: int) -> str | None:
+        """Choose the API server and its member for a request, and return the former."""
+        hosts = self._entrances(via)
+        if not hosts:
+            return None
+        host = hosts[turn % len(hosts)]
+        members = endpoints_of(self._store, self._network, host)
+        self._route(via, host, members[turn % len(members)] if members else None)
+        return host
+
+    def _route(self, via: str | None, host: str, member: str | None) -> None:
+        self._try(Choose(USER, via))
+        if via is None and self._backend != host:
+            self._try(Choose(BALANCER, host))
+        if self._endpoint(host) != member:
+            self._try(Choose(apiserver_on(host), member))
+
+    def _is_unreachable(self, host: str | None) -> bool:
+        return host is None or not self._local(apiserver_on(host)).is_up
+
+    def _write(self, via: str | None, host: str | None) -> WriteResult:
+        if (pending := self._local(USER).waits) is not None:
+            raise self.script.impossible("write", f"{USER} still waits for: {pending}; call settle()")
+        self._try(Choose(USER, via))
+        self.script.take_first(self._at(USER, "submit"), "write")
+        self._finish_request()
+        self._try(Choose(USER, None))
+        request, answer = self._local(USER).outcomes[-1]
+        failure = "unreachable" if self._is_unreachable(host) else "timeout"
+        result = WriteResult(failure if answer is Result.UNKNOWN else answer.value)
+        result.name = request.value.name
+        return result
+
+    def _finish_request(self) -> None:
+        self._commit(everywhere=True)
+        self._take_all("give-up", "watch")
+
+    def _read(self, _via: str | None, host: str | None, *, cached: bool) -> ReadResult:
+        if host is None:
+            return ReadResult("unreachable")
+        apiserver = apiserver_on(host)
+        if cached:
+            self._take_all("watch")
+        event = (
+            ServeCached(USER, Role.USER, None) if cached else Query(Show(USER, Role.USER, None, apiserver))
+        )
+        reads = (action for action in self.script.with_event(event) if apiserver in dict(action.parts))
+        if any(map(self.script.try_take, reads)):
+            listing = self.script.in_flight[-1].payload
+            assert isinstance(listing, Listing)
+            result = ReadResult.of(listing)
+            self._drain()
+        else:
+            any(map(self.script.try_take, self._at(apiserver, "failed-read")))
+            failure = "refused" if cached else "timeout"
+            result = ReadResult("unreachable" if self._is_unreachable(host) else failure)
+        self._try(Choose(USER, None))
+        return result
+
+    def _readyz(self, via: str | None, host: str | None) -> str:
+        result = self._read(via, host, cached=False)
+        return "refused" if result == "timeout" else result
+
+
+class _Outcomes(frozenset[str]):
+    """A set of results. Looking for something that is never a result is an error, and not just false."""
+
+    __slots__ = ()
+
+    def __contains__(self, result: object) -> bool:
+        known = dict.fromkeys((*WriteResult.values, *ReadResult.values))
+        if str(result) not in known:
+            raise unknown_name("result", str(result), known, owner="the model")
+        return super().__contains__(result)
+
+    def __repr__(self) -> str:
+        return f"{{{', '.join(map(repr, sorted(self)))}}}"
