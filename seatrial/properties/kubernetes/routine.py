@@ -107,13 +107,17 @@ class Routine(EtcdRoutine):
             item for item in committed(self._local(ETCD)).values(Lease) if not isinstance(item, Leadership)
         ]
 
+    def _renew(self, node: str, apiservers: set[ProcessId]) -> bool:
+        """Let a kubelet send a heartbeat to one of some API servers, and return whether it could."""
+        renewals = self._at(kubelet_on(node), "renew")
+        return any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals)
+
     def _renew_node_leases(self, monitor: str) -> None:
         """Renew each lease that a node lifecycle controller has already seen, if its kubelet can."""
         seen = self._local(monitor).memory.remembered
         apiservers = self._serving_apiservers()
         for lease in self._node_leases():
-            renewals = self._at(kubelet_on(lease.name), "renew") if lease in seen else ()
-            if any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals):
+            if lease in seen and self._renew(lease.name, apiservers):
                 while self._take_all("replicate"):  # the abstract etcd takes one write at a time
                     pass
         self._commit()

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.api.data import Data
-from seatrial.model.kubernetes.api.objects import Node
+from seatrial.model.kubernetes.api.objects import Lease, Node
 from seatrial.model.kubernetes.api.requests import Answer, Ask, Bind, Create, Delete, Heartbeat, Result
 from seatrial.model.kubernetes.events import CrashMember, Transact
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -152,6 +152,9 @@ def _execute(nodes: Mapping[str, Node], rules: Kubernetes, data: Data, ask: Ask)
         node = nodes[request.node]
         if data.find(node.key) is None:
             data = data.put(node.key, node)
+            lease = Lease(node.name, ask.client)
+            if data.find(lease.key) is None:
+                data = data.put(lease.key, lease)
     effect = effect_of(rules, request, data)
     if isinstance(effect, StoreWrite):
         return data.put(effect.key, effect.value), Result.ACKNOWLEDGED

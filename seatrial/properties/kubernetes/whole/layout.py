@@ -51,7 +51,7 @@ def layout_of(values: Values) -> Layout:
         *pods,
         Endpoints(SERVICE, frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)),
         *(node for name, node in nodes.items() if name not in spares),
-        *map(lease, capacities),
+        *(lease(name) for name in capacities if name not in spares),
         Scale(DEPLOYMENT, values["replicas"]),
     ]
     components = [Role.SCHEDULER, Role.REPLICA_SET, Role.NODE_LIFECYCLE, Role.ENDPOINTS]

@@ -40,6 +40,9 @@ class WholeRoutine(RaftRoutine):
 
     def _round(self) -> None:
         for kubelet in [local for local in self.script.locals if isinstance(local, Kubelet)]:
+            if self._store.latest.find(("node", kubelet.node)) is None:
+                self._renew(kubelet.node, self._serving_apiservers())
+                self._commit()
             for sandbox in in_order(kubelet.sandboxes):
                 if not sandbox.is_running:
                     self._try(EndSandbox(sandbox.pod))
