@@ -176,7 +176,26 @@ def test_an_isolated_external_member_makes_some_requests_time_out(member):
     assert (steps, ("cp1", "cp2", "cp3")) == (cluster.steps, cluster.degraded)
     assert 1 == [cluster.write(via="cp2") for _ in range(3)].count("timeout")
     cluster.partition([member])
+    cluster.settle()
     assert ((), {"acknowledged"}) == (cluster.degraded, cluster.outcomes("write"))
+
+
+def test_requests_may_fail_until_the_next_health_check():
+    cluster = settled()
+    cluster.crash("cp2")
+    assert {"acknowledged", "unreachable"} == cluster.outcomes("write")
+    cluster.settle()
+    assert {"acknowledged"} == cluster.outcomes("write")
+    cluster.partition(["balancer"])
+    assert "the load balancer reaches no API server that works" == cluster.outage
+
+
+def test_one_client_of_an_isolated_worker_can_reconnect():
+    cluster = settled()
+    cluster.isolate("w1")
+    cluster.take("kubelet-w1 is connected again")
+    cluster.settle()
+    assert (True, []) == (cluster["w1"].is_cut_off, not_ready(cluster))
 
 
 def test_a_returning_member_does_not_depose_the_leader():
@@ -323,6 +342,26 @@ def test_a_replaced_member_restores_the_tolerance(topology, old, new):
     assert len(cluster.steps) == len(replay(cluster.trace).run)
 
 
+def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
+    cluster = settled(zones=3)
+    cluster.crash_zone("a")
+    cluster.partition(["w1", "w2"])
+    cluster.replace_member("cp1", "cp4")
+    cluster.settle()
+    assert ("b", ["cp1", "w1", "w2"]) == (cluster["cp4"].zone, not_ready(cluster))
+
+
+@pytest.mark.parametrize(("bump", "count"), [(False, 0), (True, 2)])
+def test_nodes_notice_a_restore_only_by_a_higher_revision(bump, count):
+    cluster = settled(control_planes=1)
+    cluster.backup()
+    cluster.scale("web", 0)
+    cluster.settle()
+    cluster.restore(bump_revision=bump)
+    cluster.settle()
+    assert (2, count, count) == (len(cluster.pods), len(cluster.running), len(cluster["w3"].routes))
+
+
 def test_a_removed_leader_exits():
     cluster = settled()
     cluster.remove_member("cp1")
@@ -366,13 +405,18 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
         (lambda c: (c.crash("cp3"), c.remove_member("cp2")), "etcdserver: unhealthy cluster"),
         (lambda c: (c.crash("cp2", "cp3"), c.remove_member("cp2")), "etcd has no quorum"),
         (lambda c: c.add_member("cp2"), "already exists"),
-        (lambda c: c.add_member("w1"), "no member 'w1'"),
+        (lambda c: c.add_member("w1"), "wrong kind of host"),
         (lambda c: c.restore(), "no backup"),
-        (lambda c: c.write(via="w1"), "no member 'w1'"),
+        (lambda c: c.write(via="w1"), "wrong kind of host"),
         (lambda c: c.write() != "ok", "no result of a write 'ok'"),
         (lambda c: bool(c.write()), "used as a condition"),
         (lambda c: "timed out" not in c.outcomes("write"), "no result 'timed out'"),
         (lambda c: (c.crash("cp1"), c.read("cp1").objects), "its result is 'unreachable'"),
+        (lambda c: "ok" not in c.outcomes("write"), "no result 'ok'"),
+        (lambda c: c.outcomes("readyz") != {"timeout"}, "no result 'timeout'"),
+        (lambda c: (c.backup(), c.crash("cp2", "cp3"), c.restore(), c.restart("cp2", "cp3")), "split brain"),
+        (lambda _: settled(control_plane_zones="a,b,b"), "some hosts have no zone; also give worker_zones"),
+        (lambda _: settled(zones=2, worker_zones="a,b,c"), "placed in a, b, c"),
         (lambda c: c.scale("db", 1), "pass stateful_replicas"),
         (lambda c: c.scale("web", -1), "invalid replicas"),
         (lambda c: c.delete("w1"), "its host is up"),

@@ -58,6 +58,8 @@ class Connectivity:
 
     def is_cut_off(self, host: str, control_hosts: Sequence[str]) -> bool:
         """Return whether a worker reaches no API server, or any other host no other member."""
+        if self.voters == {host} and host not in control_hosts:
+            return not any(self._network.are_linked(host, other) for other in control_hosts)
         if host in control_hosts or host in self._group.hosts:
             return self.is_member_cut_off(host)
         clients = (kubelet_on(host), proxy_on(host))

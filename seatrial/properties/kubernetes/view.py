@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
-from seatrial.model.kubernetes.spec import host_of
+from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.network import Network
@@ -105,9 +105,11 @@ class KubernetesView(ClusterView):
 
     @property
     def outage(self) -> str | None:
-        """Why no API server is `serving`, or None if one is."""
-        if self.serving:
+        """Why no API server is `serving` and linked to the load balancer, or None if one is."""
+        if any((BALANCER, host) not in self.cut_links for host in self.serving):
             return None
+        if self.serving:
+            return say("the load balancer reaches no API server that works")
         if not any(host.runs("apiserver") for host in self.control_planes):
             return say("no API server is up")
         if not self.etcd.has_quorum:

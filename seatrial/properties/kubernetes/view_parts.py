@@ -12,17 +12,8 @@ from seatrial.support.text import say
 Phase = Literal["Pending", "Running", "Terminating"]
 SandboxState = Literal["starting", "running", "failed", "stopping"]
 
-COMPONENTS = (
-    "apiserver",
-    "etcd",
-    "scheduler",
-    "kubelet",
-    "proxy",
-    "replicaset",
-    "statefulset",
-    "nodelifecycle",
-    "endpoints",
-)
+CONTROLLERS = ("replicaset", "statefulset", "nodelifecycle", "endpoints")
+COMPONENTS = ("apiserver", "etcd", "scheduler", "kubelet", "proxy", *CONTROLLERS)
 
 
 class PhaseLabel(Label):
@@ -300,6 +291,8 @@ class HostView(Part):
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""
+        if name == "controller-manager":
+            return any(map(self.runs, CONTROLLERS))
         if name in COMPONENTS:
             return any(component.name == name and component.is_up for component in self.components)
         if not name[-1:].isdigit():  # the name of every pod has a number

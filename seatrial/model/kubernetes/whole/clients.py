@@ -8,12 +8,12 @@ from attrs import frozen
 from seatrial.core.process import Outcome, Receive, replace
 from seatrial.model.kubernetes import user
 from seatrial.model.kubernetes.api.data import Item
-from seatrial.model.kubernetes.api.objects import Pod, Thing
+from seatrial.model.kubernetes.api.objects import Endpoints, Pod, Thing
 from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
 from seatrial.model.kubernetes.control_plane import component
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected
-from seatrial.model.kubernetes.events import BeginList, GiveUp, Submit
+from seatrial.model.kubernetes.events import BeginList, GiveUp, Restart, Submit
 from seatrial.model.kubernetes.node import kubelet, proxy
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
@@ -46,9 +46,20 @@ class ClusterUser(User):
 
 @frozen(cache_hash=True)
 class StaleMemory(kubelet.Memory):
-    """The memory of a kubelet that has missed a restore. It never learns that its `phantoms` are gone."""
+    """The memory of a kubelet that has missed a restore.
+
+    It never learns that its `phantoms` are gone, or that the pods with the `unseen` UIDs are back.
+    """
 
     phantoms: frozenset[Item] = frozenset()
+    unseen: frozenset[int] = frozenset()
+
+
+@frozen(cache_hash=True)
+class ClusterProxy(Proxy):
+    """A kube-proxy. `unseen` is the revision of the Endpoints that a restore has brought back unnoticed."""
+
+    unseen: int | None = None
 
 
 # Lists
@@ -121,8 +132,14 @@ def on_kubelet_receive(rules: Kubernetes, local: Kubelet, event: Receive) -> Out
             for item in local.memory.phantoms
             if isinstance(item.value, Pod) and item.value.uid not in listed
         )
+        unseen = local.memory.unseen
+        seen = frozenset(
+            item
+            for item in listing.items
+            if isinstance(item.value, Pod) and (item.value.deleting or item.value.uid not in unseen)
+        )
         local = replace(local, memory=replace(local.memory, phantoms=phantoms))
-        event = Receive(replace(event.message, payload=replace(listing, items=listing.items | phantoms)))
+        event = Receive(replace(event.message, payload=replace(listing, items=seen | phantoms)))
     return kubelet.on_receive(rules, local, event)
 
 
@@ -135,10 +152,34 @@ def on_kubelet_restore(rules: Kubernetes, local: Kubelet, event: RestoreBackup) 
     phantoms = frozenset(
         Item(("phantom", str(sandbox.uid)), Pod(sandbox.pod, sandbox.uid, local.node, sandbox.address), 0)
         for sandbox in local.sandboxes
-        if sandbox.uid not in bound and not sandbox.is_ending and not event.bumps_revision
+        if sandbox.uid not in bound and not sandbox.is_ending
     )
-    memory = StaleMemory(phantoms=phantoms) if phantoms else kubelet.Memory()
+    unseen = frozenset(bound) - {sandbox.uid for sandbox in local.sandboxes if not sandbox.is_ending}
+    memory = kubelet.Memory() if event.bumps_revision else StaleMemory(phantoms=phantoms, unseen=unseen)
     return Outcome(replace(local, memory=memory), passes=event)
+
+
+# Proxies
+
+
+def on_proxy_receive(rules: Kubernetes, local: ClusterProxy, event: Receive) -> Outcome | None:
+    listing = event.message.payload
+    assert isinstance(listing, Listing)
+    if any(item.revision == local.unseen for item in listing.items):
+        return on_lost_list(rules, local, Lost(listing))
+    return proxy.on_receive(rules, local, event)
+
+
+def on_proxy_restore(rules: Kubernetes, local: ClusterProxy, event: RestoreBackup) -> Outcome:
+    assert event.data is not None
+    revisions = (item.revision for item in event.data.items if isinstance(item.value, Endpoints))
+    return Outcome(
+        replace(local, unseen=None if event.bumps_revision else next(revisions, None)), passes=event
+    )
+
+
+def on_proxy_restart(rules: Kubernetes, local: ClusterProxy, event: Restart) -> Outcome | None:
+    return proxy.on_restart(rules, replace(local, unseen=None), event)
 
 
 # Users
@@ -181,7 +222,12 @@ HANDLERS: dict[type, Handlers] = {
         Receive: on_kubelet_receive,
         RestoreBackup: on_kubelet_restore,
     },
-    Proxy: _listing_handlers(proxy.HANDLERS),
+    ClusterProxy: {
+        **_listing_handlers(proxy.HANDLERS),
+        Receive: on_proxy_receive,
+        RestoreBackup: on_proxy_restore,
+        Restart: on_proxy_restart,
+    },
     ClusterUser: {
         **user.HANDLERS,
         Order: on_order,

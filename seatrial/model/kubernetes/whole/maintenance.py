@@ -113,6 +113,7 @@ def on_restore(
         members=tuple(replace(member, data=data, term=1) for member in store.members),
         applied=(1,) * len(store.members),
         vacant=frozenset((host, 1) for host in store.hosts if host not in voters),
+        former=frozenset(host for host in store.hosts if not store.is_vacant(host)),
         disowned=store.disowned | disowned,
     )
     return Outcome(store, passes=replace(event, voters=voters, data=data))

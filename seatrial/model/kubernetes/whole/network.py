@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.core.process import Event, Outcome, replace
+from seatrial.core.process import Event, Outcome, ProcessId, replace
 from seatrial.model.kubernetes import faults
 from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of, proxy_on
@@ -67,6 +67,15 @@ class HealLinks:
     """Restore some links, or all. At least one must be cut."""
 
     links: frozenset[Link] | None = None
+
+
+@frozen(cache_hash=True)
+class Reconnect:
+    """Restore the links of an isolated worker for one `client`, while the `other` stays cut off."""
+
+    client: ProcessId
+    other: ProcessId
+    links: frozenset[Link]
 
 
 @frozen(cache_hash=True)
@@ -137,6 +146,10 @@ def react(network: Network, event: Event) -> Outcome | None:  # noqa: PLR0911  #
         case HealLinks(links):
             remaining = frozenset() if links is None else network.links - links
             return None if remaining == network.links else Outcome(replace(network, links=remaining))
+        case Reconnect(client, other, links) if links <= network.links:
+            return Outcome(
+                replace(network, links=network.links - links, cut=network.cut - {client} | {other})
+            )
         case Choose(chooser, host) if network.choice_of(chooser) != host:
             others = frozenset(pair for pair in network.choices if pair[0] != chooser)
             return Outcome(replace(network, choices=others if host is None else others | {(chooser, host)}))

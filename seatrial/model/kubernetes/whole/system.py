@@ -28,7 +28,7 @@ from seatrial.model.kubernetes.whole import (
     writes,
 )
 from seatrial.model.kubernetes.whole.actions.kinds import kinds_of
-from seatrial.model.kubernetes.whole.clients import ClusterUser
+from seatrial.model.kubernetes.whole.clients import ClusterProxy, ClusterUser
 from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.rules import WholeCluster
@@ -95,7 +95,10 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
 
 def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
     raft = group.rules()
-    questions = {**QUESTIONS, events.ApplyLog: partial(writes.on_apply, layout.nodes)}
+    questions: dict[type, Callable[..., Outcome | None]] = {
+        **QUESTIONS,
+        events.ApplyLog: partial(writes.on_apply, layout.nodes),
+    }
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
         if event is None:  # an `IfPossible` had nothing to pass on
@@ -132,7 +135,9 @@ def _initial_states(layout: Layout) -> Iterator[ProcessState]:
                     state, pool=tuple(backend for backend in pool if host_of(backend) not in spares)
                 )
             case Proxy() if host_of(state.id) in spares:
-                yield Proxy(state.id, is_up=False)
+                yield ClusterProxy(state.id, is_up=False)
+            case Proxy():
+                yield ClusterProxy(state.id, state.backends)
             case User():
                 yield ClusterUser(state.id, state.who)
             case _:

@@ -33,6 +33,12 @@ def endpoint_of(rules: Kubernetes, store: ReplicatedStore, network: Network, hos
     is_external = store.member(host) is None
     if is_external and not rules.can_reach_etcd([member in connected for member in store.hosts]):
         return None
+    return chosen_endpoint(store, network, host)
+
+
+def chosen_endpoint(store: ReplicatedStore, network: Network, host: str) -> str | None:
+    """Return the connected member whose turn it is."""
+    connected = endpoints_of(store, network, host)
     chosen = network.choice_of(apiserver_on(host))
     return chosen if chosen in connected else next(iter(connected), None)
 

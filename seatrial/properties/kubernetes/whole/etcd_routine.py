@@ -1,7 +1,8 @@
 """The steps with which etcd elects a leader, commits requests or gives up on them, for scripted runs."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
+from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Event
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of
@@ -11,7 +12,7 @@ from seatrial.model.kubernetes.whole.events import ApplyLog, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, Network
 from seatrial.model.kubernetes.whole.servers import Group, status_of
 from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
-from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.kubernetes.whole.writes import chosen_endpoint, endpoints_of
 from seatrial.model.raft.events import SendAppendEntries
 from seatrial.model.raft.state import Server, term_at
 from seatrial.properties.kubernetes.verbs import KubernetesVerbs
@@ -38,6 +39,14 @@ class RaftRoutine(KubernetesVerbs):
     @property
     def _control_hosts(self) -> list[str]:
         return [host_of(backend) for backend in self._local(BALANCER).apiservers]
+
+    def _known(self, names: Sequence[str], verb: str, members: Collection[str] = ()) -> Sequence[str]:
+        for name in names:
+            if members and name in self._hosts and name not in members:
+                raise WrongUsage(
+                    f"{name} is the wrong kind of host for {verb}; use one of {', '.join(members)}"
+                )
+        return super()._known(names, verb, members)
 
     def _server(self, host: str) -> Server:
         server: Server = self._local(self._group.server_on(host))
@@ -140,6 +149,4 @@ class RaftRoutine(KubernetesVerbs):
                 self._try(Choose(apiserver_on(host), good[0]))
 
     def _endpoint(self, host: str) -> str | None:
-        connected = endpoints_of(self._store, self._network, host)
-        chosen = self._network.choice_of(apiserver_on(host))
-        return chosen if chosen in connected else next(iter(connected), None)
+        return chosen_endpoint(self._store, self._network, host)

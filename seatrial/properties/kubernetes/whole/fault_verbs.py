@@ -11,8 +11,10 @@ from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import Campaign, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, CutLinks, HealLinks, Link
 from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.model.raft.quorum import is_quorum
 from seatrial.properties.kubernetes.whole.routine import WholeRoutine
 from seatrial.properties.raft.verbs import MAX_ELECTIONS
+from seatrial.support.text import listed
 
 Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet"]
 
@@ -24,6 +26,23 @@ class FaultVerbs(WholeRoutine):
 
     def restart(self, *names: str) -> None:
         """Bring failed hosts back. etcd keeps its data; a worker has lost its containers."""
+        store = self._store
+        left_out = [
+            host for host in sorted(store.former) if store.is_vacant(host) and self._is_left_out(host)
+        ]
+        returned = [host for host in left_out if host in names or host not in self._network.dead]
+        if any(host in names for host in returned) and is_quorum(len(returned), len(store.former)):
+            reason = (
+                "their disks would bring back the cluster from before the restore, which is a split brain"
+            )
+            raise self.script.impossible(f"run {listed(returned)}", f"{reason}; add_member() erases a disk")
+        self._boot(*names)
+
+    def _is_left_out(self, host: str) -> bool:
+        """Return whether a host has had no member since the restore."""
+        return not self._server(host).durable.log
+
+    def _boot(self, *names: str) -> None:
         self._take_all("reset")
         super().restart(*names)
 
@@ -64,7 +83,14 @@ class FaultVerbs(WholeRoutine):
             if leader is not None or not self._try(Query(MissLeader(host))):
                 self._try(Campaign(host, frozenset(self._store.hosts)))
             self._flush()
-        raise self.script.impossible(f"elect {host}", "it is down, reaches no quorum, or has an outdated log")
+        raise self.script.impossible(f"elect {host}", self._why_not_elected(host))
+
+    def _why_not_elected(self, host: str) -> str:
+        survey = self._survey()
+        status = survey.status_of(host)
+        if status is None:
+            return "its member is not running"
+        return "its log is outdated" if survey.reaches_quorum(status) else "it reaches no quorum"
 
     # Links
 
@@ -79,7 +105,8 @@ class FaultVerbs(WholeRoutine):
         """Cut a host with an etcd member off from the other members, and any other from all hosts."""
         members = self._store.hosts
         for name in self._known(names, "isolate", self._hosts):
-            others = members if name in members and len(members) > 1 else self._hosts
+            has_peers = self._view[name].member is not None and len(self._view.etcd.members) > 1
+            others = members if has_peers else self._hosts
             self._add_cuts(links_between([name], others), f"isolate {name}", "it is already cut off")
 
     def partition(self, *groups: Collection[str]) -> None:
@@ -132,7 +159,8 @@ class FaultVerbs(WholeRoutine):
 
     def restart_zone(self, zone: str) -> None:
         """Bring the failed hosts of a zone back."""
-        hosts = [host for host in self._zone(zone) if host in self._network.dead]
+        unused = {host for host in self._store.hosts if self._store.is_vacant(host)} - self._store.founders
+        hosts = [host for host in self._zone(zone) if host in self._network.dead - unused]
         if not hosts:
             raise self.script.impossible(f"restart the zone {zone}", "it is already up")
         self.restart(*hosts)

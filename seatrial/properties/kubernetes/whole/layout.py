@@ -39,9 +39,8 @@ def layout_of(values: Values) -> Layout:
     workers = [NodeName(f"w{number}") for number in range(1, values["workers"] + 1)]
     zones = _zones(values, topology, workers)
     # A control-plane node has no capacity, which stands for its taint.
-    capacities = dict.fromkeys(map(NodeName, topology.control_hosts), 0) | dict.fromkeys(
-        workers, values["capacity"]
-    )
+    capacities = dict.fromkeys(map(NodeName, topology.control_hosts), 0)
+    capacities |= dict.fromkeys(workers, int(values["capacity"]))
     nodes: dict[str, Node] = {
         name: DetailedNode(name, capacity, zone=zones[name]) if zones else Node(name, capacity)
         for name, capacity in capacities.items()
@@ -113,10 +112,14 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
         groups["member-zones"] = topology.member_hosts
     if values["zones"] == 1 and not any(values[parameter] for parameter in groups):
         return {}
-    zones = {}
+    zones: dict[str, str] = {}
     for parameter, hosts in groups.items():
         order = zones_in(values[parameter]) or ZONES[: values["zones"]]
         zones |= {host: order[index % len(order)] for index, host in enumerate(hosts)}
+    if order := zones_in(values["spare-zones"]):
+        founders = _topology(values, 0).member_hosts
+        spares = [host for host in topology.member_hosts if host not in founders]
+        zones |= {host: order[index % len(order)] for index, host in enumerate(spares)}
     return zones
 
 

@@ -1,6 +1,6 @@
 """The parameters of a whole cluster."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -39,6 +39,10 @@ class HealthCheck(OptionalParameter):
         return "CHECK"
 
     @property
+    def is_switch(self) -> bool:
+        return False
+
+    @property
     def range(self) -> str:
         return " or ".join(HEALTH_CHECKS)
 
@@ -47,6 +51,9 @@ class HealthCheck(OptionalParameter):
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return HEALTH_CHECKS[value or 0]
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
+        return False
 
 
 @frozen
@@ -73,18 +80,23 @@ class Placement(OptionalParameter):
             names = list(value)
         elif isinstance(value, int):
             names = list(zones_in(value))
-        if len(names) != before[self.size] or not all(name in ZONES for name in names):
-            example = ",".join(ZONES[index % 2] for index in range(before[self.size]))
-            raise self.invalid(
-                value, f"a zone from {ZONES[0]} to {ZONES[-1]} for each host, such as {example}"
-            )
-        return int("".join(str(ZONES.index(name) + 1) for name in names))
+        size = before[self.size] if self.size else min(max(len(names), 1), MAX_SPARE_HOSTS)
+        if len(names) != size or not all(name in ZONES for name in names):
+            example = ",".join(ZONES[index % 2] for index in range(size))
+            expected = f"one zone from {ZONES[0]} to {ZONES[-1]} per host, {size} in all, such as {example}"
+            raise self.invalid(value, expected)
+        return placement_of(names)
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return ",".join(zones_in(value)) if value else "none"
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
         return False
+
+
+def placement_of(zones: Sequence[object]) -> int:
+    """Return the value of a `Placement` with these zones."""
+    return int("".join(str(ZONES.index(zone) + 1) for zone in zones))
 
 
 def zones_in(placement: int) -> list[str]:
@@ -139,6 +151,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
             "further hosts, down at first, that can get an etcd member",
             maximum=MAX_SPARE_HOSTS,
         ),
+        Placement("spare-zones", "the zones that the spare hosts fill in turn", 0),
         off("restores", "restores of etcd from a backup"),
         Parameter("writes", "objects that the user creates", 3, minimum=1, maximum=MAX_SIZE),
         Parameter("pods", "the highest number in a pod's name", _enough_names, minimum=1, maximum=1000),
@@ -167,8 +180,22 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
     hosts = max(values["control-planes"], values["workers"], values.get("members", 0))
     if values["zones"] > hosts:
         return f"invalid --zones: {values['zones']}; use at most {hosts}, or one would have no host"
+    if problem := _validate_zones(declared, values):
+        return problem
     for parameter in declared if values["revision"] < REVISION else ():
         is_newer = parameter.name not in {*FIRST_REVISION_PARAMETERS, "revision"}
         if is_newer and values[parameter.name] != parameter.default_value(values):
             return f"the model of revision 1 has no {parameter.option}; remove it, or use a newer run"
+    return None
+
+
+def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
+    placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
+    used = {zone for parameter in placements for zone in zones_in(values[parameter.name])}
+    missing = [parameter.option for parameter in placements if parameter.size and not values[parameter.name]]
+    counted = {*ZONES[: values["zones"]]}
+    if used and missing and values["zones"] == 1:
+        return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
+    if values["zones"] > 1 and (used - counted or (not missing and used != counted)):
+        return f"--zones is {values['zones']}, but hosts are placed in {', '.join(sorted(used))}; correct one"
     return None

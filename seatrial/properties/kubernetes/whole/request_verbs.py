@@ -2,12 +2,10 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import Literal, Self
+from typing import Literal
 
-from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.view import Items, Label
-from seatrial.model.kubernetes.api.data import values_in
-from seatrial.model.kubernetes.api.objects import Role, Thing
+from seatrial.core.errors import unknown_name
+from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.api.requests import Listing, Result
 from seatrial.model.kubernetes.events import ServeCached, Show
 from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
@@ -15,52 +13,8 @@ from seatrial.model.kubernetes.whole.network import Choose
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
+from seatrial.properties.kubernetes.whole.results import ReadResult, WriteResult, outcomes_of
 from seatrial.properties.kubernetes.whole.routine import WholeRoutine
-
-
-class _Result(Label):
-    def __bool__(self) -> bool:
-        raise WrongUsage(
-            f"the result {str(self)!r} is used as a condition; compare it with {self.values[0]!r}"
-        )
-
-    __slots__ = ("__dict__",)
-
-
-class WriteResult(_Result):
-    """The result of a write, with the `name` of its object. After a timeout, the object may still appear."""
-
-    __slots__ = ()
-    noun = "result of a write"
-    values = ("acknowledged", "refused", "timeout", "unreachable")
-
-    name: str
-
-
-class ReadResult(_Result):
-    """The result of a read."""
-
-    __slots__ = ()
-    noun = "result of a read"
-    values = ("ok", "refused", "timeout", "unreachable")
-
-    _objects: tuple[str, ...] | None = None
-
-    @classmethod
-    def of(cls, listing: Listing) -> Self:
-        result = cls("ok")
-        result._objects = Items(thing.name for thing in values_in(listing.items, Thing))
-        return result
-
-    @property
-    def objects(self) -> tuple[str, ...]:
-        """The names of the objects that it returned."""
-        if self._objects is None:
-            raise WrongUsage(f"the read has no objects, because its result is {str(self)!r}")
-        return self._objects
-
-    def __contains__(self, name: object) -> bool:
-        return name in self.objects
 
 
 class RequestVerbs(WholeRoutine):
@@ -91,19 +45,33 @@ class RequestVerbs(WholeRoutine):
             raise unknown_name("request", str(request), requests, owner="outcomes()")
         start = self.script.length
         self._commit(everywhere=True)
+        # The pool may still have a backend that is about to fail its check.
+        results = self._results(requests[request], via, self._pool if via is None else [])
         hosts = self._entrances(via)
-        prepared = self.script.length
-        results = set()
-        for host in hosts:
-            for member in endpoints_of(self._store, self._network, host) or [None]:
-                self._route(via, host, member)
-                results.add(str(requests[request](via, host)))
-                self.script.rewind(prepared)
+        results |= self._results(requests[request], via, hosts)
         uses_readyz = HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
         if not hosts or (via is None and uses_readyz and {*hosts} <= {*self._view.degraded}):
             results.add("unreachable")  # every backend has failed its latest check
         self.script.rewind(start)
-        return _Outcomes(results)
+        return outcomes_of(request, results)
+
+    def _results(self, send: Callable[[str | None, str], str], via: str | None, hosts: list[str]) -> set[str]:
+        start = self.script.length
+        results = set()
+        for host, member in self._routes(hosts):
+            self._route(via, host, member)
+            results.add(str(send(via, host)))
+            self.script.rewind(start)
+        return results
+
+    def _routes(self, hosts: list[str]) -> list[tuple[str, str | None]]:
+        """Return each API server with each of its members, so that both change from one pair to the next."""
+        endpoints = {host: endpoints_of(self._store, self._network, host) for host in hosts}
+        routes: list[tuple[str, str | None]] = []
+        for turn in range(len(self._store.hosts)):
+            for index, (host, members) in enumerate(endpoints.items()):
+                routes.append((host, members[(turn + index) % len(members)] if members else None))
+        return list(dict.fromkeys(routes))
 
     def _entrances(self, via: str | None) -> list[str]:
         if via is not None:
@@ -113,12 +81,11 @@ class RequestVerbs(WholeRoutine):
 
     def _route_in_turn(self, via: str | None, turn: int) -> str | None:
         """Choose the API server and its member for a request, and return the former."""
-        hosts = self._entrances(via)
-        if not hosts:
+        routes = self._routes(self._entrances(via))
+        if not routes:
             return None
-        host = hosts[turn % len(hosts)]
-        members = endpoints_of(self._store, self._network, host)
-        self._route(via, host, members[turn % len(members)] if members else None)
+        host, member = routes[turn % len(routes)]
+        self._route(via, host, member)
         return host
 
     def _route(self, via: str | None, host: str, member: str | None) -> None:
@@ -173,18 +140,3 @@ class RequestVerbs(WholeRoutine):
     def _readyz(self, via: str | None, host: str | None) -> str:
         result = self._read(via, host, cached=False)
         return "refused" if result == "timeout" else result
-
-
-class _Outcomes(frozenset[str]):
-    """A set of results. Looking for something that is never a result is an error, and not just false."""
-
-    __slots__ = ()
-
-    def __contains__(self, result: object) -> bool:
-        known = dict.fromkeys((*WriteResult.values, *ReadResult.values))
-        if str(result) not in known:
-            raise unknown_name("result", str(result), known, owner="the model")
-        return super().__contains__(result)
-
-    def __repr__(self) -> str:
-        return f"{{{', '.join(map(repr, sorted(self)))}}}"

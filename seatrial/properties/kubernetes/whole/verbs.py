@@ -5,12 +5,19 @@ from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.api.requests import Delete, Request, Resize, Result
 from seatrial.model.kubernetes.events import Save
+from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole import events
+from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
 from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.properties.kubernetes.whole.fault_verbs import FaultVerbs, Program
-from seatrial.properties.kubernetes.whole.parameters import MAX_REPLICAS, MAX_SPARE_HOSTS, REVISION
+from seatrial.properties.kubernetes.whole.parameters import (
+    MAX_REPLICAS,
+    MAX_SPARE_HOSTS,
+    REVISION,
+    placement_of,
+)
 from seatrial.properties.kubernetes.whole.request_verbs import RequestVerbs
 
 
@@ -50,6 +57,9 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             raise WrongUsage(f"only a pod can be deleted by force, and {name} is none; remove force")
         if kinds[name] == "node" and view[name].is_up:
             raise self.script.impossible(f"delete {name}", f"its host is up; call crash({name!r}) first")
+        has_collector = any(view[host].runs("controller-manager") for host in view.serving)
+        if view.serving and not has_collector and any(pod.node == name for pod in view.pods):
+            raise self.script.impossible(f"delete {name}", "no controller manager runs to delete its pods")
         self._order(Delete((kinds[name], name), force=force), "forced-deletions" if force else "operations")
         for pod in self._view.pods:
             if pod.node == name:  # as the pod garbage collector does
@@ -69,24 +79,31 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         self._known([host], "remove_member", self._store.hosts)
         self._change(host, f"remove the member on {host}", adds=False)
 
-    def add_member(self, host: str, *, start: bool = True) -> None:
+    def add_member(self, host: str, *, start: bool = True, zone: str | None = None) -> None:
         """Add a voting member with an empty disk, on a former member's host or on the next new one.
 
         The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
-        run until ``start(host, "etcd")``. Raises NotPossible with etcd's error if that refuses.
+        run until ``start(host, "etcd")``. A new host is in `zone`, or else in a working one.
+
+        Raises NotPossible with etcd's error if that refuses.
         """
         what = f"add a member on {host}"
         hosts = self._store.hosts
         spares = self.script.parameters["spare-hosts"]
         following = hosts[0].removesuffix("1") + str(len(hosts) + 1)
         self._known([host], "add_member", [*hosts, following] if spares < MAX_SPARE_HOSTS else hosts)
-        self._require_change(host, what, adds=True)
+        if zone is not None and host != following:
+            raise WrongUsage(f"{host} exists, and stays in its zone; remove zone, or add {following}")
+        leader = self._require_change(host, what, adds=True)
         if host == following:
-            self._allow("spare-hosts", what, spares + 1)
+            self._create_host(host, leader, zone, what)
         self._change(host, what, adds=True, joins=start)
 
     def replace_member(self, old: str, new: str | None = None) -> None:
-        """Remove a member, and then add one: on the host `new`, or by default on the same host."""
+        """Remove a member, and then add one: on the host `new`, or by default on the same host.
+
+        If the addition is refused, the removal is undone too.
+        """
         self.remove_member(old)
         self.add_member(old if new is None else new)
 
@@ -96,6 +113,35 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             self._join(host)
         else:
             super().start(host, program)
+
+    def _create_host(self, host: str, leader: str, zone: str | None, what: str) -> None:
+        """Give the model another spare host, on the leader's side of every cut."""
+        network = self._network
+        spares = self.script.parameters["spare-hosts"]
+        if network.zones or zone is not None:
+            zones = dict(network.zones)
+            earlier = [
+                zones[name] for name in self._store.hosts if name in zones.keys() - self._store.founders
+            ]
+            self.script.grow(
+                "spare-zones", placement_of([*earlier, self._zone_for(leader, zone, what)]), what
+            )
+        self._allow("spare-hosts", what, spares + 1)
+        beyond = [name for name in (*self._hosts, BALANCER) if not network.are_linked(leader, name)]
+        self._set_cuts(network.links | links_between([host], beyond))
+
+    def _zone_for(self, leader: str, wanted: str | None, what: str) -> str:
+        hosts = self._view.hosts
+        working = {
+            str(host.zone) for host in hosts if host.is_up and self._network.are_linked(leader, host.name)
+        }
+        if wanted is None:
+            taken = [host.zone for host in hosts if host.member is not None]
+            return min(sorted(working), key=taken.count)
+        self._zone(wanted)
+        if wanted not in working:
+            raise self.script.impossible(what, f"the zone {wanted} is down or cut off")
+        return wanted
 
     def _require_change(self, host: str, what: str, *, adds: bool) -> str:
         """Return the leader, if it would accept a change."""
@@ -122,7 +168,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def _join(self, host: str) -> None:
         if host in self._network.dead:
-            self.restart(host)
+            self._boot(host)
         self._take_all("reset")
         if not any(self._try(events.Join(host, source)) for source in self._store.hosts):
             reason = "it reaches no running member that has it in its configuration"

@@ -1,7 +1,7 @@
 """The failures of hosts, programs, links and zones, and their repairs."""
 
 from collections.abc import Collection, Iterator
-from itertools import combinations, product
+from itertools import combinations, permutations, product
 
 from seatrial.core.process import ProcessId
 from seatrial.core.system import Action, Parts
@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole.actions.parts import PASSED, elected_programs
 from seatrial.model.kubernetes.whole.events import Disconnect, IfPossible, Lost
 from seatrial.model.kubernetes.whole.layout import Layout
-from seatrial.model.kubernetes.whole.network import CutLinks, HealLinks, Link
+from seatrial.model.kubernetes.whole.network import CutLinks, HealLinks, Link, Reconnect
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.support.text import Identifier, say
 
@@ -126,6 +126,10 @@ def heals(layout: Layout) -> Iterator[Action]:
     yield Action("heal", ((FAULTS, HealLinks()),), description=say("all links are restored"))
     for client in _worker_clients(layout):
         yield Action("heal", ((FAULTS, Heal(client)),), description=say("{} is connected again", client))
+    for worker in layout.workers:
+        for client, other in permutations((kubelet_on(worker), proxy_on(worker))):
+            parts = ((FAULTS, Reconnect(client, other, links_between([worker], layout.hosts))),)
+            yield Action("heal", parts, description=say("{} is connected again", client))
     if len(layout.member_hosts) > 1:
         event = HealLinks(frozenset(map(frozenset, combinations(layout.member_hosts, 2))))
         yield Action("heal", ((FAULTS, event),), description=say("the etcd members are connected again"))

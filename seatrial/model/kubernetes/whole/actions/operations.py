@@ -9,7 +9,7 @@ from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.api.requests import Create, Delete, Request, Resize
 from seatrial.model.kubernetes.events import Save, StandBy
 from seatrial.model.kubernetes.faults import FAULTS, IsDead, Lives, Spend
-from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on, kubelet_on
+from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on, kubelet_on, proxy_on
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import programs
@@ -115,6 +115,7 @@ def restores(layout: Layout, group: Group) -> Iterator[Action]:
             *ask_store(events.RestoreBackup(bumps_revision)),
             *through_servers(group),
             *((kubelet_on(node), PASSED) for node in layout.spec.nodes),
+            *((proxy_on(node), PASSED) for node in layout.spec.nodes),
             (USER, PASSED),
             (FAULTS, Spend("restores")),
         )
