@@ -20,6 +20,8 @@ from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.properties.kubernetes.view_parts import NodeView
 from seatrial.properties.kubernetes.view_parts import PodView
 from seatrial.properties.kubernetes.view_parts import SandboxView
+from seatrial.properties.kubernetes.whole.results import ReadResult
+from seatrial.properties.kubernetes.whole.results import WriteResult
 from seatrial.properties.raft.client_verbs import Read
 from seatrial.properties.raft.view import RaftView
 from seatrial.properties.raft.view import ReadView
@@ -83,8 +85,12 @@ class Cluster(_Cluster):
         "kubernetes-dead-worker", "kubernetes-surplus", "kubernetes-older-pending", "kubernetes-all-silent",
         "kubernetes-silent-workers", "kubernetes-staggered-silence", "kubernetes-addresses",
         "kubernetes-proxy", "kubernetes-balancer-unchecked", "kubernetes-balancer", "kubernetes-retry",
-        "kubernetes-topology", "kubernetes", "kubernetes-stacked", "kubernetes-external"
+        "kubernetes-topology", "kubernetes"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> KubernetesCluster: ...
+    @overload
+    def __new__(cls, scenario: Literal[
+        "kubernetes-stacked", "kubernetes-external"
+    ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> WholeCluster: ...
     @overload
     def __new__(cls, scenario: object, /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> Self: ...
 
@@ -308,15 +314,21 @@ class KubernetesCluster(Cluster):
     @property
     def balancer(self) -> tuple[str, ...] | None: ...
     @property
+    def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
+    @property
     def control_planes(self) -> tuple[HostView, ...]:
         """The hosts that have an API server.
+        """
+    @property
+    def degraded(self) -> tuple[str, ...]:
+        """The `serving` nodes on which some requests go to a member without a leader, and time out.
         """
     def members(self) -> Mapping[str, HostView | PodView]:
         """Return what ``view[name]`` gives, by name.
         """
     @property
     def outage(self) -> str | Any:
-        """Why no API server is `serving`, or None if one is.
+        """Why no API server is `serving` and linked to the load balancer, or None if one is.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -332,7 +344,7 @@ class KubernetesCluster(Cluster):
         """
     @property
     def workers(self) -> tuple[HostView, ...]:
-        """The hosts that have a kubelet or a kube-proxy.
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster.
         """
     def crash(self, *names: str | Named) -> None:
         """Make hosts fail, with all that runs on them.
@@ -377,6 +389,177 @@ class KubernetesCluster(Cluster):
 
         etcd elects a leader if it can, the controllers reconcile, and a node that cannot renew its lease
         loses its pods. No other node is suspected.
+        """
+
+class WholeCluster(KubernetesCluster):
+    __getattr__: None  # any other attribute is a mistake
+    @property
+    def view(self) -> KubernetesView: ...
+    @overload
+    def __getitem__(self, name: Literal[
+        "cp1", "cp2", "cp3", "cp4", "cp5", "cp6", "cp7", "cp8", "cp9", "db1", "db2", "db3", "db4", "db5",
+        "db6", "db7", "db8", "db9", "w1", "w2", "w3", "w4", "w5", "w6", "w7", "w8", "w9"
+    ]) -> HostView: ...
+    @overload
+    def __getitem__(self, name: Literal[
+        "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8", "p9", "app1", "app2", "app3", "app4", "app5",
+        "app6", "app7", "app8", "app9"
+    ]) -> PodView: ...
+    @overload
+    def __getitem__(self, name: str | Named) -> Any: ...
+    @property
+    def hosts(self) -> tuple[HostView, ...]: ...
+    @property
+    def etcd(self) -> EtcdView: ...
+    @property
+    def nodes(self) -> tuple[NodeView, ...]: ...
+    @property
+    def pods(self) -> tuple[PodView, ...]: ...
+    @property
+    def endpoints(self) -> tuple[str, ...]: ...
+    @property
+    def objects(self) -> tuple[str, ...]: ...
+    @property
+    def balancer(self) -> tuple[str, ...] | None: ...
+    @property
+    def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
+    @property
+    def control_planes(self) -> tuple[HostView, ...]:
+        """The hosts that have an API server.
+        """
+    @property
+    def degraded(self) -> tuple[str, ...]:
+        """The `serving` nodes on which some requests go to a member without a leader, and time out.
+        """
+    def members(self) -> Mapping[str, HostView | PodView]:
+        """Return what ``view[name]`` gives, by name.
+        """
+    @property
+    def outage(self) -> str | Any:
+        """Why no API server is `serving` and linked to the load balancer, or None if one is.
+        """
+    @property
+    def running(self) -> tuple[str, ...]:
+        """The sorted names of the `sandboxes` whose containers are all running.
+        """
+    @property
+    def sandboxes(self) -> tuple[SandboxView, ...]:
+        """The pods that are really on the workers, which the API may not know.
+        """
+    @property
+    def serving(self) -> tuple[str, ...]:
+        """The control-plane nodes whose API server is up and reaches a quorum of etcd.
+        """
+    @property
+    def workers(self) -> tuple[HostView, ...]:
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster.
+        """
+    def add_member(self, host: str | Named, *, start: bool=True, zone: str | None=None) -> None:
+        """Add a voting member with an empty disk, on a former member's host or on the next new one.
+
+        The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
+        run until ``start(host, "etcd")``. A new host is in `zone`, or else in a working one.
+
+        Raises NotPossible with etcd's error if that refuses.
+        """
+    def backup(self, host: str | Named | None=None) -> None:
+        """Save a snapshot of a running member: by default, of one with the latest data.
+        """
+    def crash(self, *names: str | Named) -> None:
+        """Make hosts fail, with all that runs on them.
+        """
+    def crash_zone(self, zone: str) -> None:
+        """Make all hosts of a zone fail.
+        """
+    def create_pod(self) -> str:
+        """Create a pod as ``kubectl`` does, and return its name. It is Pending until `settle`.
+        """
+    def cut(self, first: str | Named, second: str | Named) -> None:
+        """Cut one link, in both directions.
+        """
+    def delete(self, name: str | Named, *, force: bool=False) -> None:
+        """Delete a pod, an object, or the Node of a host that is down. A Node's pods are deleted by force.
+
+        A pod is Terminating until its kubelet has stopped it. With `force`, it leaves the API at once.
+        """
+    def deliver(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Deliver the messages in flight that match. A host stands for its processes and its etcd member.
+        """
+    def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Fail: the model has no step that loses a message.
+        """
+    def elect(self, host: str | Named) -> None:
+        """Make a member etcd's leader, as if heartbeats had stalled and it had timed out first.
+        """
+    def heal(self) -> None:
+        """Restore every link that was cut.
+        """
+    def isolate(self, *names: str | Named) -> None:
+        """Cut a host with an etcd member off from the other members, and any other from all hosts.
+        """
+    def isolate_zone(self, zone: str) -> None:
+        """Cut the hosts of a zone off from all others, and from the load balancer.
+        """
+    def outcomes(self, request: Literal['write', 'read', 'cached-read', 'readyz'], via: str | Named | None=None) -> frozenset[str]:
+        """Return the results of a request for every server that it may reach. No step is taken.
+        """
+    def partition(self, *groups: Collection[str | Named]) -> None:
+        """Cut the links between groups, and restore the others. Hosts in no group form one more.
+
+        The load balancer stays linked to every host, unless a group has ``"balancer"``.
+        """
+    def pin(self, worker: str | Named, host: str | Named) -> None:
+        """Keep a worker on one API server for as long as that is in the pool, as a long connection does.
+        """
+    def read(self, via: str | Named | None=None, *, cached: bool=False) -> ReadResult:
+        """List the objects. A `cached` read may be stale, and is ``"refused"`` once the cache is dropped.
+        """
+    def reconcile(self, *names: str | Named) -> None:
+        """Give components one turn each, in order, and commit their requests: a part of `settle`.
+
+        A name is that of a component, such as ``scheduler`` or ``kubelet``, or of a host, for all that are
+        on it. A kubelet's containers start or stop within its turn.
+        """
+    def remove_member(self, host: str | Named) -> None:
+        """Remove an etcd member, which then exits. Raises NotPossible with etcd's error if that refuses.
+        """
+    def replace_member(self, old: str | Named, new: str | Named | None=None) -> None:
+        """Remove a member, and then add one: on the host `new`, or by default on the same host.
+
+        If the addition is refused, the removal is undone too.
+        """
+    def request(self) -> str:
+        """Send the next request of the scenario's user, and return ``"acknowledged"`` or ``"refused"``.
+        """
+    def restart(self, *names: str | Named) -> None:
+        """Bring failed hosts back. etcd keeps its data; a worker has lost its containers.
+        """
+    def restart_zone(self, zone: str) -> None:
+        """Bring the failed hosts of a zone back.
+        """
+    def restore(self, *, bump_revision: bool=False) -> None:
+        """Stop the control plane, restore the last backup on the members whose hosts are up, and start it.
+
+        Those members form a new cluster. Without `bump_revision`, a kubelet that is not restarted keeps
+        running the pods that the backup lacks.
+        """
+    def scale(self, name: str | Named, replicas: int) -> None:
+        """Set the replicas of the Deployment ``"web"`` or the StatefulSet ``"db"``.
+        """
+    def settle(self) -> None:
+        """Let time pass until the view no longer changes. Nothing fails or recovers, and no user acts.
+
+        Requests succeed or time out, and leaders without a quorum give up. etcd elects a leader if it can,
+        the controllers reconcile, and a node that cannot renew its lease becomes unreachable.
+        """
+    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+        """Start a program that was stopped, or a member that was added.
+        """
+    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+        """Stop one program on a host. It stays down until `start`, or until the host restarts.
+        """
+    def write(self, via: str | Named | None=None) -> WriteResult:
+        """Create an object, and return ``"acknowledged"``, ``"timeout"`` or ``"unreachable"``.
         """
 
 class BuiltInView(RaftView, KubernetesView):

@@ -10,7 +10,7 @@ import re
 import textwrap
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal, get_origin
 
 import attrs
 
@@ -80,7 +80,8 @@ def generate() -> str:
     constructors = [docstring(Cluster)]
     classes = []
     for (verbs, view), names in families.items():
-        name = verbs.__name__.removesuffix("Verbs") + "Cluster"
+        name = class_name(verbs)
+        base = next((class_name(base) for base in verbs.__mro__[1:] if (base, view) in families), "Cluster")
         constructors.append(constructor(literal(names), name))
         body = [
             "__getattr__: None  # any other attribute is a mistake",
@@ -89,13 +90,17 @@ def generate() -> str:
             *view_attributes(view, imports),
             *verb_methods(verbs, imports),
         ]
-        classes.append(block(f"class {name}(Cluster):", body))
+        classes.append(block(f"class {name}({base}):", body))
         imports.add(f"from {view.__module__} import {view.__name__}")
     constructors.append(constructor("object", "Self"))
     all_members = {name: prefixes for members in MEMBERS.values() for name, prefixes in members.items()}
     classes.insert(0, block("class Cluster(_Cluster):", constructors))
     classes.append(block(f"class BuiltInView({', '.join(MEMBERS)}):", subscripts(all_members)))
     return TEMPLATE.format(imports="\n".join(sorted(imports)), classes="\n\n".join(classes))
+
+
+def class_name(verbs: type) -> str:
+    return verbs.__name__.removesuffix("Verbs").removesuffix("Cluster") + "Cluster"
 
 
 def constructor(scenario: str, result: str) -> str:
@@ -139,7 +144,7 @@ def verb_methods(verbs: type[Verbs], imports: set[str]) -> Iterator[str]:
     for name, function in inspect.getmembers(verbs, inspect.isfunction):
         if not name.startswith("_"):
             parameters, result = signature(function, imports)
-            parameters = re.sub(r"(?<!kind: )\bstr\b", "str | Named", parameters)
+            parameters = re.sub(r"(?<!kind: )(?<!zone: )\bstr\b", "str | Named", parameters)
             yield block(f"def {name}({parameters}) -> {result}:", [docstring(function)])
 
 
@@ -149,8 +154,11 @@ def signature(function: Callable[..., Any], imports: set[str]) -> tuple[str, str
     assert isinstance(definition, ast.FunctionDef)
     assert definition.returns is not None, f"{function.__qualname__} needs a return type"
     for node in (*ast.walk(definition.args), *ast.walk(definition.returns)):
-        if isinstance(node, ast.Name) and not hasattr(builtins, node.id):
+        if isinstance(node, ast.Name) and not hasattr(builtins, node.id) and node.id != "Literal":
             value = function.__globals__[node.id]
+            if get_origin(value) is Literal:  # an alias does not know its module
+                node.id = inspect.formatannotation(value)
+                continue
             owner = value if getattr(value, "__name__", None) == node.id else function
             imports.add(f"from {owner.__module__} import {node.id}")
     return ast.unparse(definition.args), ast.unparse(definition.returns)

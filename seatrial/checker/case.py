@@ -39,6 +39,8 @@ from seatrial.registry.catalogue import (
 from seatrial.registry.local import LocalName
 from seatrial.support.text import say
 
+OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
+
 
 @frozen
 class Case:
@@ -79,21 +81,29 @@ class Case:
         """The names of the properties that the user has added to the scenario."""
         return [prop.name for prop in self.scenario.all_properties if prop.source is not None]
 
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the parameters select the model of an earlier release."""
+        return self.scenario.is_outdated(self.parameters)
+
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""
         return self.scenario.recovery(self.parameters, self.whole_system)
 
     def settings(self) -> dict[str, Json]:
-        """Return what identifies the case in a checkpoint, besides its names and parameters."""
+        """Return what identifies the case in a checkpoint, besides its names."""
+        values = self.scenario.display_values(self.scenario.with_defaults(self.parameters))
         settings: dict[str, Json] = {
             "added properties": self.added,
             "start": self.start and self.start.trace.id,
         }
-        return {name: value for name, value in settings.items() if value}
+        return values | {name: value for name, value in settings.items() if value}
 
     def remarks(self) -> list[str]:
         """Return the scenario's remarks for a report, and where the runs start."""
         remarks = [*self.scenario.remarks(self.parameters)]
+        if self.is_outdated:
+            remarks.append(OLDER_MODEL)
         if self.start is not None:
             length, trace = len(self.start.actions), self.start.trace.id
             remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
@@ -162,7 +172,7 @@ def make_case(
         found = resolve_scenario(scenario)
         name = _importable_name(scenario, find_listed(found.name), found.name)
     properties = allow_properties(properties)
-    if is_random and start_from is None:
+    if is_random and start_from is None and not found.is_outdated(given):
         given = {**found.random_parameters, **given}
     build = partial(case_of, found, name, property=property, count_calls=count_calls, properties=properties)
     if start_from is None:
@@ -177,6 +187,12 @@ def make_case(
     start = start_of(run, case.system, case.without_secondary().checked)
     liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
     return evolve(case, system=start.rest(), liveness=liveness, start=start)
+
+
+def recorded_case(trace: Trace) -> Case:
+    """Build the case in which a trace was recorded."""
+    parameters = find_scenario(scenario_name(trace.scenario)).from_stored(trace.parameters)
+    return make_case(trace.scenario, parameters, trace.mutant)
 
 
 @contextmanager

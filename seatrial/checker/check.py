@@ -109,7 +109,6 @@ def check(  # noqa: C901  # the phases of a check, in order
     identity |= {
         "symmetry": engine.symmetric,
         "deadlock": limits.deadlock,
-        **case.scenario.display_values(case.parameters),
         **case.settings(),
     }
     with (

@@ -10,7 +10,7 @@ from pathlib import Path
 from shlex import quote
 from typing import Any
 
-from seatrial.checker.case import make_case
+from seatrial.checker.case import recorded_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
@@ -62,24 +62,25 @@ def _file_argument(trace: Trace, path: Path | None) -> str:
 
 def _as_search(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``check`` or ``zoo`` command that finds the trace, if there is one."""
+    parameters = scenario.from_stored(trace.parameters)
     if (trace.id, trace.property) in search_results():
         if any(
-            test.mutant.name == trace.mutant and test.late is not None for test in scenario.mutation_tests
+            test.mutant.name == trace.mutant and not test.is_exhaustible for test in scenario.mutation_tests
         ):
             return f"seatrial zoo {trace.mutant}"
-    elif not _is_found_by_search(trace):
+    elif not _is_found_by_search(trace, parameters):
         return None
-    command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
+    command = search_command(scenario, trace.scenario, parameters, trace.mutant, trace.property)
     return command if trace.fair else f"{command} --no-fairness"
 
 
-def _is_found_by_search(trace: Trace) -> bool:
+def _is_found_by_search(trace: Trace, parameters: Mapping[str, Any]) -> bool:
     from seatrial.checker.check import check  # noqa: PLC0415  # it loads the engines
 
     is_deadlock = trace.property == DEADLOCK
     report = check(
         trace.scenario,
-        trace.parameters,
+        parameters,
         mutant=trace.mutant,
         property=None if is_deadlock else trace.property,
         limits=Limits(states=MAX_STATES, seconds=MAX_SECONDS, deadlock=is_deadlock),
@@ -95,8 +96,9 @@ def _is_found_by_search(trace: Trace) -> bool:
 
 def _as_link(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``play --run`` command that takes the trace's steps, if that reports the same finding."""
-    case = make_case(trace.scenario, trace.parameters, trace.mutant)
-    if not trace.actions or trace.id != trace_id(case.name, case.parameters, case.mutant, trace.actions):
+    case = recorded_case(trace)
+    stored = scenario.to_stored(case.parameters)
+    if not trace.actions or trace.id != trace_id(case.name, stored, case.mutant, trace.actions):
         return None
     state = before = case.system.initial()
     indices = []
@@ -118,9 +120,9 @@ def _as_link(trace: Trace, scenario: Scenario) -> str | None:
     from numpy import base_repr  # noqa: PLC0415  # slow to import
 
     link = "#0/" + ".".join(base_repr(index, 36).lower() for index in indices)
-    options = [*options_of(scenario, trace.parameters, trace.mutant)]
+    options = [*options_of(scenario, case.parameters, trace.mutant)]
     if not options and trace.mutant is None:  # `play` would then use its own defaults
-        options = [*options_of(scenario, trace.parameters, always=scenario.play_parameters)]
+        options = [*options_of(scenario, case.parameters, always=scenario.play_parameters)]
     return _command("play", trace.scenario, trace.mutant, *options, "--run", link, "-o", f"{trace.id}.json")
 
 

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
+from warnings import warn
 
 from attrs import evolve, frozen
 
@@ -17,9 +18,10 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.property import Property
+from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
 
 
@@ -90,6 +92,16 @@ def recorded_run(value: Any) -> Replay:
     if not isinstance(trace, Trace):
         raise WrongUsage(f"cannot start from {value!r}; pass a Cluster, a trace, or its file or id")
     return replay(trace)
+
+
+def warn_if_outdated(scenario: Scenario, start: Trace | None) -> None:
+    """Warn that a test continues a run of an older model, since a test that passes shows no report."""
+    if start is not None and scenario.is_outdated(scenario.from_stored(start.parameters)):
+        message = (
+            f"runs that start from {start.id} use the older model of {scenario.name}, which has known "
+            "errors; record that run again"
+        )
+        warn(message, ModelWarning, stacklevel=1)
 
 
 def start_of(replayed: Replay, system: System, properties: Sequence[Property]) -> Start:

@@ -16,7 +16,7 @@ from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.cli.checkpoint import checkpoint_options
+from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
@@ -76,7 +76,10 @@ if TYPE_CHECKING:
     "without the further searches of the scenario.",
 )
 @click.option(
-    "--workers", type=WORKERS, default="1", help="Use N CPUs, or all of them with auto. [default: 1]"
+    "--workers",
+    type=WORKERS,
+    default="1",
+    help="Search on N CPUs, or all with auto. Not the number of worker nodes. [default: 1]",
 )
 @click.option(
     "--cluster",
@@ -130,6 +133,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
       2    Invalid usage.
     """  # noqa: D301  # \b stops Click from rewrapping
     require_text(form, output, verbose=verbose)
+    given = with_resumed_model(scenario, given)
     limits = Limits(
         states=max_states,
         seconds=time_limit,

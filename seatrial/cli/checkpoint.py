@@ -15,6 +15,7 @@ from seatrial.cli.options import FORMATS, Command, Output
 from seatrial.cli.screen import dump, print_result
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.catalogue import find_scenario, scenario_name
 from seatrial.render.lines import paragraph
 
 MAX_LEVELS = 40
@@ -40,6 +41,24 @@ def checkpoint_options(command: Command) -> Command:
     return click.option(
         "--checkpoint", type=Output(is_directory=True), metavar="DIR", help="Save checkpoints to DIR."
     )(run)
+
+
+def with_resumed_model(name: str, given: Mapping[str, object]) -> Mapping[str, object]:
+    """Add the parameters that select an older model, if the checkpoint of ``--resume`` was made with it."""
+    path = click.get_current_context().params.get("resume")
+    if path is None or not (path / HEADER_FILE).is_file():
+        return given
+    scenario = find_scenario(scenario_name(name))
+    older = scenario.from_stored({})
+    if not older or not scenario.is_outdated(scenario.from_stored(read_header(path)["of"])):
+        return given
+    values = {**older, **given}
+    if not scenario.is_outdated(values):
+        raise WrongUsage(
+            f"invalid --resume: {path} was started with an older model. Repeat the command that started it, "
+            "or start again with --checkpoint."
+        )
+    return values
 
 
 @click.command()

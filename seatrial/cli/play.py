@@ -116,4 +116,6 @@ def trace_from_link(link: str, case: Case) -> Trace:
         raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
     reported = max(results, key=lambda result: result.is_violation)
     violation = Violation(reported.prop.name, reported.message, tuple(actions))
-    return make_trace(case.name, case.parameters, case.mutant, case.system, violation)
+    return make_trace(
+        case.name, case.scenario.to_stored(case.parameters), case.mutant, case.system, violation
+    )

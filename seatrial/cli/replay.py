@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 from attrs import asdict
 
-from seatrial.checker.case import case_of, make_case
+from seatrial.checker.case import OLDER_MODEL, case_of, recorded_case
 from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
@@ -24,6 +24,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.render import SUMMARY_FORMATS
 from seatrial.render.language import ENGLISH
+from seatrial.render.lines import paragraph
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import plural
 
@@ -70,7 +71,7 @@ def replay_command(
         )
     text = f"{replayed.trace.id}: {_describe(replayed)}."
     if replayed.is_earlier_model:
-        text += " It ran on the model of an earlier release, which has since been corrected."
+        text += " It ran on the older model of an earlier release, which has since been corrected."
     publish(_report(replayed), lambda _: text, form, output)
     return _exit_code(replayed)
 
@@ -93,7 +94,7 @@ def _play(replayed: Replay) -> int:
     from seatrial.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
     from seatrial.teaching.play import LivePage, encode_run  # noqa: PLC0415
 
-    case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
+    case = recorded_case(replayed.trace)
     if replayed.is_earlier_model:
         case = case_of(replayed.scenario, case.name, case.parameters, case.mutant)
     serve(LivePage(case), f"#0/{encode_run(replayed)}")
@@ -119,6 +120,8 @@ def _report(replayed: Replay) -> Json:
     status = {"reached" if replayed.is_witness else "violated": reproduced and not replayed.undetermined}
     if replayed.trace.loop is not None or replayed.undetermined:
         status["undetermined"] = replayed.undetermined
+    if replayed.is_earlier_model:
+        status["older_model"] = True
     gone = {} if reproduced else {"why_gone": _stale_reason(replayed)}
     return {"id": replayed.trace.id, **status, "finding": replayed.finding, **gone}
 
@@ -199,9 +202,13 @@ def show(
             from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415  # loads Z3
 
             narrative = with_nonconformance(narrative, replayed)
-        return render_trace(
+        rendered = render_trace(
             replayed.trace, replayed.scenario, narrative, language or ENGLISH, verbose=verbose
         )
+        notice = (
+            paragraph(OLDER_MODEL, "  ", language=language or ENGLISH) if replayed.is_earlier_model else ()
+        )
+        return "\n".join([rendered, *notice])
 
     return publish(
         replayed.trace.as_json(), text, form, output, replayed.trace, language=language, document=document

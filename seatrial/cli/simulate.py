@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
-from seatrial.cli.checkpoint import checkpoint_options
+from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
@@ -105,6 +105,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
 
     require_text(form, output, verbose=verbose)
+    given = with_resumed_model(scenario, given)
 
     strategy = strategy or _stored_strategy() or "failures"
     if max_delays is None and strategy != "failures":

@@ -18,7 +18,7 @@ from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import Mutant, mutant_of
-from seatrial.core.system import System
+from seatrial.core.system import Action, System
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
 
@@ -245,6 +245,13 @@ class MutationTest:
     parameters: Mapping[str, int | None]
     weights: Mapping[str, float] = Factory(dict)
     late: int | None = None
+    needs_fuzzing: bool = False
+    """Whether the scenario is too large for any systematic search, so that random failures find the bug."""
+
+    @property
+    def is_exhaustible(self) -> bool:
+        """Whether a search can visit all states of the correct protocol."""
+        return self.late is None and not self.needs_fuzzing
 
 
 def mutation_test(
@@ -411,6 +418,10 @@ class Scenario:
     def is_outdated(self, values: Mapping[str, Any]) -> bool:
         """Return whether parameter values select the model of an earlier release."""
         return False
+
+    def former_description(self, action: Action) -> str | None:
+        """Return a step's description in an older model, if there is one and it had that step."""
+        return None
 
     def stored_payload(self, message: Json) -> Json:
         """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.

@@ -16,7 +16,7 @@ from attrs import frozen
 from cattrs import structure
 from cattrs.errors import BaseValidationError
 
-from seatrial.checker.case import make_case
+from seatrial.checker.case import make_case, recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
@@ -214,7 +214,7 @@ def build_play_pages(
         key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
         if key not in file_names:
             file_names[key] = f"play-{path.stem}.html"
-            case = make_case(trace.scenario, trace.parameters, trace.mutant)
+            case = recorded_case(trace)
             with suppress(WrongUsage):
                 pages[file_names[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
         if file_names[key] in pages:

@@ -20,6 +20,7 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.start import warn_if_outdated
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.scenario import Scenario
@@ -126,6 +127,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
                 report = search_further(report, run, values, limits)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
+    if report.case.start is not None:
+        warn_if_outdated(resolved, report.case.start.trace)
     if target is None and report.verdict != "holds":
         case, violation = report.case, report.result.violation
         cause = cause_of(case.scenario, case.system, violation) if violation else None

@@ -140,6 +140,8 @@ class Coverage:
         name = case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}"
         if case.start is not None:
             name += f" after {case.start.trace.id}"
+        if case.is_outdated:
+            name += " on its older model"
         values: dict[str, list[Json]] = {}
         for key, value in sorted(
             {item for size in self.sizes for item in size}, key=lambda item: rank(item[1])

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.widening import wide_values
-from seatrial.checker.start import given_parameters, recorded_run
+from seatrial.checker.start import given_parameters, recorded_run, warn_if_outdated
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import Scenario
@@ -47,6 +47,7 @@ class Sizes:
         self._properties = allow_properties(properties)
         self.start = None if start is None else recorded_run(start).trace
         self.scenario = resolve_scenario(scenario)
+        warn_if_outdated(self.scenario, self.start)
         self.strategy: st.SearchStrategy[Any] | None = None
         self._fixed: dict[str, Any] = {}
         self._are_linked = True
@@ -97,7 +98,8 @@ class Sizes:
             except WrongUsage as error:
                 if self.strategy is None or self.start is None:
                     raise
-                self._build({**self.start.parameters, **values}, None)  # or else the start is not the cause
+                recorded = self.scenario.from_stored(self.start.parameters)
+                self._build({**recorded, **values}, None)  # or else the start is not the cause
                 raise InvalidCombination(str(error)) from None
 
     def _build(self, values: Mapping[str, Any], start: Any) -> Case:
@@ -112,9 +114,13 @@ class Sizes:
                 parameter.validate(values[parameter.name], {})
         mutant = reference_name(self._mutant) if isinstance(self._mutant, str) else self._mutant
         tests = (t for t in self.scenario.mutation_tests if mutant in {t.mutant.name, t.mutant.protocol})
-        defaults = self.start.parameters if self.start else next((test.parameters for test in tests), {})
+        defaults: Mapping[str, Any] = next((test.parameters for test in tests), {})
+        if self.start is not None:
+            defaults = self.scenario.from_stored(self.start.parameters)
+        if not self.scenario.is_outdated({**defaults, **values}):
+            defaults = {**self.scenario.random_parameters, **defaults}
         try:
-            self.scenario.complete({**self.scenario.random_parameters, **defaults, **values})
+            self.scenario.complete({**defaults, **values})
         except WrongUsage as error:
             raise InvalidCombination(str(error)) from None
 

@@ -136,13 +136,11 @@ def test_an_isolated_etcd_leader_is_replaced():
     cluster.settle()
     cluster.isolate("cp1")
     cluster.settle()
-    assert ("cp2", True, ("cp2", "cp3")) == (
+    assert ("cp2", False, ("cp2", "cp3")) == (
         cluster.etcd.leader.name,
         cluster["cp1"].member.is_leader,
         cluster.serving,
     )
-    with pytest.raises(NotPossible, match="isolates one etcd member at a time"):
-        cluster.isolate("cp2")
     cluster.heal()
     cluster.settle()
     assert [] == [item.name for item in cluster["cp1"].components if item.is_leader]
@@ -186,8 +184,9 @@ def test_request_and_deliver():
 def test_deliver_names_a_raft_server_by_its_host():
     cluster = Cluster("kubernetes-external")
     cluster.take("time-out", "n2")
-    cluster.deliver("db2", "db3")
-    cluster.deliver("db3")
+    for _ in ("pre-vote", "vote"):
+        cluster.deliver("db2", "db3")
+        cluster.deliver("db3")
     assert "db2" == cluster.etcd.leader.name
 
 
@@ -290,9 +289,13 @@ def test_an_impossible_verb_says_why_and_takes_no_step(scenario, script, message
 def test_optional_parameters_are_stored_only_if_they_differ_from_the_default(capsys):
     scenario = find_scenario("kubernetes-external")
     released = {"terms": 12, "batches": 100, "deaths": 4, "returns": 4, "cuts": 4, "failures": 1}
-    assert released == scenario.complete({}) == scenario.complete({"members": 3, "user-pods": 0})
-    assert {**released, "members": 5} == scenario.complete({"members": 5})
-    assert {**released, "control-planes": 3, "members": 3, "user-pods": 0} == scenario.with_defaults(released)
+    assert released == scenario.to_stored(scenario.complete({"revision": 1}))
+    stored = {**released, "writes": 3, "pods": 8, "revision": 2}
+    assert stored == scenario.complete({}) == scenario.complete({"members": 3, "user-pods": 0})
+    assert {**stored, "members": 5} == scenario.complete({"members": 5})
+    assert {"control-planes": 3, "members": 3, "user-pods": 0}.items() <= scenario.with_defaults(
+        stored
+    ).items()
     assert "kubectl" not in make_case(scenario, {}).system.processes
     assert "--control-planes N" in run_in_process(capsys, "simulate", scenario.name, "--help").out
 

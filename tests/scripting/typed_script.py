@@ -37,7 +37,12 @@ def kubernetes() -> None:
     assert_type(cluster["cp1"], HostView)
     assert_type(cluster["p1"], PodView)
     cluster.isolate(*cluster.workers)
-    cluster.elect("cp1")  # error
+    cluster.elect("cp1")
+    cluster.partition(["cp1"], cluster.workers)
+    assert cluster.write(via="cp1") == "timeout"
+    Cluster("kubernetes-external").stop("db1", "etcd")
+    cluster.stop("cp1", "ectd")  # error
+    Cluster("kubernetes").elect("cp1")  # error
     assert cluster.etcd.has_qourum  # error
 
 

@@ -261,7 +261,6 @@ def simulate(
         "strategy": plan.strategy.value,
         "weights": {**plan.weights},
         "recovery steps": plan.recovery_steps,
-        **case.scenario.display_values(case.parameters),
         **case.settings(),
     }
     wide: WideRuns | None = None

@@ -35,7 +35,7 @@ from seatrial.support.text import say
 def narrate(replayed: Replay) -> Narrative:
     """Return the narrative of a replayed trace."""
     trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
-    parameters = scenario.complete(trace.parameters)
+    parameters = replayed.parameters
     prop = next(
         (candidate for candidate in scenario.all_properties if candidate.name == trace.property), None
     )

@@ -231,7 +231,7 @@ def _events(
 ) -> Iterator[_Event]:
     scenario, system, monitor, faulty = replayed.scenario, replayed.system, None, None
     if replayed.trace.mutant is not None:
-        parameters = scenario.complete(replayed.trace.parameters)
+        parameters = replayed.parameters
         system, monitor = build_system(scenario, parameters, find_mutant(scenario, replayed.trace.mutant)[0])
         faulty = _first_difference(scenario.build(parameters, None), run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)

@@ -212,17 +212,25 @@ class Cluster:
     def _take(self, words: tuple[str, ...]) -> None:
         __tracebackhide__ = True
 
-        def matching(actions: Sequence[Action]) -> list[Action]:
-            return [action for action in actions if (str(action),) == words] or [
+        def matching(
+            actions: Sequence[Action], describe: Callable[[Action], str | None] = str
+        ) -> list[Action]:
+            described = [(action, text) for action in actions if (text := describe(action)) is not None]
+            return [action for action, text in described if (text,) == words] or [
                 action
-                for action in actions
-                if all(
-                    str(word).replace("_", "-") == action.kind or str(word) in str(action) for word in words
-                )
+                for action, text in described
+                if all(str(word).replace("_", "-") == action.kind or str(word) in text for word in words)
             ]
 
-        what, found = f"take {', '.join(map(repr, words))}", matching(self._run.enabled())
-        if len(choices := dict.fromkeys(map(str, found))) > 1:
+        what = f"take {', '.join(map(repr, words))}"
+        enabled = self._run.enabled()
+        found = matching(enabled)
+        choices = dict.fromkeys(map(str, found))
+        former_description = self._run.case.scenario.former_description
+        formerly = [] if len(choices) == 1 else matching(enabled, former_description)
+        if len(set(map(former_description, formerly))) == 1:
+            found = formerly
+        elif len(choices) > 1:
             listing = "; ".join([*choices][:MAX_LISTED])
             raise WrongUsage(
                 f"cannot {what}: {len(choices)} steps match; add a word to choose one: {listing}"

@@ -75,6 +75,11 @@ class Replay:
     is_earlier_model: bool = False
 
     @property
+    def parameters(self) -> dict[str, int | None]:
+        """The parameter values of the run, including those that an older trace only implies."""
+        return self.scenario.complete(self.scenario.from_stored(self.trace.parameters))
+
+    @property
     def kind(self) -> PropertyKind | None:
         """The kind of the trace's property, or None for a deadlock. A script is like a witness."""
         return kind_of(self.scenario, self.trace.property)
@@ -184,7 +189,8 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
             f"{trace.id}: {prop.name} is a liveness property; use the trace of a safety property"
         )
     known = {parameter.name for parameter in scenario.parameters}
-    values = {parameter: value for parameter, value in trace.parameters.items() if parameter in known}
+    stored = scenario.from_stored(trace.parameters)
+    values = {parameter: value for parameter, value in stored.items() if parameter in known}
     system = scenario.build(scenario.complete(values), None)
     states = [system.initial()]
     for number, step in enumerate(run, start=1):

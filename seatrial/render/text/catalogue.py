@@ -1,6 +1,6 @@
 """Render the catalogue of scenarios, properties, mutants and proofs for ``seatrial list``."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from importlib import import_module
 from textwrap import shorten
 from typing import Any, TypeVar
@@ -49,7 +49,11 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
         ],
         "properties": [
             {**_named(prop), "kind": prop.kind.value, "scenarios": names}
-            for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.properties)
+            for prop, names in _with_scenarios(
+                scenarios,
+                lambda scenario: scenario.properties,
+                key=lambda prop: (prop.name, prop.description, prop.cites, prop.kind),
+            )
         ],
         "liveness": [
             {
@@ -96,13 +100,15 @@ def _named(item: Any) -> dict[str, str]:
 
 
 def _with_scenarios(
-    scenarios: Mapping[str, Scenario], get_items: Callable[[Scenario], Iterable[T]]
+    scenarios: Mapping[str, Scenario],
+    get_items: Callable[[Scenario], Iterable[T]],
+    key: Callable[[T], Hashable] = id,
 ) -> list[tuple[T, list[str]]]:
-    """Pair each item with the scenarios that use it. Items are compared by identity, as names can repeat."""
-    found: dict[int, tuple[T, list[str]]] = {}
+    """Pair each item with the scenarios that use it. Names can repeat, so they do not identify items."""
+    found: dict[Hashable, tuple[T, list[str]]] = {}
     for name, scenario in scenarios.items():
         for item in get_items(scenario):
-            found.setdefault(id(item), (item, []))[1].append(name)
+            found.setdefault(key(item), (item, []))[1].append(name)
     return list(found.values())
 
 

@@ -14,6 +14,7 @@ from typing import Any
 
 from seatrial.core.encoding import encode, fields_of
 from seatrial.core.errors import WrongUsage
+from seatrial.core.view import Items
 
 BITS = 64 + 12
 """The bits that identify a state: its fingerprint and its bucket."""
@@ -123,7 +124,8 @@ class _Texts(dict[tuple[type, Any], str]):
             text = json.dumps(encode(value), sort_keys=True)
             if kind not in {int, float, bool}:
                 self.words.add(text)
-        self[key] = text
+        if not isinstance(value, Items):  # members hash like their names, but refuse a comparison with them
+            self[key] = text
         return text
 
     def of(self, values: Iterable[Any]) -> str:

@@ -1,0 +1,47 @@
+"""The parameters of a whole cluster on the command line."""
+
+import json
+
+import pytest
+from console import assert_usage_error, run_in_process
+
+from seatrial import replay
+
+VALUES = {
+    "control-planes": 2, "members": 4, "zones": 2, "control-plane-zones": "b,a", "worker-zones": "a,a,b,a",
+    "member-zones": "a,a,b,b", "replicas": 3, "stateful-replicas": 1, "capacity": 3, "health-check": "tcp",
+    "stops": 1, "operations": 1, "forced-deletions": 1, "member-changes": 1, "spare-hosts": 1, "restores": 1,
+    "writes": 2, "pods": 9,
+}  # fmt: skip
+
+
+@pytest.mark.slow
+def test_a_trace_keeps_every_parameter(capsys, tmp_path):
+    path = tmp_path / "report.json"
+    options = ["--worker-nodes=4", *(f"--{name}={value}" for name, value in VALUES.items())]
+    run_in_process(capsys, "check", "kubernetes-external", *options, "--property", "host-died", "-o", path)
+    replayed = replay(path)
+    assert {**VALUES, "workers": 4}.items() <= replayed.scenario.display_values(replayed.parameters).items()
+    assert "older_model" not in json.loads(run_in_process(capsys, "replay", path, "--format", "json").out)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ("--worker-nodes 11", "from 1 to 10"),
+        ("--worker-nodes 0", "from 1 to 10"),
+        ("--control-planes 8", "from 1 to 7"),
+        ("--members 1000000000", "from 1 to 7"),
+        ("--replicas 21", "from 0 to 20"),
+        ("--zones 4", "at most 3"),
+        ("--worker-zones a,b", "per host"),
+        ("--health-check http", "readyz or tcp"),
+        ("--health-check true", "readyz or tcp"),
+        ("--no-health-check", "no such option"),
+        ("--workers 2", "use --worker-nodes"),
+        ("--revision new", "from 1 to 2"),
+        ("--revision 1 --worker-nodes 2", "revision 1 has no --worker-nodes"),
+    ],
+)
+def test_bad_values_are_refused(options, message, capsys):
+    assert_usage_error(run_in_process(capsys, "simulate", "kubernetes-external", *options.split()), message)
