@@ -190,10 +190,17 @@ def test_requests_may_fail_until_the_next_health_check():
     assert "the load balancer reaches no API server that works" == cluster.outage
 
 
+def test_a_write_may_time_out_until_the_next_election():
+    cluster = settled()
+    cluster.crash("cp1")
+    assert {"acknowledged", "timeout"} == cluster.outcomes("write", via="cp2")
+
+
 def test_one_client_of_an_isolated_worker_can_reconnect():
     cluster = settled()
     cluster.isolate("w1")
     cluster.take("kubelet-w1 is connected again")
+    cluster.add_member("cp4")
     cluster.settle()
     assert (True, []) == (cluster["w1"].is_cut_off, not_ready(cluster))
 
@@ -345,6 +352,8 @@ def test_a_replaced_member_restores_the_tolerance(topology, old, new):
 def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
     cluster = settled(zones=3)
     cluster.crash_zone("a")
+    with pytest.raises(NotPossible, match="the zone a is down"):
+        cluster.replace_member("cp1")
     cluster.partition(["w1", "w2"])
     cluster.replace_member("cp1", "cp4")
     cluster.settle()
@@ -414,7 +423,10 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
         (lambda c: (c.crash("cp1"), c.read("cp1").objects), "its result is 'unreachable'"),
         (lambda c: "ok" not in c.outcomes("write"), "no result 'ok'"),
         (lambda c: c.outcomes("readyz") != {"timeout"}, "no result 'timeout'"),
-        (lambda c: (c.backup(), c.crash("cp2", "cp3"), c.restore(), c.restart("cp2", "cp3")), "split brain"),
+        (
+            lambda c: (c.backup(), c.crash("cp2", "cp3"), c.restore(), c.restore(), c.restart("cp2", "cp3")),
+            "split brain",
+        ),
         (lambda _: settled(control_plane_zones="a,b,b"), "some hosts have no zone; also give worker_zones"),
         (lambda _: settled(zones=2, worker_zones="a,b,c"), "placed in a, b, c"),
         (lambda c: c.scale("db", 1), "pass stateful_replicas"),

@@ -47,7 +47,7 @@ class ReplicatedStore(Store):
         failover: History variable: the revision at which requests first went to a different leader.
         founders: The members of the initial configuration.
         vacant: The hosts whose member must join before it can run, each with the log index of its removal.
-        former: The members before the latest restore. Those that were down still have its data.
+        former: The members before each restore. Those that were down still have their data.
         strays: History variable: the requests that reached a leader without a link to their member.
         disowned: History variable: the UIDs of pods that a restore or an operator's force took from a node.
     """
@@ -58,7 +58,7 @@ class ReplicatedStore(Store):
     failover: int | None = None
     founders: frozenset[str] = frozenset()
     vacant: frozenset[tuple[str, int]] = frozenset()
-    former: frozenset[str] = frozenset()
+    former: frozenset[frozenset[str]] = frozenset()
     strays: tuple[Proposal, ...] = ()
     disowned: frozenset[int] = frozenset()
 

@@ -154,7 +154,8 @@ def on_kubelet_restore(rules: Kubernetes, local: Kubelet, event: RestoreBackup) 
         for sandbox in local.sandboxes
         if sandbox.uid not in bound and not sandbox.is_ending
     )
-    unseen = frozenset(bound) - {sandbox.uid for sandbox in local.sandboxes if not sandbox.is_ending}
+    missed = local.memory.unseen if isinstance(local.memory, StaleMemory) else frozenset()
+    unseen = (missed | event.revived) - {sandbox.uid for sandbox in local.sandboxes if not sandbox.is_ending}
     memory = kubelet.Memory() if event.bumps_revision else StaleMemory(phantoms=phantoms, unseen=unseen)
     return Outcome(replace(local, memory=memory), passes=event)
 

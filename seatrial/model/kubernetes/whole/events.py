@@ -230,3 +230,5 @@ class RestoreBackup:
     bumps_revision: bool
     voters: frozenset[str] = frozenset()
     data: Data | None = None
+    revived: frozenset[int] = frozenset()
+    """The UIDs of the pods that were deleted since the backup."""

@@ -108,12 +108,14 @@ def on_restore(
     data = replace(rules.restore_snapshot(store.snapshot, latest), revision=latest.revision + 1)
     bound = {(pod.uid, pod.node) for pod in data.values(Pod)}
     disowned = {pod.uid for pod in latest.values(Pod) if (pod.uid, pod.node) not in bound}
+    kept = {pod.uid for pod in latest.values(Pod) if not pod.deleting}
+    revived = frozenset(uid for uid, node in bound if node and uid not in kept)
     store = replace(
         store,
         members=tuple(replace(member, data=data, term=1) for member in store.members),
         applied=(1,) * len(store.members),
         vacant=frozenset((host, 1) for host in store.hosts if host not in voters),
-        former=frozenset(host for host in store.hosts if not store.is_vacant(host)),
+        former=store.former | {frozenset(host for host in store.hosts if not store.is_vacant(host))},
         disowned=store.disowned | disowned,
     )
-    return Outcome(store, passes=replace(event, voters=voters, data=data))
+    return Outcome(store, passes=replace(event, voters=voters, data=data, revived=revived))

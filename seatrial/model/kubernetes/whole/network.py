@@ -147,9 +147,10 @@ def react(network: Network, event: Event) -> Outcome | None:  # noqa: PLR0911  #
             remaining = frozenset() if links is None else network.links - links
             return None if remaining == network.links else Outcome(replace(network, links=remaining))
         case Reconnect(client, other, links) if links <= network.links:
-            return Outcome(
-                replace(network, links=network.links - links, cut=network.cut - {client} | {other})
+            kept = frozenset(
+                link for link in network.links if host_of(client) not in link or BALANCER in link
             )
+            return Outcome(replace(network, links=kept, cut=network.cut - {client} | {other}))
         case Choose(chooser, host) if network.choice_of(chooser) != host:
             others = frozenset(pair for pair in network.choices if pair[0] != chooser)
             return Outcome(replace(network, choices=others if host is None else others | {(chooser, host)}))

@@ -26,21 +26,17 @@ class FaultVerbs(WholeRoutine):
 
     def restart(self, *names: str) -> None:
         """Bring failed hosts back. etcd keeps its data; a worker has lost its containers."""
-        store = self._store
-        left_out = [
-            host for host in sorted(store.former) if store.is_vacant(host) and self._is_left_out(host)
-        ]
-        returned = [host for host in left_out if host in names or host not in self._network.dead]
-        if any(host in names for host in returned) and is_quorum(len(returned), len(store.former)):
-            reason = (
-                "their disks would bring back the cluster from before the restore, which is a split brain"
-            )
-            raise self.script.impossible(f"run {listed(returned)}", f"{reason}; add_member() erases a disk")
+        for former in sorted(map(sorted, self._store.former)):
+            left_out = filter(self._is_left_out, former)
+            returned = [host for host in left_out if host in names or host not in self._network.dead]
+            if any(host in names for host in returned) and is_quorum(len(returned), len(former)):
+                reason = "their disks hold the cluster from before the restore, which would be a split brain"
+                raise self.script.impossible(f"run {listed(returned)}", f"{reason}; use add_member()")
         self._boot(*names)
 
     def _is_left_out(self, host: str) -> bool:
         """Return whether a host has had no member since the restore."""
-        return not self._server(host).durable.log
+        return self._view[host].member is None and not self._server(host).durable.log
 
     def _boot(self, *names: str) -> None:
         self._take_all("reset")

@@ -44,13 +44,22 @@ class RequestVerbs(WholeRoutine):
         if request not in requests:
             raise unknown_name("request", str(request), requests, owner="outcomes()")
         start = self.script.length
+        survey = self._survey()
+        has_lost_leader = survey.leader is None and any(status.term for status in survey.statuses)
+        had_backend = via is not None or bool(self._pool)
         self._commit(everywhere=True)
         # The pool may still have a backend that is about to fail its check.
         results = self._results(requests[request], via, self._pool if via is None else [])
         hosts = self._entrances(via)
         results |= self._results(requests[request], via, hosts)
         uses_readyz = HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
-        if not hosts or (via is None and uses_readyz and {*hosts} <= {*self._view.degraded}):
+        if has_lost_leader and request != "cached-read" and results - {"unreachable"}:
+            results.add("refused" if request == "readyz" else "timeout")  # it may arrive before the election
+        if (
+            not had_backend
+            or not hosts
+            or (via is None and uses_readyz and {*hosts} <= {*self._view.degraded})
+        ):
             results.add("unreachable")  # every backend has failed its latest check
         self.script.rewind(start)
         return outcomes_of(request, results)
@@ -133,7 +142,8 @@ class RequestVerbs(WholeRoutine):
         else:
             any(map(self.script.try_take, self._at(apiserver, "failed-read")))
             failure = "refused" if cached else "timeout"
-            result = ReadResult("unreachable" if self._is_unreachable(host) else failure)
+            is_reached = not self._is_unreachable(host) and (not cached or self._network.carries(USER, host))
+            result = ReadResult(failure if is_reached else "unreachable")
         self._try(Choose(USER, None))
         return result
 

@@ -92,7 +92,13 @@ class _Outcomes(frozenset[str]):
         return super().isdisjoint(self._checked(other))
 
     def __and__(self, other: AbstractSet[object]) -> frozenset[str]:
-        return self.intersection(self._checked(other))
+        return self.intersection(other)
+
+    def intersection(self, *others: Iterable[object]) -> frozenset[str]:
+        return super().intersection(*map(self._checked, others))
+
+    def __ge__(self, other: AbstractSet[object]) -> bool:
+        return self.issuperset(self._checked(other))
 
     def __repr__(self) -> str:
         return f"{{{', '.join(map(repr, sorted(self)))}}}"

@@ -17,6 +17,7 @@ from seatrial.properties.kubernetes.whole.parameters import (
     MAX_SPARE_HOSTS,
     REVISION,
     placement_of,
+    zones_in,
 )
 from seatrial.properties.kubernetes.whole.request_verbs import RequestVerbs
 
@@ -123,9 +124,10 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             earlier = [
                 zones[name] for name in self._store.hosts if name in zones.keys() - self._store.founders
             ]
-            self.script.grow(
-                "spare-zones", placement_of([*earlier, self._zone_for(leader, zone, what)]), what
-            )
+            planned = dict(enumerate(zones_in(self.script.parameters["spare-zones"]))).get(spares)
+            chosen = self._zone_for(leader, zone or planned, what)
+            if chosen != planned:
+                self.script.grow("spare-zones", placement_of([*earlier, chosen]), what)
         self._allow("spare-hosts", what, spares + 1)
         beyond = [name for name in (*self._hosts, BALANCER) if not network.are_linked(leader, name)]
         self._set_cuts(network.links | links_between([host], beyond))
@@ -168,6 +170,11 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def _join(self, host: str) -> None:
         if host in self._network.dead:
+            zone = self._view[host].zone
+            neighbours = [other for other in self._view.hosts if other.zone == zone and other.name != host]
+            if zone and neighbours and not any(other.is_up for other in neighbours):
+                reason = f"the zone {zone} is down; restart the host, or add a new one"
+                raise self.script.impossible(f"start a new member on {host}", reason)
             self._boot(host)
         self._take_all("reset")
         if not any(self._try(events.Join(host, source)) for source in self._store.hosts):

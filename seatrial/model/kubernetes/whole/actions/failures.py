@@ -128,7 +128,12 @@ def heals(layout: Layout) -> Iterator[Action]:
         yield Action("heal", ((FAULTS, Heal(client)),), description=say("{} is connected again", client))
     for worker in layout.workers:
         for client, other in permutations((kubelet_on(worker), proxy_on(worker))):
-            parts = ((FAULTS, Reconnect(client, other, links_between([worker], layout.hosts))),)
+            parts = (
+                (
+                    FAULTS,
+                    Reconnect(client, other, links_between([worker], {*layout.hosts} - layout.spec.dead)),
+                ),
+            )
             yield Action("heal", parts, description=say("{} is connected again", client))
     if len(layout.member_hosts) > 1:
         event = HealLinks(frozenset(map(frozenset, combinations(layout.member_hosts, 2))))
