@@ -147,7 +147,8 @@ def mutation_tests() -> Lines:
         mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhaustible else ""
         searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhaustible else None
         steps = f"{len(trace['actions'])}{star}"
-        states = f"{searched['states']:,}" if searched else "macro-step search"
+        method = "fuzzing" if entry.test.needs_fuzzing else "macro-step search"
+        states = f"{searched['states']:,}" if searched else method
         name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
         bug = f"{mutant.description} (`{mutant.rule}`)"
         rows.append((name, bug, entry.test.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))

@@ -142,6 +142,8 @@ class ActionKind:
             process, in order.
         background: Whether its static actions only carry on work that other actions began, as replication
             does. The fuzzer often takes them until nothing changes, which gets its runs further.
+        periodic: Whether its static actions recur as time passes, as heartbeats and polls do. The fuzzer lets
+            time pass in rounds: each process takes one that begins with it, and the background work follows.
 
     Raises:
         WrongUsage: If `static` is not a tuple, or both `urgent` and `waits_for_urgent` are set.
@@ -163,6 +165,7 @@ class ActionKind:
     repair: bool = False
     prepare: Callable[[], Iterator[None]] | None = field(default=None, eq=False, repr=False)
     background: bool = field(default=False, kw_only=True, repr=False)
+    periodic: bool = field(default=False, kw_only=True, repr=False)
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)

@@ -162,6 +162,8 @@ def safety_mutants():
             is_repeated = name in seen and listed not in SURVIVORS
             if is_repeated or not any(prop.name == test.killed_by for prop in scenario.properties):
                 continue
+            if test.needs_fuzzing:
+                continue
             seen.add(name)
             is_slow = scenario.name == "raft" and name not in NEED_MORE_SERVERS
             marks = pytest.mark.slow if is_slow else pytest.mark.deep

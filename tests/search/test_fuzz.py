@@ -4,8 +4,11 @@ from collections.abc import Mapping
 
 import pytest
 from hypothesis import settings
+from hypothesis import strategies as st
 
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.walks import walk
 from seatrial.properties.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,
@@ -231,3 +234,75 @@ class TestExternalCluster(ReachesEveryWitness):
 
     scenario = "kubernetes-external"
     examples = 3
+
+
+MAINTENANCE = bounds(stops=3, operations=4, member_changes=4, spare_hosts=1)
+DATA_LOSS = bounds(restores=2, forced_deletions=2)
+
+
+@st.composite
+def operated_clusters(draw, *sizes):
+    """Draw a cluster with either a StatefulSet, or the operations that may run its pods twice."""
+    values = {size: draw(st.integers(1, 5)) for size in ("workers", *sizes)}
+    values["zones"] = draw(st.integers(1, max(values.values())))
+    values["replicas"] = draw(st.integers(1, 3))
+    values["user-pods"] = draw(st.integers(0, 1))
+    values["health-check"] = draw(st.sampled_from(["tcp", "readyz"]))
+    return values | MAINTENANCE | draw(st.sampled_from([DATA_LOSS, bounds(stateful_replicas=2)]))
+
+
+@pytest.mark.slow
+class TestOperatedStackedCluster(fuzz.Fuzz):
+    """A whole cluster of any size stays safe under all faults, while an operator works on it."""
+
+    scenario = "kubernetes-stacked"
+    parameters = operated_clusters("control-planes")
+    reaches = ("write-acknowledged",)
+    settings = settings(max_examples=2, stateful_step_count=20, derandomize=True)
+
+
+@pytest.mark.slow
+class TestOperatedExternalCluster(TestOperatedStackedCluster):
+    """So does one with external etcd."""
+
+    scenario = "kubernetes-external"
+    parameters = operated_clusters("control-planes", "members")
+
+
+def simulate_cluster(scenario, parameters, runs, mutant=None, weights=None):
+    case = make_case(scenario, parameters, mutant=mutant)
+    return walk(case.system, case.checked, Plan(runs=runs, steps=3000, weights=weights or {}))
+
+
+@pytest.mark.slow
+def test_runs_of_a_whole_cluster_take_every_operation():
+    simulation = simulate_cluster("kubernetes-stacked", MAINTENANCE | DATA_LOSS, runs=40)
+    operations = ("scale", "delete", "force-delete", "change", "join", "retire", "restore", "stop", "resume")
+    assert simulation.violation is None
+    assert [kind for kind in operations if not simulation.kinds[kind]] == []
+
+
+@pytest.mark.slow
+def test_drills_take_no_action_with_weight_zero():
+    weights = dict.fromkeys(("renew", "apply", "submit", "die", "heal"), 0)
+    simulation = simulate_cluster("kubernetes-stacked", {}, runs=10, weights=weights)
+    assert weights == {kind: simulation.kinds[kind] for kind in weights}
+    assert simulation.kinds["send"]
+
+
+@pytest.mark.slow
+def test_a_forced_deletion_can_run_a_stateful_pod_twice():
+    parameters = bounds(control_planes=1, replicas=0, pods=1, stateful_replicas=2, forced_deletions=4)
+    violation = simulate_cluster("kubernetes-stacked", parameters, runs=200).violation
+    assert violation.property == "at-most-one"
+    assert violation.message.startswith("db-")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
+@pytest.mark.parametrize(
+    ("mutant", "violated"),
+    [("forward-across-cut", "writes-need-a-link"), ("requests-outlive-host", "requests-die-with-their-host")],
+)
+def test_runs_find_the_mutants_of_the_write_path(scenario, mutant, violated):
+    assert violated == simulate_cluster(scenario, {}, runs=200, mutant=mutant).violation.property

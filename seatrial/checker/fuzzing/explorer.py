@@ -17,6 +17,7 @@ from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from random import Random
 
+from seatrial.checker.fuzzing.drills import Drills
 from seatrial.checker.fuzzing.execution import Effect, Execution, Snapshot
 from seatrial.checker.fuzzing.operations import Operations
 from seatrial.checker.fuzzing.scheduler import OutOfStepsError, Scheduler
@@ -41,6 +42,10 @@ SEQUEL_RATE, OPERATIONS_RATE = 0.8, 0.75
 """In a system with background work, turns are costly, so a run has only one. These say how often a run is the
 sequel of the last one, and how often a series of such runs takes the turns of `operations`."""
 
+DRILL_SEQUEL_RATE = 0.85
+DRILL_RATE = 0.55
+"""In a system with periodic work, how often a run is a sequel, and how often its turn is one of `drills`."""
+
 Turn = Callable[[], None]
 
 
@@ -63,6 +68,7 @@ class Explorer:
     ) -> None:
         self.execution, self.random = execution, random
         self._scheduler = Scheduler(execution, random, weights or {}, max_steps)
+        self._max_steps = max_steps
         self._table = table = execution.table
         kinds = range(len(table.static))
         self._faults = [kind for kind in kinds if any(move.is_fault for move in table.static[kind])]
@@ -71,6 +77,7 @@ class Explorer:
         self._routine = [kind for kind in kinds if kind not in self._faults]
         self._operations = Operations(execution, self._scheduler, random, self._routine)
         self._uses_operations = self._operations.has_background_work
+        self._drills = Drills(execution, self._scheduler, random, self._faults)
         self._starts = [kind for kind in kinds if table.system.kinds[kind].name == table.system.start_kind]
         unusual = {*self._faults, *self._repairs, *self._starts}
         self._actors = [process for process, own in enumerate(table.owned) if own.keys() - unusual]
@@ -170,7 +177,12 @@ class Explorer:
     def _begin(self, *, swarm: bool = True, advance_rate: float = 0.0) -> None:
         """Rewind, and draw the settings of a run. `advance_rate` is the chance of starting furthest ahead."""
         random = self.random
-        if not self._operations.has_background_work:
+        if self._drills.has_periodic_work:
+            is_over = self._drills.is_stuck or self.execution.depth >= self._max_steps
+            if is_over or random.random() >= DRILL_SEQUEL_RATE:
+                self._rewind(0 if is_over else advance_rate)
+                self._drills.is_stuck = False
+        elif not self._operations.has_background_work:
             self._rewind(advance_rate)
         elif random.random() >= SEQUEL_RATE:
             self._rewind(advance_rate)
@@ -203,9 +215,9 @@ class Explorer:
         """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""
         random, execution = self.random, self.execution
         turns_left = length * max(MIN_TURNS, TURNS_FROM_START + 1.0 - len(self._snapshots))
-        if self._operations.has_background_work:
+        if self._drills.has_periodic_work or self._operations.has_background_work:
             turns_left = 1
-            turn = self._operations.turn if self._uses_operations else turn
+            turn = self._single_turn(turn)
         fault_rate = 1 - (1 - self._fault_rate) ** self._fault_weight
         with suppress(OutOfStepsError):
             while turns_left > 0:
@@ -229,6 +241,12 @@ class Explorer:
                     if execution.nodes != before.nodes and random.random() < 0.8:  # it only spent budgets
                         execution.restore(before)
                     turns_left -= 0.34  # just over a third, so that three idle turns count as one
+
+    def _single_turn(self, default: Turn) -> Turn:
+        """Choose the only turn of a run in a system with periodic or background work."""
+        if self._drills.has_periodic_work:
+            return self._drills.turn if self.random.random() < DRILL_RATE else default
+        return self._operations.turn if self._uses_operations else default
 
     # Turns
 

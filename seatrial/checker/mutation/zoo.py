@@ -4,8 +4,8 @@ A mutant is *killed* if it violates the property named in its mutation test, and
 search finds no violation. If a limit stops the search, random simulation is tried instead. The *control* is
 the unmutated protocol with the same parameters, which must satisfy all of the scenario's safety properties.
 
-A few bugs need state spaces too large to exhaust. A macro-step search finds these, and their controls are
-reported as "not exhausted", never as holding.
+A few bugs need state spaces too large to exhaust. A macro-step search or fuzzing finds these, and their
+controls are reported as "not exhausted", never as holding.
 """
 
 from collections.abc import Iterable, Mapping
@@ -62,7 +62,7 @@ class ZooEntry:
     @property
     def is_exhaustible(self) -> bool:
         """Whether a search can visit all states of the correct protocol."""
-        return self.test.late is None
+        return self.test.is_exhaustible
 
     def limits(self, given: Limits) -> Limits:
         """Return the limits for breadth-first search, lowered if the space cannot be exhausted."""
@@ -224,12 +224,13 @@ def simulate_mutant(
     on_progress: ProgressCallback = ignore_progress,
     memory: int | None = None,
 ) -> SimulationReport:
-    """Make the plain random walks that a test's weights are for, or the macro-step search it requires."""
-    plan = evolve(plan, strategy=Strategy.KINDS, weights=entry.test.weights)
+    """Make the plain random walks that a test's weights are for, or the other search that it requires."""
+    strategy = Strategy.FAILURES if entry.test.needs_fuzzing else Strategy.KINDS
+    plan = evolve(plan, strategy=strategy, weights=entry.test.weights)
     return simulate(
         entry.found_as,
         {},
-        plan if entry.is_exhaustible else evolve(plan, runs=0, late=entry.test.late),
+        plan if entry.test.late is None else evolve(plan, runs=0, late=entry.test.late),
         mutant=entry.name,
         property=entry.test.killed_by,
         on_progress=on_progress,

@@ -10,7 +10,7 @@ from seatrial.core.rule import Mutant, mutants_in
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import System
 from seatrial.model.kubernetes.cluster import cluster
-from seatrial.model.kubernetes.mutants import apiserver, control, node, store
+from seatrial.model.kubernetes.mutants import apiserver, control, node, store, whole
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
@@ -19,7 +19,7 @@ from seatrial.properties.kubernetes.clusters import topology_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
 
 MUTANTS: Mapping[str, Mutant] = {
-    mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control)
+    mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control, whole)
 }
 
 DESCRIPTIONS = {

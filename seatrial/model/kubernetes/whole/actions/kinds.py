@@ -13,6 +13,14 @@ from seatrial.model.kubernetes.whole.servers import Group
 FAULT_KINDS = frozenset({"fail", "cut", "cut-link", "die", "stop", "halt", "early-time-out"})
 REPAIR_KINDS = frozenset({"heal", "heal-link", "return", "resume"})
 
+BACKGROUND_KINDS = frozenset({"propose", "send", "apply", "time-out"})
+"""Raft's fast work. ``quorum`` is left to chance, so that a deposed leader may linger in fuzzed runs."""
+
+POLLING_KINDS = frozenset({"list", "renew", "watch", "probe"})
+RUNTIME_KINDS = frozenset({"start", "end", "restart-container"})
+TIMEOUT_KINDS = frozenset({"abandon", "drop-cache", "exit", "lose-contact"})
+PERIODIC_KINDS = POLLING_KINDS | RUNTIME_KINDS | TIMEOUT_KINDS
+
 STARTING_KINDS = frozenset({"return", "resume", "join", "restore"})
 """These wait until the old connections are closed, so that no new process gets its predecessor's messages."""
 
@@ -42,6 +50,8 @@ def kinds_of(layout: Layout, group: Group) -> Iterator[ActionKind]:
                 fault=name in FAULT_KINDS,
                 repair=name in REPAIR_KINDS,
                 waits_for_urgent=name in STARTING_KINDS,
+                background=name in BACKGROUND_KINDS,
+                periodic=name in PERIODIC_KINDS,
             )
 
 
