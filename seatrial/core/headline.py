@@ -23,6 +23,8 @@ class Headline:
         importance: Which headlines to omit first.
         is_provisional: Whether a later headline with the same `text` replaces it, unless a fault or the end
             of a phase comes between them.
+        topic: A headline with the same topic in the very next step of a phase replaces it, so that a change
+            which takes several steps is told once.
 
     Example:
         >>> crash = Headline("w1 dies", importance=Importance.KEY)
@@ -32,3 +34,4 @@ class Headline:
     subject: str = ""
     importance: Importance = Importance.NORMAL
     is_provisional: bool = False
+    topic: str = ""

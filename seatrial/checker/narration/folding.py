@@ -30,7 +30,9 @@ def fold(
     """
     by_step = [_headlines(step, is_key=index in key_steps) for index, step in enumerate(steps)]
     loop_start = len(steps) if loop is None else loop
-    _drop_superseded(by_step, {loop_start, *(caption.start for caption in captions)})
+    phase_starts = {loop_start, *(caption.start for caption in captions)}
+    _merge_topics(by_step, phase_starts)
+    _drop_superseded(by_step, phase_starts)
     if captions:
         spans = captioned_spans(captions, len(steps))
     else:
@@ -63,6 +65,18 @@ def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
     if not is_key:
         return headlines
     return [evolve(item, importance=Importance.KEY) for item in headlines or [Headline(step.summary)]]
+
+
+def _merge_topics(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:
+    """Tell consecutive steps on one topic at the last of them, followed by the effects of them all."""
+    for earlier, later in pairwise(range(len(by_step))):
+        topics = {item.topic for item in by_step[earlier] if item.topic}
+        updates = [item for item in by_step[later] if item.topic in topics]
+        if updates and later not in phase_starts:
+            replaced = {item.topic for item in updates}
+            effects = [item for item in (*by_step[earlier], *by_step[later]) if item.topic not in replaced]
+            by_step[earlier] = []
+            by_step[later] = [*updates, *effects]
 
 
 def _drop_superseded(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:

@@ -8,7 +8,7 @@ from seatrial.core.picture import Picture
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.model.kubernetes.api.data import Data, Item
-from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Scale, Value
 from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing, Update
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -199,6 +199,8 @@ def _object(value: Value | None) -> str:
             return say("held by {}, renewals: {}", value.holder, value.renewals)
         case Endpoints():
             return joined(", ", sorted(value.addresses)) or "nobody"
+        case Scale():
+            return say("replicas: {}", value.replicas)
     return say("stored")
 
 

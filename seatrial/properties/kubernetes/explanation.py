@@ -9,7 +9,10 @@ from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.runtime import Sandbox, in_order
 from seatrial.model.kubernetes.spec import host_of
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.properties.kubernetes.links import describe_cuts
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.support.text import joined, say
@@ -27,13 +30,31 @@ def store_in(states: Locals) -> Store:
     return next(local for local in states if isinstance(local, Store))
 
 
+def is_whole(states: Locals) -> bool:
+    """Return whether these are the states of a whole cluster in its current model."""
+    return any(isinstance(local, Network) for local in states)
+
+
+def spare_hosts(states: Locals) -> set[str]:
+    """Return the hosts of a whole cluster that are switched off, and wait for a new member."""
+    store = store_in(states)
+    if not (is_whole(states) and isinstance(store, ReplicatedStore)):
+        return set()
+    faults = next(local for local in states if isinstance(local, Faults))
+    return {host for host in faults.dead - store.founders if store.is_vacant(host)}
+
+
 def faults_in(states: Locals) -> Iterator[str]:
     """Describe the hosts that are down, and the clients and etcd members that are cut off."""
     faults = next(local for local in states if isinstance(local, Faults))
-    if dead := sorted(faults.dead, key=lambda name: (name[0], len(name), name)):
+    if dead := sorted(faults.dead - spare_hosts(states), key=lambda name: (name[0], len(name), name)):
         yield say("{} is down" if len(dead) == 1 else "{} are down", dead)
     if cut := sorted(faults.cut):
         yield say("{} reaches no API server" if len(cut) == 1 else "{} reach no API server", cut)
+    if isinstance(faults, Network):
+        if faults.links:
+            yield describe_cuts(faults.links)
+        return
     for member in view_of(states).etcd.members:
         if member.is_cut_off:
             yield say("etcd on {} is cut off from the other members", member.name)

@@ -4,82 +4,37 @@ from collections.abc import Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
-from seatrial.core.faults import ENVIRONMENT, Environment
-from seatrial.core.process import Message
-from seatrial.core.scenario import Description, Fields, Scenario
-from seatrial.core.system import System
-from seatrial.model.kubernetes.api.requests import Payload
+from seatrial._compat.kubernetes import step_words
+from seatrial.core.scenario import Scenario, mutation_test
+from seatrial.core.system import Action, System
+from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.system import whole_cluster
-from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
-from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
+from seatrial.properties.kubernetes.scope import scope, whole_cluster_extras
+from seatrial.properties.kubernetes.whole.description import FullClusterDescription
 from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.properties.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
-    REVISION,
     parameters,
     validate,
 )
-from seatrial.properties.kubernetes.whole.properties import PROPERTIES
-from seatrial.properties.kubernetes.whole.verbs import WholeClusterVerbs
-from seatrial.properties.kubernetes.wording import with_host_names
-from seatrial.properties.raft.description import RAFT_DESCRIPTION
+from seatrial.properties.kubernetes.whole.properties import (
+    PROPERTIES,
+    requests_die_with_their_host,
+    writes_need_a_link,
+)
 
 OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
 """The action kinds that need a mutant, or a fault at the right moment."""
 
-
-class FullClusterDescription(KubernetesDescription):
-    """Describes the Raft servers and their messages as the Raft scenarios do, but by their hosts' names.
-
-    Args:
-        prefix: The name of a host with an etcd member, without its number.
-    """
-
-    is_folded = True
-    cluster_verbs = WholeClusterVerbs
-
-    def __init__(self, prefix: str = "cp") -> None:
-        self._prefix = prefix
-
-    def process(self, identity: str) -> str:
-        return with_host_names(str(identity), self._prefix)
-
-    def reword(self, text: str) -> str:
-        return with_host_names(super().reword(text), self._prefix)
-
-    def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
-        return self._for(after).delivery(message, before, after, sent)
-
-    def is_background(self, identity: str) -> bool:
-        return identity == ENVIRONMENT or super().is_background(identity)
-
-    def summary(self, local: Any) -> str | None:
-        return self._for(local).summary(local)
-
-    def fields(self, local: Any) -> Fields | None:
-        return self._for(local).fields(local)
-
-    def is_down(self, local: Any) -> bool:
-        return self._for(local).is_down(local)
-
-    def message(self, message: Message) -> str | None:
-        return (
-            super().message(message)
-            if isinstance(message.payload, Payload)
-            else RAFT_DESCRIPTION.message(message)
-        )
-
-    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
-        links = (link for local in local_states if isinstance(local, Environment) for link in local.cut_links)
-        return [*super().cuts(local_states), *sorted(links, key=sorted)]
-
-    def _for(self, local: Any) -> Description:
-        return RAFT_DESCRIPTION if isinstance(local, Server | Environment) else KUBERNETES_DESCRIPTION
+MUTATION_TESTS = (
+    evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),
+    evolve(mutation_test(RequestsOutliveHost, requests_die_with_their_host, {}), needs_fuzzing=True),
+)
 
 
 @frozen
@@ -93,8 +48,15 @@ class WholeClusterScenario(ClusterScenario):
 
         return first_revision(self)
 
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        if self.is_outdated(parameters):
+            return super().describe_scope(parameters)
+        values = self.with_defaults(parameters)
+        layout = layout_of({**values, "spare-hosts": 0})
+        return [*scope(layout.spec, self.liveness, [*whole_cluster_extras(layout, values["spare-hosts"])])]
+
     def is_outdated(self, values: Mapping[str, Any]) -> bool:
-        return bool(values.get("revision", REVISION) < REVISION)
+        return values.get("revision") == 1
 
     def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         if not self.is_outdated(values):
@@ -104,8 +66,16 @@ class WholeClusterScenario(ClusterScenario):
     def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         return {"revision": 1, **values}
 
+    def former_description(self, action: Action) -> str | None:
+        return step_words.former_description(action)
+
+    def parameter_hint(self, name: str) -> str | None:
+        if name in {"members", "member-zones"}:
+            return "each control-plane node has one member; for separate ones, use kubernetes-external"
+        return {"masters": "use control-planes", "workers": "use --worker-nodes"}.get(name)
+
     def adopt_mutant(self, protocol: type) -> type | None:
-        return _adopt(protocol) if issubclass(protocol, Kubernetes) else None
+        return _adopt(protocol) if Kubernetes in protocol.__mro__ else None
 
 
 @cache
@@ -133,6 +103,7 @@ def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
         spec=lambda values: layout_of(scenario.with_defaults(values)).spec,
         properties=PROPERTIES,
         protocol=WholeCluster,
+        mutation_tests=MUTATION_TESTS,
         expected="incomplete",
         description=FullClusterDescription("db" if is_external else "cp"),
         never=OCCASIONAL_KINDS,

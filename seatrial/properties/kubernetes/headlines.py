@@ -5,13 +5,15 @@ from functools import partial
 
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.api.objects import Endpoints, Key, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.api.objects import Endpoints, Key, Lease, Node, Pod, Scale, Value
 from seatrial.model.kubernetes.api.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.spec import USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.layout import OPERATOR
+from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.explanation import Locals, store_in, view_of
 from seatrial.properties.kubernetes.view import KubernetesView, committed
@@ -31,14 +33,11 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
         yield key(str(action))
     elif action.kind in {"cut", "heal"}:
         yield from [*_links(old, new)] or [key(str(action))]
-    hosts = list(zip(old.hosts, new.hosts, strict=True))
-    for was, host in hosts:
-        if was.is_up != host.is_up:
-            yield key(say("{} returns" if host.is_up else "{} dies", host.name))
-    yield from _etcd(old, new, store_in(before))
-    yield from _writes(before, after, action)
-    for was, host in hosts:
-        yield from _worker(was, host)
+    yield from host_events(old, new)
+    yield from etcd_events(old, new, store_in(before))
+    yield from write_events(before, after, action)
+    for was, host in zip(old.hosts, new.hosts, strict=True):
+        yield from worker_events(was, host)
     if old.balancer != new.balancer:
         yield minor(say("the load balancer forwards to {}", new.balancer or say("nobody")))
     for earlier, local in zip(before, after, strict=True):
@@ -47,6 +46,20 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
         elif isinstance(local, Apiserver) and local.cache not in {None, earlier.cache}:
             assert local.cache is not None
             yield minor(say("{} caches revision {}", local.id, local.cache.revision))
+
+
+def host_events(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
+    """Describe the hosts that fail or recover."""
+    for was, host in zip(old.hosts, new.hosts, strict=True):
+        if was.is_up != host.is_up:
+            yield key(say("{} returns" if host.is_up else "{} dies", host.name))
+
+
+def user_events(before: Locals, after: Locals, network: Network) -> Iterator[Headline]:
+    """Describe the requests of all users, and their results."""
+    for earlier, local in zip(before, after, strict=True):
+        if isinstance(local, User):
+            yield from _user(earlier, local, via=network.choice_of(local.id))
 
 
 def _links(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
@@ -58,17 +71,19 @@ def _links(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
             yield key(say("etcd on {} is connected again", member.name))
 
 
-def _etcd(old: KubernetesView, new: KubernetesView, store: Store) -> Iterator[Headline]:
+def etcd_events(old: KubernetesView, new: KubernetesView, store: Store) -> Iterator[Headline]:
+    """Describe the changes of the quorum and of the leader."""
     if old.etcd.has_quorum != new.etcd.has_quorum:
         template = "etcd regains its quorum: {}" if new.etcd.has_quorum else "etcd loses its quorum: {}"
         yield key(say(template, new.etcd.health))
-    for was, member in zip(old.etcd.members, new.etcd.members, strict=True):
-        if member.is_leader and not was.is_leader:
+    leaders = {member.name for member in old.etcd.members if member.is_leader}
+    for member in new.etcd.members:
+        if member.is_leader and member.name not in leaders:
             is_first = isinstance(store, ReplicatedStore) and store.leader is None
             yield (minor if is_first else Headline)(say("{} becomes etcd's leader", member.name))
 
 
-def _writes(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
+def write_events(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
     """Describe the writes that are committed for the first time, and those that are only logged."""
     stores = store_in(before), store_in(after)
     old, new = map(committed, stores)
@@ -124,6 +139,8 @@ def _write(  # noqa: PLR0911  # one return per case
             return minor(say("give the lease {} to {}", name, new.holder))
         case Node(), Node():
             return Headline(_taints(old, new))
+        case _, Scale():
+            return Headline(say("scale {} to {}", name, new.replicas))
         case _, Endpoints():
             addresses = joined(", ", sorted(new.addresses)) or say("nobody")
             return Headline(say("point the Service at {}", addresses))
@@ -159,7 +176,8 @@ def _taints(old: Node, new: Node) -> str:
     return say("overwrite {}", new)
 
 
-def _worker(old: HostView, new: HostView) -> Iterator[Headline]:
+def worker_events(old: HostView, new: HostView) -> Iterator[Headline]:
+    """Describe the changes of a worker's pods and routes."""
     earlier, current = ({(item.pod, item.address): item for item in host.sandboxes} for host in (old, new))
     for pod, _ in (item for item in earlier if item not in current):
         yield Headline(say("{} is gone from {}" if new.is_up else "{} is lost with {}", pod, new.name))
@@ -181,10 +199,12 @@ def _worker(old: HostView, new: HostView) -> Iterator[Headline]:
         yield minor(say("kube-proxy on {} routes to {}", new.name, new.routes or say("nobody")))
 
 
-def _user(old: User, new: User) -> Iterator[Headline]:
-    who = say("the user") if new.id == USER else new.id
+def _user(old: User, new: User, via: str | None = None) -> Iterator[Headline]:
+    who = {USER: say("the user"), OPERATOR.id: say("the operator")}.get(new.id, new.id)
     if new.waits is not None and old.waits is None:
-        yield Headline(say("{} asks to {}", who, new.waits))
+        yield Headline(
+            say("{} asks {} to {}", who, via, new.waits) if via else say("{} asks to {}", who, new.waits)
+        )
     for request, result in new.outcomes[len(old.outcomes) :]:
         if result is Result.UNKNOWN:
             yield Headline(say("{}'s request to {} times out", who, request))

@@ -33,10 +33,10 @@ CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoint
 
 def picture_of(local_states: Sequence[Any]) -> Picture:
     """Return the picture of a state."""
-    return _Cluster(local_states).picture()
+    return ClusterPicture(local_states).picture()
 
 
-class _Cluster:
+class ClusterPicture:
     """The view of a state, and the local states for the details that the view omits."""
 
     def __init__(self, local_states: Sequence[Any]) -> None:
@@ -81,20 +81,26 @@ class _Cluster:
         rows = (
             [
                 *self._intruders(),
-                *(self._host(host, below=_wire(host)) for host in self.workers),
+                *(self._host(host, below=self._wire(host)) for host in self.workers),
                 *map(self._silent, self.silent),
             ],
             [*self._balancer()],
             [*map(self._control_plane, self.control_planes)],
-            [self._host(host, above=_wire(host)) for host in self.external],
+            [self._host(host, above=self._wire(host)) for host in self.external],
         )
         return Picture(
             tuple(tuple(row) for row in rows if row),
-            (_etcd(self.view.etcd), *self._outage(), *self._objects(), *self._requests()),
+            (*self._health(), *self._outage(), *self._objects(), *self._requests()),
             star=say("acts as the leader"),
             workload=say("a pod on its node"),
             absent=say("a pod that is only in the API"),
         )
+
+    def _wire(self, host: HostView) -> Wire:
+        return "unused" if not host.is_up else "cut" if host.is_cut_off else "connected"
+
+    def _health(self) -> Iterator[Fact]:
+        yield _etcd(self.view.etcd)
 
     def _intruders(self) -> Iterator[Host]:
         """Yield the host of each client that has a kubelet's certificate, but is not the modelled kubelet."""
@@ -125,7 +131,7 @@ class _Cluster:
         if above and (host.name not in pool if pool is not None else not host.is_up):
             above = "unused"
         has_peers = self.external or (host.member is not None and len(self.view.etcd.members) > 1)
-        drawn = self._host(host, above, _wire(host) if has_peers or host.is_cut_off else None)
+        drawn = self._host(host, above, self._wire(host) if has_peers or host.is_cut_off else None)
         if host.is_up and host.member is not None and host.member.is_cut_off and not drawn.note:
             return evolve(drawn, note=say("its etcd only"))
         return drawn
@@ -280,10 +286,6 @@ class _Cluster:
                 yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED)
             if missed := sorted({name for name, _ in user.missed}):
                 yield Fact(say("kubectl: a later read omits {}", missed), is_alarming=True)
-
-
-def _wire(host: HostView) -> Wire:
-    return "unused" if not host.is_up else "cut" if host.is_cut_off else "connected"
 
 
 def _revision(process: Apiserver | Kubelet) -> int | None:

@@ -6,6 +6,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.model.kubernetes.api.objects import Lease, Node
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind
+from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 from seatrial.support.text import Identifier, joined, say
 
@@ -21,7 +22,8 @@ OMITTED_PARTS = {
     "kubernetes-older-pending": say("ReplicaSets"),
     "kubernetes-stateful-set": say("StatefulSets and deletion"),
     "kubernetes-silent-node": say("worker failures and eviction"),
-    "kubernetes-all-silent": say("the loss of all workers"),
+    "kubernetes-silent-workers": say("the loss of all workers"),
+    "kubernetes-all-silent": say("the silence of every node"),
     "kubernetes-proxy": say("Services"),
     "kubernetes-balancer": say("hung API servers"),
 }
@@ -35,10 +37,10 @@ def omitted_parts(name: str) -> Iterator[str]:
         yield say("also left out, and checked by other scenarios: {}", joined(", ", parts))
 
 
-def scope(spec: Spec, liveness: Sequence[LivenessProperty]) -> Iterator[str]:
+def scope(spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str] = ()) -> Iterator[str]:
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
     faults = list(_faults(spec))
-    yield say("modelled: {}", joined("; ", (_cluster(spec), *faults)))
+    yield say("modelled: {}", joined("; ", (_cluster(spec), *faults, *extras)))
     if any(prop.name == the_pod_runs.name for prop in liveness):
         yield say("not checked: other sets of dead hosts, and failures during the run. To compare all sets:")
         yield Identifier("seatrial table topology")
@@ -50,6 +52,19 @@ def scope(spec: Spec, liveness: Sequence[LivenessProperty]) -> Iterator[str]:
         else "not checked by the built-in properties: availability. To check that a new pod can run:"
     )
     yield Identifier(availability_command(spec))
+
+
+def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
+    """Yield the settings of a whole cluster that its `Spec` lacks, unless they have their default."""
+    if not layout.uses_readyz:
+        yield say("the load balancer checks only TCP")
+    counts = (
+        say("zones: {}", len({*layout.zones.values()})),
+        say("spare hosts: {}", spares),
+        say("stopped programs: up to {}", layout.limits["stops"]),
+        say("changes of etcd's members: up to {}", layout.limits["member_changes"]),
+    )
+    yield from (text for text in counts if any(text.arguments))
 
 
 def availability_command(spec: Spec) -> str:
@@ -74,7 +89,8 @@ def _cluster(spec: Spec) -> str:
     others = [value.name for value in spec.stored if isinstance(value, Node) and value.name not in kubelets]
     silent = [name for name in others if name in leases]
     ready = [name for name in others if name not in leases and name not in topology.hosts]
-    workers = len(kubelets) + len(silent)
+    tainted = {worker.name for worker in spec.workers if not worker.capacity} & {*topology.control_hosts}
+    workers = len(kubelets - tainted) + len(silent)
     hosts = topology.control_planes
     nodes = say("{} control-plane node" if hosts == 1 else "{} control-plane nodes", hosts)
     if topology.kind is not Kind.EXTERNAL:

@@ -1,0 +1,100 @@
+"""Add the links, zones and membership of a whole cluster to its picture."""
+
+from collections.abc import Iterator
+
+from attrs import evolve
+
+from seatrial.core.picture import Fact, Host, Part, Wire
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.whole.network import Link
+from seatrial.properties.kubernetes.explanation import Locals, spare_hosts
+from seatrial.properties.kubernetes.links import cut_from, describe_cuts, host_names, separated
+from seatrial.properties.kubernetes.picture import ClusterPicture
+from seatrial.properties.kubernetes.view_parts import ComponentView, HostView
+from seatrial.support.text import Identifier, clauses, say
+
+
+class WholeClusterPicture(ClusterPicture):
+    """A member that is linked to no quorum is drawn as cut off. One side of each cut has a note."""
+
+    has_backup = False
+    """Revisions are not shown, because a restore never turns them back in this model."""
+
+    def __init__(self, local_states: Locals) -> None:
+        super().__init__(local_states)
+        self.links = [Link(link) for link in self.view.cut_links]
+        self.voters = {member.name for member in self.view.etcd.members}
+        self.spares = spare_hosts(local_states)
+        self.annotated = {host for side, _ in separated(self.links) for host in side}
+
+    def _wire(self, host: HostView) -> Wire:
+        if not host.is_up or host in self.workers:
+            return super()._wire(host)
+        reached = self.voters - cut_from(host.name, self.links)
+        if host.member is not None:
+            return "connected" if len(reached) >= self.view.etcd.quorum else "cut"
+        if host in self.external or not self.external:
+            return "unused"
+        return "connected" if reached else "cut"
+
+    def _control_plane(self, host: HostView) -> Host:
+        above: Wire = "connected" if host.name in (self.view.balancer or ()) else "unused"
+        if host.is_up and BALANCER in cut_from(host.name, self.links):
+            above = "cut"
+        has_peers = self.external or len(self.control_planes) > 1
+        return self._host(host, above, self._wire(host) if has_peers else None)
+
+    def _host(self, host: HostView, above: Wire | None = None, below: Wire | None = None) -> Host:
+        drawn = super()._host(host, above, below)
+        notes = [say("spare host") if host.name in self.spares else drawn.note]
+        if host.is_up and host.name in self.annotated:
+            notes.append(self._reach(host.name))
+        name = Identifier(f"{host.name} ({host.zone})") if host.zone else drawn.name
+        return evolve(drawn, name=name, note=clauses(*notes))
+
+    def _reach(self, name: str) -> str:
+        """Name the hosts that a host has lost, or those that it has kept if they are fewer."""
+        lost = cut_from(name, self.links)
+        kept = {host.name for host in self.view.hosts} - lost - {name}
+        if len(lost) <= len(kept):
+            return say("no link to {}", host_names(lost))
+        return say("with {} only", host_names(kept)) if kept else ""
+
+    def _node(self, host: HostView) -> str:
+        """A heartbeat can be missing for too many reasons to name one."""
+        if host.node is None:
+            return "" if host in self.external else say("API: no Node")
+        return super()._node(host) if host.node.is_ready else say("API: NotReady")
+
+    def _components(self, host: HostView) -> Iterator[Part]:
+        """A control-plane node runs no pods, so its kube-proxy's routes are left out."""
+        for part in super()._components(host):
+            if part.name == "kube-proxy" and host.api is not None:
+                yield evolve(part, notes=(), is_alarming=False)
+            elif part.name == "apiserver":
+                yield evolve(part, is_alarming=bool(part.notes))
+            else:
+                yield part
+
+    def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
+        if component.name == "apiserver" and host.api == "failing":
+            yield say("times out")
+        elif component.name == "apiserver" and host.api == "degraded":
+            yield say("may time out")
+        elif component.name == "etcd" and host.member is None:
+            yield say("not a member")
+        else:
+            yield from super()._notes(host, component)
+
+    def _health(self) -> Iterator[Fact]:
+        if self.links:
+            yield Fact(describe_cuts(self.links), is_alarming=True)
+        etcd = self.view.etcd
+        up = sum(member.is_up for member in etcd.members)
+        if etcd.has_quorum or up < etcd.quorum:
+            yield from super()._health()
+        else:
+            health = say("{} of {} up, but no {} are linked", up, len(etcd.members), etcd.quorum)
+            yield Fact(say("etcd has no quorum: {}", health), is_alarming=True)
+        if any(host.zone for host in self.view.hosts):
+            yield Fact(say("zones are in parentheses"))
