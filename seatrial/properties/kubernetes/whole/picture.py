@@ -55,6 +55,8 @@ class WholeClusterPicture(ClusterPicture):
     def _reach(self, name: str) -> str:
         """Name the hosts that a host has lost, or those that it has kept if they are fewer."""
         lost = cut_from(name, self.links)
+        if not self.external and lost | {name} == self.voters:
+            return say("its etcd only")
         kept = {host.name for host in self.view.hosts} - lost - {name}
         if len(lost) <= len(kept):
             return say("no link to {}", host_names(lost))
