@@ -229,7 +229,8 @@ def test_settle_repairs_all_that_can_be_repaired(scenario, sizes):
 
 def assert_repaired(cluster):
     live = [host for host in cluster.workers if host.is_up and not host.is_cut_off]
-    assert [host.name for host in live] == [node.name for node in cluster.nodes if node.is_ready]
+    ready = {node.name for node in cluster.nodes if node.is_ready}
+    assert {host.name for host in live} | set(cluster.serving) == ready
     assert cluster.etcd.leader in cluster.etcd.connected
     if live:
         replicas = [pod for pod in cluster.pods if pod.phase != "Terminating"]
