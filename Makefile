@@ -5,7 +5,7 @@
 # make lint          run ruff, import-linter and mypy
 # make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
 # make libraries     install the asyncio libraries that the deep tests fuzz, with Python 3.13
-# make conformance   compare the Kubernetes predictions with a real control plane; options go in ARGS
+# make conformance   compare the Kubernetes models with real control planes, as root; options go in ARGS
 # make bench         compare seatrial with other installed model checkers (over an hour)
 # make gallery       build the trace gallery in build/gallery
 # make site          build the documentation site, with the gallery and a play page, in build/site

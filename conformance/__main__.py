@@ -10,6 +10,11 @@ from conformance.behaviours import BEHAVIOURS, Behaviour
 from conformance.comparison import compare, summarize
 from conformance.experiment import record
 from conformance.generator import DEFAULT_SEEDS, generate
+from conformance.ha import replay
+from conformance.ha.network import require_isolation
+from conformance.ha.recorder import record_story
+from conformance.ha.recording import Recording, recorded_stories, story_path
+from conformance.ha.stories import DEFAULT_STORIES
 from conformance.programs import SetupError, find_programs
 from conformance.recording import case_directory, recorded_seeds
 from conformance.runner import Experiment, Status, run_all
@@ -30,8 +35,10 @@ def parse_seeds(text: str) -> list[int]:
 
 
 @click.command()
-@click.option("--seeds", type=parse_seeds, metavar="7,20-29", help="Run these cases only, and no behaviours.")
-@click.option("--behaviours-only", is_flag=True, help="Check the behaviours, and run no cases.")
+@click.option("--seeds", type=parse_seeds, metavar="7,20-29", help="Run these cases only.")
+@click.option("--stories", type=parse_seeds, metavar="7,20-29", help="Run these stories only.")
+@click.option("--no-stories", is_flag=True, help="Leave out the stories, which need root.")
+@click.option("--behaviours-only", is_flag=True, help="Check the behaviours, and nothing else.")
 @click.option("--record-only", is_flag=True, help="Record the outcomes without comparing them.")
 @click.option("--compare-only", is_flag=True, help="Compare recorded outcomes; needs no Kubernetes.")
 @click.option(
@@ -44,6 +51,8 @@ def parse_seeds(text: str) -> list[int]:
 def main(
     *,
     seeds: list[int] | None,
+    stories: list[int] | None,
+    no_stories: bool,
     behaviours_only: bool,
     record_only: bool,
     compare_only: bool,
@@ -54,40 +63,52 @@ def main(
 
     Exits with 1 if they disagree, and with 2 if a run could not be completed.
     """
-    if behaviours_only + record_only + compare_only > 1 or (behaviours_only and seeds):
+    selected = bool(seeds or stories)
+    if behaviours_only + record_only + compare_only > 1 or (behaviours_only and selected):
         raise click.UsageError(
-            "Give at most one of the --*-only options, and no seeds with --behaviours-only."
+            "Give at most one of the --*-only options, and no seeds or stories with --behaviours-only."
         )
+    if stories and no_stories:
+        raise click.UsageError("Give either --stories or --no-stories.")
+    if selected or behaviours_only:
+        seeds = seeds or []
+        stories = stories or []
+    else:
+        seeds = recorded_seeds(output) if compare_only else list(DEFAULT_SEEDS)
+        available = recorded_stories(output) if compare_only else list(DEFAULT_STORIES)
+        stories = [] if no_stories else available
     statuses: dict[str, Status] = {}
     if compare_only:
-        seeds = _require_recorded(output, seeds)
+        _require_recorded(output, seeds, stories)
     else:
-        behaviours = () if seeds else BEHAVIOURS
-        seeds = [] if behaviours_only else seeds or list(DEFAULT_SEEDS)
+        if stories:
+            require_isolation()
+        behaviours = () if selected else BEHAVIOURS
         programs = find_programs(BUILD / "kubernetes")
         experiments: dict[str, Experiment] = {
             **{behaviour.__name__: partial(_check, programs, behaviour) for behaviour in behaviours},
             **{f"seed {seed}": partial(_record, programs, seed, output) for seed in seeds},
+            **{f"story {seed}": partial(record_story, programs, seed, output) for seed in stories},
         }
         statuses = run_all(experiments, jobs)
         seeds = [seed for seed in seeds if statuses[f"seed {seed}"] is Status.DONE]
+        stories = [seed for seed in stories if statuses[f"story {seed}"] is Status.DONE]
 
     failures = [name for name, status in statuses.items() if status is Status.REFUTED]
     if not record_only:
-        failures += _compare(output, seeds)
+        failures += _compare(output, seeds) + _compare_stories(output, stories)
     if failures:
         raise click.ClickException(f"Kubernetes disagrees with seatrial: {', '.join(failures)}.")
     if spoiled := [name for name, status in statuses.items() if status is Status.SPOILED]:
         raise SetupError(f"Every attempt was spoiled: {', '.join(spoiled)}. Try fewer --jobs.")
 
 
-def _require_recorded(output: Path, seeds: list[int] | None) -> list[int]:
-    recorded = recorded_seeds(output)
-    if not recorded:
+def _require_recorded(output: Path, seeds: list[int], stories: list[int]) -> None:
+    if not seeds and not stories:
         raise SetupError(f"{output} has no recordings. Run without --compare-only first.")
-    if missing := sorted(set(seeds or ()) - set(recorded)):
-        raise SetupError(f"{output} has no recording of seed {', '.join(map(str, missing))}.")
-    return seeds or recorded
+    for noun, wanted, recorded in (("seed", seeds, recorded_seeds), ("story", stories, recorded_stories)):
+        if missing := sorted(set(wanted) - set(recorded(output))):
+            raise SetupError(f"{output} has no recording of {noun} {', '.join(map(str, missing))}.")
 
 
 def _check(programs: Path, behaviour: Behaviour) -> str:
@@ -117,6 +138,21 @@ def _compare(output: Path, seeds: list[int]) -> list[str]:
                 click.echo(f"  {line}")
     for line in summarize(comparisons):
         click.echo(line)
+    return failures
+
+
+def _compare_stories(output: Path, seeds: list[int]) -> list[str]:
+    """Print every disagreement and the summary, and return the stories that disagree."""
+    checks = {seed: replay.replay(Recording.load(story_path(output, seed))) for seed in seeds}
+    failures = []
+    for seed in seeds:
+        if disagreements := [check for check in checks[seed] if not check.agrees]:
+            failures.append(f"story {seed}")
+            click.echo(f"story {seed} DISAGREES ({story_path(output, seed)})")
+            for check in disagreements:
+                click.echo(f"  {check}")
+    if seeds:
+        click.echo(replay.summarize(list(checks.values())))
     return failures
 
 

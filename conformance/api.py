@@ -28,7 +28,20 @@ def pod_path(pod: Json) -> str:
 class Api:
     """Keeps one connection per thread."""
 
-    def __init__(self, port: int, certificate: Path, token: str) -> None:
+    def __init__(
+        self,
+        port: int,
+        certificate: Path,
+        token: str,
+        *,
+        host: str = HOST,
+        source: str = HOST,
+        timeout: float = 4,
+    ) -> None:
+        # The timeout is short, so that an etcd election delays a heartbeat by less than the grace period.
+        self._timeout = timeout
+        self._host = host
+        self._source = source
         self._port = port
         self._tls = ssl.create_default_context(cafile=certificate)
         self._token = token
@@ -38,9 +51,12 @@ class Api:
         """Send a request once, and return the status and the answer."""
         thread = threading.get_ident()
         if thread not in self._connections:
-            # The timeout is short, so that an etcd election delays a heartbeat by less than the grace period.
             self._connections[thread] = http.client.HTTPSConnection(
-                HOST, self._port, context=self._tls, timeout=4
+                self._host,
+                self._port,
+                context=self._tls,
+                timeout=self._timeout,
+                source_address=(self._source, 0),
             )
         connection = self._connections[thread]
         encoding = "merge-patch+json" if method == "PATCH" else "json"
@@ -51,7 +67,7 @@ class Api:
             text = response.read().decode()
         except (OSError, http.client.HTTPException) as error:
             connection.close()
-            return NO_ANSWER, {"message": str(error)}
+            return NO_ANSWER, {"message": str(error), "timeout": isinstance(error, TimeoutError)}
         return response.status, json.loads(text) if text.startswith("{") else {"message": text}
 
     def request(self, method: str, path: str, body: Json | None = None) -> Json:

@@ -1,9 +1,6 @@
 """A real control plane on loopback: etcd, an API server, a controller manager and a scheduler."""
 
 import json
-import secrets
-import shutil
-import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
@@ -11,6 +8,7 @@ from http import HTTPStatus
 from pathlib import Path
 
 from conformance.api import Api
+from conformance.credentials import write_credentials, write_kubeconfig
 from conformance.kubelets import Kubelets
 from conformance.manifests import Json
 from conformance.processes import HOST, Processes, free_port
@@ -31,6 +29,18 @@ CONTROLLERS = (
     *("pod-garbage-collector", "replicaset", "statefulset", "taint-eviction", "job", "resourcequota"),
 )
 
+APISERVER_FLAGS = (
+    *("--tls-cert-file=cert", "--tls-private-key-file=key", "--token-auth-file=tokens"),
+    *("--anonymous-auth=false", "--authorization-mode=AlwaysAllow"),
+    *("--service-account-key-file=key", "--service-account-signing-key-file=key"),
+    f"--service-account-issuer=https://{HOST}",
+    *("--service-cluster-ip-range=10.96.0.0/24", "--endpoint-reconciler-type=none"),
+    "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection",
+    "--enable-priority-and-fairness=false",
+    f"--default-unreachable-toleration-seconds={TOLERATION_SECONDS}",
+    f"--default-not-ready-toleration-seconds={TOLERATION_SECONDS}",
+)
+
 
 class ControlPlane:
     """The processes of one cluster. Its etcd members are named cp1, cp2 and so on."""
@@ -42,28 +52,10 @@ class ControlPlane:
         self._client_urls = {member: f"http://{HOST}:{free_port()}" for member in self.members}
         self._peer_urls = {member: f"http://{HOST}:{free_port()}" for member in self.members}
         self._port = free_port()
-        self.api = Api(self._port, directory / "cert", self._write_credentials())
+        token = write_credentials(directory, [HOST])
+        write_kubeconfig(directory / "kubeconfig", f"https://{HOST}:{self._port}", token)
+        self.api = Api(self._port, directory / "cert", token)
         self.kubelets = Kubelets(self.api)
-
-    def _write_credentials(self) -> str:
-        """Write a certificate, a token file and a kubeconfig, and return the token."""
-        options = "-x509 -newkey rsa:2048 -nodes -keyout key -out cert -days 1"
-        subject = ["-subj", "/CN=conformance", "-addext", f"subjectAltName=IP:{HOST}"]
-        command = [shutil.which("openssl") or "openssl", "req", *options.split(), *subject]
-        subprocess.run(command, cwd=self.directory, check=True, capture_output=True)
-        token = secrets.token_hex(16)
-        (self.directory / "tokens").write_text(f"{token},admin,1,system:masters\n")
-        cluster = {"server": f"https://{HOST}:{self._port}", "certificate-authority": "cert"}
-        kubeconfig = {
-            "apiVersion": "v1",
-            "kind": "Config",
-            "current-context": "conformance",
-            "clusters": [{"name": "conformance", "cluster": cluster}],
-            "users": [{"name": "admin", "user": {"token": token}}],
-            "contexts": [{"name": "conformance", "context": {"cluster": "conformance", "user": "admin"}}],
-        }
-        (self.directory / "kubeconfig").write_text(json.dumps(kubeconfig))
-        return token
 
     def start_member(self, member: str, state: str = "new") -> None:
         client, peer = self._client_urls[member], self._peer_urls[member]
@@ -85,15 +77,7 @@ class ControlPlane:
             "kube-apiserver",
             f"--etcd-servers={','.join(self._client_urls.values())}",
             *(f"--bind-address={HOST}", f"--advertise-address={HOST}", f"--secure-port={self._port}"),
-            *("--tls-cert-file=cert", "--tls-private-key-file=key", "--token-auth-file=tokens"),
-            *("--anonymous-auth=false", "--authorization-mode=AlwaysAllow"),
-            *("--service-account-key-file=key", "--service-account-signing-key-file=key"),
-            f"--service-account-issuer=https://{HOST}",
-            *("--service-cluster-ip-range=10.96.0.0/24", "--endpoint-reconciler-type=none"),
-            "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection",
-            "--enable-priority-and-fairness=false",
-            f"--default-unreachable-toleration-seconds={TOLERATION_SECONDS}",
-            f"--default-not-ready-toleration-seconds={TOLERATION_SECONDS}",
+            *APISERVER_FLAGS,
         )
 
         def serving() -> bool:

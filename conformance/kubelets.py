@@ -4,6 +4,7 @@ import random
 import threading
 from collections.abc import Callable
 from datetime import UTC, datetime
+from http import HTTPStatus
 
 from conformance.api import Api, pod_path
 from conformance.manifests import NEVER_READY_IMAGE, Json
@@ -17,6 +18,43 @@ PROMPTNESS = 0.7
 
 def _now(fraction: str = "") -> str:
     return datetime.now(UTC).strftime(f"%Y-%m-%dT%H:%M:%S{fraction}Z")
+
+
+def ready_status() -> Json:
+    ready = {"type": "Ready", "status": "True", "lastHeartbeatTime": _now(), "lastTransitionTime": _now()}
+    return {"conditions": [ready]}
+
+
+def register_node(api: Api, node: Json) -> None:
+    name = node["metadata"]["name"]
+    lease = {"holderIdentity": name, "renewTime": _now(".%f")}
+    api.request("POST", LEASES, {"metadata": {"name": name}, "spec": lease})
+    api.create(node | {"status": node["status"] | ready_status()})
+
+
+def renew_lease(api: Api, node: str) -> bool:
+    status, _ = api.attempt("PATCH", f"{LEASES}/{node}", {"spec": {"renewTime": _now(".%f")}})
+    return status == HTTPStatus.OK
+
+
+def sync_pod(api: Api, pod: Json, *, healthy: bool) -> None:
+    """Finish the deletion of a pod, or report it as running."""
+    identity = {"uid": pod["metadata"]["uid"]}
+    if is_terminating(pod):
+        if pod["metadata"].get("finalizers"):  # a Job may wait for the end of the containers
+            api.attempt(
+                "PATCH", f"{pod_path(pod)}/status", {"metadata": identity, "status": {"phase": "Failed"}}
+            )
+        api.attempt("DELETE", pod_path(pod), {"gracePeriodSeconds": 0, "preconditions": identity})
+        return
+    ready = {"type": "Ready", "status": str(healthy), "lastTransitionTime": _now()}
+    others = [item for item in pod["status"].get("conditions", []) if item["type"] != "Ready"]
+    status = {
+        "phase": "Running",
+        "startTime": pod["status"].get("startTime") or _now(),
+        "conditions": [*others, ready],
+    }
+    api.attempt("PATCH", f"{pod_path(pod)}/status", {"metadata": identity, "status": status})
 
 
 class Kubelets:
@@ -47,12 +85,8 @@ class Kubelets:
             thread.join()
 
     def register(self, node: Json) -> None:
-        name = node["metadata"]["name"]
-        ready = {"type": "Ready", "status": "True", "lastHeartbeatTime": _now(), "lastTransitionTime": _now()}
-        lease = {"holderIdentity": name, "renewTime": _now(".%f")}
-        self._api.request("POST", LEASES, {"metadata": {"name": name}, "spec": lease})
-        self._api.create(node | {"status": node["status"] | {"conditions": [ready]}})
-        self.alive |= {name}
+        register_node(self._api, node)
+        self.alive |= {node["metadata"]["name"]}
 
     def silence(self, *nodes: str) -> None:
         self.alive -= set(nodes)
@@ -73,29 +107,11 @@ class Kubelets:
 
     def _renew_leases(self) -> None:
         for node in sorted(self.alive):
-            self._api.attempt("PATCH", f"{LEASES}/{node}", {"spec": {"renewTime": _now(".%f")}})
+            renew_lease(self._api, node)
 
     def _sync_pods(self) -> None:
         # Version 0 reads the server's cache. Every write names the UID, so a stale pod does no harm.
         _, answer = self._api.attempt("GET", "/api/v1/pods?resourceVersion=0")
         for pod in answer.get("items", []):
             if self.has_work(pod) and random.random() < PROMPTNESS:
-                self._sync(pod)
-
-    def _sync(self, pod: Json) -> None:
-        identity = {"uid": pod["metadata"]["uid"]}
-        if is_terminating(pod):
-            if pod["metadata"].get("finalizers"):  # a Job may wait for the end of the containers
-                self._api.attempt(
-                    "PATCH", f"{pod_path(pod)}/status", {"metadata": identity, "status": {"phase": "Failed"}}
-                )
-            self._api.attempt("DELETE", pod_path(pod), {"gracePeriodSeconds": 0, "preconditions": identity})
-            return
-        ready = {"type": "Ready", "status": str(self._healthy(pod)), "lastTransitionTime": _now()}
-        others = [item for item in pod["status"].get("conditions", []) if item["type"] != "Ready"]
-        status = {
-            "phase": "Running",
-            "startTime": pod["status"].get("startTime") or _now(),
-            "conditions": [*others, ready],
-        }
-        self._api.attempt("PATCH", f"{pod_path(pod)}/status", {"metadata": identity, "status": status})
+                sync_pod(self._api, pod, healthy=self._healthy(pod))

@@ -27,7 +27,7 @@ def free_port() -> int:
 class Processes:
     """Named processes, each with a log. They inherit no environment, and so no other cluster's kubeconfig."""
 
-    def __init__(self, programs: Path, directory: Path) -> None:
+    def __init__(self, programs: Path, directory: Path, **environment: str) -> None:
         self._programs = programs
         self._directory = directory
         self._running: dict[str, subprocess.Popen[bytes]] = {}
@@ -35,9 +35,10 @@ class Processes:
             "HOME": str(directory),
             "KUBECONFIG": str(directory / "kubeconfig"),
             "GOGC": "300",  # these processes are short-lived: spend memory rather than CPU
+            **environment,
         }
 
-    def start(self, name: str, program: str, *arguments: str) -> None:
+    def start(self, name: str, program: str, *arguments: str, group: int | None = None) -> None:
         with (self._directory / f"{name}.log").open("w") as log:
             self._running[name] = subprocess.Popen(
                 [self._programs / program, *arguments],
@@ -46,6 +47,7 @@ class Processes:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
+                group=group,
             )
 
     def run(self, program: str, *arguments: str) -> str:
@@ -68,6 +70,9 @@ class Processes:
 
     def exit_code(self, name: str) -> int | None:
         return self._running[name].poll()
+
+    def is_running(self, name: str) -> bool:
+        return name in self._running and self.exit_code(name) is None
 
     def log(self, name: str) -> str:
         return (self._directory / f"{name}.log").read_text(encoding="utf-8", errors="replace")

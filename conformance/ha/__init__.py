@@ -1,0 +1,1 @@
+"""Run the same stories on a real three-member control plane and on the whole-cluster model."""
