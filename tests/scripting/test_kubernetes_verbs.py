@@ -146,6 +146,26 @@ def test_an_isolated_etcd_leader_is_replaced():
     assert [] == [item.name for item in cluster["cp1"].components if item.is_leader]
 
 
+def test_a_small_cluster_without_a_quorum_gives_up_too():
+    cluster = Cluster("kubernetes")
+    cluster.crash("cp2", "cp3")
+    cluster.settle()
+    steps = cluster.steps
+    cluster.settle()
+    assert (None, (), steps) == (cluster.etcd.leader, cluster.balancer, cluster.steps)
+    cluster.restart("cp2")
+    pod = cluster.create_pod()
+    cluster.settle()
+    assert ((pod,), len(cluster.steps)) == (cluster.running, len(replay(cluster.trace).run))
+
+
+def test_an_isolated_leader_of_the_abstract_etcd_steps_down():
+    cluster = Cluster("kubernetes-partition")
+    cluster.isolate("db1")
+    cluster.settle()
+    assert ["db2"] == [member.name for member in cluster.etcd.members if member.is_leader]
+
+
 def test_reconcile_follows_a_pod_through_the_components():
     cluster = Cluster("kubernetes")
     pod = cluster.create_pod()

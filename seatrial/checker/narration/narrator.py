@@ -68,7 +68,7 @@ def narrate(replayed: Replay) -> Narrative:
         id=trace.id,
         scenario=trace.scenario,
         scenario_summary=scenario.summary,
-        parameters=scenario.display_values(parameters),
+        parameters=scenario.display_values(scenario.to_stored(parameters)),
         property=trace.property,
         property_description=prop.description
         if prop

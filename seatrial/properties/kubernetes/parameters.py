@@ -4,13 +4,14 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import MAX_SIZE, NameSet, Parameter
+from seatrial.core.parameter import MAX_SIZE, NameSet, OptionalParameter, Parameter
 from seatrial.core.property import Property
 from seatrial.core.rule import Mutant, mutants_in
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import System
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.mutants import apiserver, control, node, store, whole
+from seatrial.model.kubernetes.quorum_checks import with_quorum_checks
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
@@ -126,6 +127,13 @@ NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
 INCIDENTAL_KINDS = ("turn-away", "start", "end", "renew", "lose-contact")
 """Action kinds that a cluster has even if its initial state gives no occasion for them."""
 
+QUORUM_CHECKS = OptionalParameter(
+    "quorum-checks",
+    "1 lets leaders without a quorum give up, and their API servers fail /readyz",
+    0,
+    maximum=1,
+)
+
 MutationSpec = (
     tuple[str, Property | LivenessProperty, Mapping[str, int | None]]
     | tuple[str, Property | LivenessProperty, Mapping[str, int | None], Mapping[str, float]]
@@ -150,8 +158,10 @@ def scenario(
     """
 
     def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
-        return cluster(spec(values), protocol or Kubernetes)
+        system = cluster(spec(values), protocol or Kubernetes)
+        return with_quorum_checks(system, spec(values)) if values.get(QUORUM_CHECKS.name) else system
 
+    can_lose_quorum = not {"members", "control-planes"}.isdisjoint(defaults)
     return ClusterScenario(
         name=f"kubernetes-{name}" if name else "kubernetes",
         summary=summary,
@@ -170,7 +180,8 @@ def scenario(
                 is_fault=key in FAULTS,
             )
             for key, value in defaults.items()
-        ),
+        )
+        + ((QUORUM_CHECKS,) if can_lose_quorum else ()),
         build=build,
         spec=spec,
         properties=(access.all_traffic_via_apiserver, *properties),

@@ -34,12 +34,29 @@ class Routine(EtcdRoutine):
 
     def _round(self) -> None:
         """Give every component that should act one turn."""
-        self._take_all("probe")
+        self._check_health()
         self._take_all(*ON_WORKERS)
         for action in self.script.candidates("watch"):
             self._attempt(action)
         for client in self._clients():
             self._reconcile(client)
+
+    def _check_health(self) -> None:
+        """Run the health checks, and let the leaders without a quorum give up."""
+        view = self._view
+        failing = [
+            host for host in view.control_planes if host.runs("apiserver") and host.name not in view.serving
+        ]
+        connected = view.etcd.connected if view.etcd.has_quorum else ()
+        is_due = any(member.is_leader and member not in connected for member in view.etcd.members)
+        is_due |= any(host.name in (view.balancer or ()) for host in failing)
+        if is_due and "quorum-checks" not in self.script.explicit:
+            self.script.grow("quorum-checks", 1, "settle")
+        unready = {apiserver_on(host.name) for host in failing if self.script.candidates("quorum")}
+        for action in self.script.candidates("probe"):
+            if unready.isdisjoint(dict(action.parts)):
+                self.script.try_take(action)
+        self._take_all("quorum")
 
     def _progress(self) -> Hashable:
         """Return the view, and what components wait to observe. Lease renewals are no progress."""
