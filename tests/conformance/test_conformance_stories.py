@@ -51,6 +51,14 @@ def test_the_model_allows_every_observation(seed):
     assert [] == [str(check) for check in replay(recording) if not check.agrees]
 
 
+@pytest.mark.slow
+@pytest.mark.xfail(
+    strict=True, raises=AssertionError, reason="settle() keeps degraded API servers in the pool"
+)
+def test_the_model_allows_workers_to_be_lost_when_every_backend_is_degraded():
+    assert [] == disagreements(Recording.load(story_path(Path(__file__).parent, 58)))
+
+
 def test_the_stories_are_distinct_and_use_every_verb_on_both_topologies():
     assert list(DEFAULT_STORIES) == recorded_stories(COMMITTED)
     stories = [generate(seed) for seed in DEFAULT_STORIES]
