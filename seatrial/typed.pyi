@@ -552,6 +552,9 @@ class WholeCluster(KubernetesCluster):
         Requests succeed or time out, and leaders without a quorum give up. etcd elects a leader if it can,
         the controllers reconcile, and a node that cannot renew its lease becomes unreachable.
         """
+    def settle_degraded(self) -> None:
+        """Like `settle`, but every `degraded` API server keeps failing ``/readyz``, which can happen too.
+        """
     def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
         """Start a program that was stopped, or a member that was added.
         """

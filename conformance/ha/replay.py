@@ -4,6 +4,7 @@ import re
 from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
 from functools import cache
+from itertools import combinations
 from typing import Any
 
 from attrs import frozen
@@ -177,17 +178,29 @@ class _Model:
             yield f"acting {program}s", [len(seen[program])], _acting_counts(self._cluster, program)
 
     def _objects(self, seen: Json) -> Iterator[Prediction]:
-        cluster = self._cluster
-        predictions = {
+        """If API servers are degraded, each Node may fare as in the best case or as in the worst."""
+        cluster = self._cluster.copy()
+        best = self._stored(cluster)
+        if cluster.degraded:
+            cluster.settle_degraded()
+        worst = self._stored(cluster)
+        real = seen | {"pods": [phase for phase, _ in seen["pods"]]}
+        for subject, predicted in best.items():
+            allowed = [predicted, worst[subject]]
+            if subject in {"not ready", "tainted"}:
+                at_risk = set(worst[subject]).difference(predicted)
+                for size in range(len(at_risk)):
+                    allowed += [[*predicted, *nodes] for nodes in combinations(at_risk, size)]
+            yield subject, [tuple(sorted(real[subject]))], [tuple(sorted(names)) for names in allowed]
+
+    def _stored(self, cluster: Any) -> dict[str, list[str]]:
+        return {
             "members": [member.name for member in cluster.etcd.members],
             "not ready": [node.name for node in cluster.nodes if not node.is_ready],
             "tainted": [node.name for node in cluster.nodes if "NoExecute" in node.taints],
             "pods": [str(pod.phase) for pod in cluster.pods],
             "objects": [self._names[name] for name in cluster.objects],
         }
-        real = seen | {"pods": [phase for phase, _ in seen["pods"]]}
-        for subject, predicted in predictions.items():
-            yield subject, [tuple(sorted(real[subject]))], [tuple(sorted(predicted))]
 
 
 def _leaders(cluster: Any) -> tuple[str, ...]:

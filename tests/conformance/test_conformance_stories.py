@@ -51,10 +51,6 @@ def test_the_model_allows_every_observation(seed):
     assert [] == [str(check) for check in replay(recording) if not check.agrees]
 
 
-@pytest.mark.slow
-@pytest.mark.xfail(
-    strict=True, raises=AssertionError, reason="settle() keeps degraded API servers in the pool"
-)
 def test_the_model_allows_workers_to_be_lost_when_every_backend_is_degraded():
     assert [] == disagreements(Recording.load(story_path(Path(__file__).parent, 58)))
 

@@ -180,6 +180,14 @@ def test_an_isolated_external_member_makes_some_requests_time_out(member):
     assert ((), {"acknowledged"}) == (cluster.degraded, cluster.outcomes("write"))
 
 
+@pytest.mark.parametrize(("check", "nodes"), [("readyz", ["w1", "w2", "w3"]), ("tcp", [])])
+def test_degraded_api_servers_can_all_leave_the_pool(check, nodes):
+    cluster = settled("external", health_check=check)
+    cluster.isolate("db3")
+    cluster.settle_degraded()
+    assert nodes == not_ready(cluster)
+
+
 def test_requests_may_fail_until_the_next_health_check():
     cluster = settled()
     cluster.crash("cp2")

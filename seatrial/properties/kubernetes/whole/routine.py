@@ -14,6 +14,7 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on
 from seatrial.model.kubernetes.whole.network import Choose
+from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.etcd_routine import RaftRoutine
 
 
@@ -27,6 +28,20 @@ class WholeRoutine(RaftRoutine):
         the controllers reconcile, and a node that cannot renew its lease becomes unreachable.
         """
         self._prepare()
+        self._pass_time()
+
+    def settle_degraded(self) -> None:
+        """Like `settle`, but every `degraded` API server keeps failing ``/readyz``, which can happen too."""
+        self._prepare()
+        serving = self._survey().serving
+        for host in self._view.degraded:
+            endpoints = endpoints_of(self._store, self._network, host)
+            self._try(Choose(apiserver_on(host), min({*endpoints}.difference(serving), default=None)))
+        self._take_all("probe")
+        self._steer()
+        self._pass_time()
+
+    def _pass_time(self) -> None:
         self._take_all("exit", "drop-cache", "lose-contact")
         super().settle()
         self._take_all("watch")
