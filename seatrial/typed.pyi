@@ -500,7 +500,7 @@ class WholeCluster(KubernetesCluster):
     def isolate_zone(self, zone: str) -> None:
         """Cut the hosts of a zone off from all others, and from the load balancer.
         """
-    def outcomes(self, request: Literal['write', 'read', 'cached-read', 'readyz'], via: str | Named | None=None) -> frozenset[str]:
+    def outcomes(self, request: Literal["write", "read", "cached-read", "readyz"], via: str | Named | None=None) -> frozenset[str]:
         """Return the results of a request for every server that it may reach. No step is taken.
         """
     def partition(self, *groups: Collection[str | Named]) -> None:
@@ -555,10 +555,10 @@ class WholeCluster(KubernetesCluster):
     def settle_degraded(self) -> None:
         """Like `settle`, but every `degraded` API server keeps failing ``/readyz``, which can happen too.
         """
-    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+    def start(self, host: str | Named, program: Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet"]) -> None:
         """Start a program that was stopped, or a member that was added.
         """
-    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+    def stop(self, host: str | Named, program: Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet"]) -> None:
         """Stop one program on a host. It stays down until `start`, or until the host restarts.
         """
     def write(self, via: str | Named | None=None) -> WriteResult:

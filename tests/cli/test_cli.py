@@ -260,7 +260,9 @@ def test_option_names_are_reserved() -> None:
     newer = {"verbose", "max-delays"}  # a parameter with one of these names takes precedence
     assert option_names - newer == RESERVED_NAMES
     assert not RESERVED_NAMES & {
-        parameter.name for scenario in catalogue.scenarios() for parameter in scenario.parameters
+        parameter.label or parameter.name
+        for scenario in catalogue.scenarios()
+        for parameter in scenario.parameters
     }
 
 

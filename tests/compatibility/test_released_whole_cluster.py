@@ -34,7 +34,7 @@ def test_replay_names_the_older_model(capsys):
 
 def test_pages_use_the_older_model():
     replayed = replay(REPORT)
-    assert 1 == narrate(replayed).parameters["revision"]
+    assert replayed.trace.parameters == narrate(replayed).parameters
     assert recorded_case(replayed.trace).is_outdated
 
 

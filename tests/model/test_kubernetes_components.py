@@ -129,7 +129,7 @@ def test_request_effect(stored: Pod | None, request_: Request, effect: Effect) -
 @pytest.mark.parametrize(
     ("role", "allowed"),
     [
-        (Role.USER, {"create pod", "delete pod", "create thing", "delete thing"}),
+        (Role.USER, {"create pod", "delete pod", "create thing", "delete thing", "delete node"}),
         (Role.KUBELET, {"report", "ended", "heartbeat"}),
         (Role.PROXY, set()),
         (Role.SCHEDULER, {"bind", "take scheduler"}),

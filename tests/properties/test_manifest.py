@@ -31,6 +31,11 @@ NOT_REACHED = {
 VIOLATED_ELSEWHERE = {
     *("leader-append-only", "one-vote-per-term", "term-never-goes-back"),  # test_properties
     "term-begins-with-a-candidate",  # test_raft_stability
+    *(
+        "writes-need-a-link",
+        "acknowledged-is-committed",
+        "requests-die-with-their-host",
+    ),  # test_whole_cluster
     "writes-apply-once",  # test_raft_recovery
     "commit-index-within-log",  # test_ongaro_safety
     # test_scenarios
