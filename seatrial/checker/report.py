@@ -9,6 +9,7 @@ from seatrial._compat.two_names import ByProperty
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
+from seatrial.checker.survival import Survival
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay_in
@@ -74,6 +75,7 @@ class Report:
         other_searches: The other searches of the same check. The rest of the report describes the search
             that found a violation, or else the first one.
         skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
+        survival: With ``events``, what the cluster survives: its ``sentence``, ``tolerated`` and ``outage``.
 
     Example:
         >>> from seatrial import check
@@ -92,6 +94,7 @@ class Report:
     deepened: Deepening | None = None
     other_searches: tuple[SearchSummary, ...] = ()
     skipped_searches: tuple[str, ...] = ()
+    survival: Survival | None = None
 
     @property
     def is_reached(self) -> bool | None:
@@ -156,6 +159,7 @@ class Report:
             if not prop.is_witness and prop is not no_failure
         ]
         statuses = {name: "holds" if name in holding else "unchecked" for name in names}
+        statuses |= self.survival.goals if self.survival else {}
         return ByProperty(statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness))
 
     def answers(self) -> dict[str, str]:
@@ -199,6 +203,8 @@ class Report:
         """Return the space-time diagram that Jupyter displays, or None if there is no trace."""
         if self.trace is None:
             return None
+        if self.survival:
+            return figure_of(self.trace)
         return figure_of(replay_in(self.case.scenario, self.case.whole_system, self.trace))
 
     def as_json(self) -> Json:
@@ -237,6 +243,8 @@ class Report:
             "deepened": self.deepened and asdict(self.deepened),
             "trace": self.trace.as_json() if self.trace else None,
         }
+        if self.survival:
+            report["survival"] = self.survival.as_json()
         if self.skipped_searches:
             report["skipped_searches"] = list(self.skipped_searches)
         if self.other_searches:

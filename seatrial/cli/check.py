@@ -46,6 +46,11 @@ if TYPE_CHECKING:
 @click.command(cls=LimitedCommand)
 @case_options
 @addition_options
+@click.option(
+    "--events",
+    type=COUNT,
+    help="For a whole cluster, search every sequence of N failures and repairs, settling after each.",
+)
 @click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
 @click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
 @click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
@@ -116,6 +121,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     symmetry: bool,
     no_fairness: bool,
     verbose: bool = False,
+    events: int | None = None,
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
@@ -146,6 +152,10 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
     if should_deepen and start_from:
         raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    if events is not None:
+        if should_deepen:
+            raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")
+        should_deepen = False
     is_single_search = should_deepen is False
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
@@ -172,6 +182,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 open_checkpoint=None if is_further else open_checkpoint,
                 properties=properties,
                 start_from=start_from,
+                events=events,
             )
 
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:

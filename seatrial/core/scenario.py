@@ -12,6 +12,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.headline import Headline
+from seatrial.core.incidents import FailureModel
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
@@ -401,6 +402,10 @@ class Scenario:
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
+        return None
+
+    def failure_model(self) -> type[FailureModel] | None:
+        """Return the model for a search over sequences of failures, if the scenario has one."""
         return None
 
     def earlier_model(self) -> "Scenario | None":

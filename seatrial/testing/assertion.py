@@ -61,7 +61,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
         deepen: False runs exactly one search, without the scenario's further searches, like ``--no-deepen``.
-        **parameters: The scenario's parameters.
+        **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
+            sequence of that many failures and repairs, settling after each.
 
     Returns:
         The `Report` of the search.
@@ -98,6 +99,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         parameters["start_from"], start_from = start_from, None
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
+    events = parameters.pop("events", None) if resolved.failure_model() else None
     if isinstance(properties, Iterator):  # every search needs them
         properties = list(properties)
 
@@ -117,13 +119,14 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             never=never,
             properties=properties,
             start_from=start_from,
+            events=events,
         )
 
     limits = Limits(seconds=seconds)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
             report = run(values, limits, never)
-            if deepen is None or deepen:
+            if events is None and (deepen is None or deepen):
                 report = search_further(report, run, values, limits)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
@@ -137,9 +140,9 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
     if target is not None:
         statuses = report.property_statuses()
-        if all(
-            statuses.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, target)
-        ):
+        is_goal = report.survival is not None and target in report.survival.goals
+        names = [target] if is_goal else [prop.name for prop in find_properties(report.case.scenario, target)]
+        if all(statuses.get(name) != "violated" for name in names):
             raise CheckFailed(
                 f"{target} is not violated. {_format_report(report)}", spelled_as_asked(report, violates)
             )

@@ -33,11 +33,21 @@ MAX_LISTED = 12
 
 
 class Run:
-    """A run that a script extends and rewinds. `build` returns the case for some parameter values."""
+    """A run that a script extends and rewinds.
 
-    def __init__(self, case: Case, build: Callable[[Values], Case], explicit: frozenset[str]) -> None:
+    `build` returns the case for some parameter values. Without it, no parameter grows.
+    """
+
+    def __init__(
+        self,
+        case: Case,
+        build: Callable[[Values], Case] | None = None,
+        explicit: frozenset[str] = frozenset(),
+    ) -> None:
         self.explicit = explicit
-        self.given, self._build, self._budgets = case, build, budgets_of(case)
+        self.given = case
+        self._build = build or (lambda _: case)
+        self._budgets = budgets_of(case) if build else []
         self._describer = Describer(case.scenario)
         self.actions: list[Action] = []
         self.violation: Violation | None = None
@@ -51,6 +61,7 @@ class Run:
         self._execution = Execution(Table(self.system, self.case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
+        self._indexes: dict[tuple[str, ...], list[int]] = {}
         self._by_event: dict[Event, list[Action]] = {}
         for action in self._static:
             for _, event in action.parts:
@@ -111,10 +122,22 @@ class Run:
     def length(self) -> int:
         return len(self.actions)
 
+    @property
+    def evaluated(self) -> set[str]:
+        """The names of the properties that were evaluated, even in steps that were undone."""
+        return {*self._execution.table.inspector.evaluated}
+
+    @property
+    def witnesses(self) -> frozenset[str]:
+        """The names of the witnesses that were reached, likewise."""
+        return self._execution.table.witnesses(self._execution.ever_reached)
+
     def candidates(self, *kinds: str) -> list[Action]:
-        indexes = (index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds)
-        moves = [move for index in indexes for move in self._execution.candidates(index)]
-        if not self._execution.in_flight:
+        if kinds not in self._indexes:
+            names = [kind.name for kind in self.system.kinds]
+            self._indexes[kinds] = [index for index, name in enumerate(names) if not kinds or name in kinds]
+        moves = [move for index in self._indexes[kinds] for move in self._execution.candidates(index)]
+        if not self._execution.in_flight or len(moves) < 2:
             return [move.action for move in moves]
         ages = {packet: age for age, packet in enumerate(self._execution.in_flight)}
         return [move.action for move in sorted(moves, key=lambda move: ages.get(move.packet, -1))]  # type: ignore[arg-type]  # None has no age
@@ -141,11 +164,9 @@ class Run:
         self.actions.append(self._execution.history[0].action)
         self._snapshots.append(self._execution.snapshot())
         self._raise_if_violated()
-        changed = [
-            new.value for old, new in zip(before, self._execution.nodes, strict=True) if old is not new
-        ]
-        if changed:
-            self._raise_budgets(changed)
+        if self._budgets and self._execution.nodes is not before:
+            pairs = zip(before, self._execution.nodes, strict=True)
+            self._raise_budgets([new.value for old, new in pairs if old is not new])
         return True
 
     def _raise_budgets(self, changed: Sequence[Any]) -> None:

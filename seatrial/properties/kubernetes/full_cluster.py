@@ -7,6 +7,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.kubernetes import step_words
+from seatrial.core.incidents import FailureModel
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
@@ -16,6 +17,7 @@ from seatrial.model.kubernetes.whole.system import whole_cluster
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.scope import scope, whole_cluster_extras
 from seatrial.properties.kubernetes.whole.description import FullClusterDescription
+from seatrial.properties.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.properties.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
@@ -73,6 +75,9 @@ class WholeClusterScenario(ClusterScenario):
         if name in {"members", "member-zones"}:
             return "each control-plane node has one member; for separate ones, use kubernetes-external"
         return {"masters": "use control-planes", "workers": "use --worker-nodes"}.get(name)
+
+    def failure_model(self) -> type[FailureModel]:
+        return ClusterFailures
 
     def adopt_mutant(self, protocol: type) -> type | None:
         return _adopt(protocol) if Kubernetes in protocol.__mro__ else None

@@ -75,6 +75,8 @@ def _bounds_at_zero(case: Case) -> list[str]:
 
 def _larger_models(report: Report) -> Iterator[str]:
     """Yield valid options that raise a parameter by one, starting with the bounds that were reached."""
+    if report.survival is not None:
+        yield Identifier(f"--events {report.survival.events + 1}")
     scenario = report.case.scenario
     values = scenario.with_defaults(report.case.parameters)
     # The bound on a field is called process.field, and its parameter usually has the name of the field.

@@ -16,6 +16,7 @@ from seatrial.registry import catalogue
 from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
 from seatrial.render.text.further import further_lines
+from seatrial.render.text.survival import relevant_parameters, survival_lines
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
@@ -71,7 +72,11 @@ def _report_lines(
     remarks = case.remarks()
     for line in (*filter(None, [joined("  ", answers)]), *remarks):
         yield from wrap(line, "  ")
-    yield from scope_lines(case, language, has_trace=report.trace is not None)
+    if report.survival is None:
+        yield from scope_lines(case, language, has_trace=report.trace is not None)
+    else:
+        for line in survival_lines(report, report.survival):
+            yield from wrap(line, "  ")
     if report.trace is None:
         yield from _statistics(report, language, verbose=verbose)
         yield from rule_lines(report, language)
@@ -80,7 +85,7 @@ def _report_lines(
 
         yield from rule_lines(report, language)
         if result.verdict is Verdict.VIOLATED and len(result.violated) > 1:
-            shown = Identifier(report.trace.property)
+            shown = Identifier(result.violated[0] if report.survival else report.trace.property)
             yield from wrap(say("shown below: {} (--property selects another)", shown), "  ")
         yield ""
         show_mutant = not report.violated_without_mutant
@@ -136,7 +141,9 @@ def _size(result: Result, *, verbose: bool) -> str:
 def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     """Describe the parameters, size and coverage of the search."""
     result = report.result
-    yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters) or "none")
+    yield say(
+        "parameters: {}", format_parameters(report.case.scenario, relevant_parameters(report)) or "none"
+    )
     yield _size(result, verbose=verbose)
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
@@ -209,9 +216,11 @@ def _deepening_lines(report: Report) -> Iterator[str]:
         )
 
 
-def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
+def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per verdict
     result, witness = report.result, report.case.witness
     exhausted = say("Every reachable state within the bounds was visited.")
+    if report.survival is not None:
+        exhausted = say("Every sequence of events up to length {} was searched.", report.survival.events)
     stop = _limit(result.stopped_by or "")
     violated = listed(map(Glossed, result.violated))
     if witness is not None and report.is_reached is not None:
@@ -389,6 +398,8 @@ def suggest_never(unexercised: Sequence[str]) -> str:
 
 def suggest_bounds(report: Report) -> str:
     """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
+    if report.survival is not None:
+        return say("try a larger model with {}", Identifier(f"--events {report.survival.events + 1}"))
     parameters = report.case.scenario.parameters
     bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK_BOUNDS
     reached = _dashed(report.result.bounds_reached)

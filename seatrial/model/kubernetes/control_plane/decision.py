@@ -24,6 +24,16 @@ class Assumed:
 
 
 @frozen(cache_hash=True)
+class Preferred:
+    """The node that scores highest for a scheduler's next pod, and the event that makes it so."""
+
+    node: str
+
+    def __str__(self) -> str:
+        return say("{} scores highest", self.node)
+
+
+@frozen(cache_hash=True)
 class Expected:
     """A controller expectation: a pod whose creation was requested but not yet observed."""
 
@@ -54,7 +64,7 @@ class FullDisruption:
         return say("full disruption")
 
 
-Remembered = frozenset[Assumed | Expected | ExpectedDeletion | Lease | FullDisruption]
+Remembered = frozenset[Assumed | Preferred | Expected | ExpectedDeletion | Lease | FullDisruption]
 """State kept between reconciliations: assumed pods, expectations, or observed node leases and disruption."""
 
 

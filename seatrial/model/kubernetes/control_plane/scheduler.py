@@ -7,7 +7,7 @@ overcommits a node. Two schedulers can, because they do not share assumed pods.
 from seatrial.model.kubernetes.api.data import values_in
 from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod
 from seatrial.model.kubernetes.api.requests import Bind
-from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, View
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, Preferred, View
 from seatrial.model.kubernetes.rules import Kubernetes
 
 
@@ -34,7 +34,7 @@ def decide(rules: Kubernetes, view: View) -> Decision:
 
 
 def _select_node(rules: Kubernetes, view: View, assumed: frozenset[Assumed]) -> NodeName | None:
-    """Return the feasible node with the fewest pods."""
+    """Return the feasible node that is preferred, or else that with the fewest pods."""
     nodes, pods = values_in(view.items, Node), values_in(view.items, Pod)
     load = {
         node.name: rules.requested_capacity(
@@ -43,4 +43,6 @@ def _select_node(rules: Kubernetes, view: View, assumed: frozenset[Assumed]) -> 
         for node in nodes
     }
     feasible = [node.name for node in nodes if rules.fits(node, load[node.name])]
-    return min(feasible, key=lambda name: (load[name], name), default=None)
+    return min(
+        feasible, key=lambda name: (Preferred(name) not in view.remembered, load[name], name), default=None
+    )

@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.api.objects import Endpoints, Pod, Thing
 from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
 from seatrial.model.kubernetes.control_plane import component
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Preferred
 from seatrial.model.kubernetes.events import BeginList, GiveUp, Restart, Submit
 from seatrial.model.kubernetes.node import kubelet, proxy
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -106,6 +106,12 @@ def on_component_lost(rules: Kubernetes, local: Component, event: Lost) -> Outco
     if isinstance(event.payload, Listing):
         return on_lost_list(rules, local, event)
     return Outcome(_without_expectations(local))
+
+
+def on_preferred(rules: Kubernetes, local: Component, event: Preferred) -> Outcome | None:
+    if local.memory is None or not local.leads or event in local.memory.remembered:
+        return None
+    return Outcome(replace(local, memory=replace(local.memory, remembered=local.memory.remembered | {event})))
 
 
 def on_leads(rules: Kubernetes, local: Component, event: Leads) -> Outcome | None:
@@ -217,6 +223,7 @@ HANDLERS: dict[type, Handlers] = {
         Receive: on_component_receive,
         Lost: on_component_lost,
         Leads: on_leads,
+        Preferred: on_preferred,
     },
     Kubelet: {
         **_listing_handlers(kubelet.HANDLERS),

@@ -99,11 +99,12 @@ class FaultVerbs(WholeRoutine):
 
     def isolate(self, *names: str) -> None:
         """Cut a host with an etcd member off from the other members, and any other from all hosts."""
-        members = self._store.hosts
         for name in self._known(names, "isolate", self._hosts):
-            has_peers = self._view[name].member is not None and len(self._view.etcd.members) > 1
-            others = members if has_peers else self._hosts
-            self._add_cuts(links_between([name], others), f"isolate {name}", "it is already cut off")
+            self._add_cuts(self._isolation(name), f"isolate {name}", "it is already cut off")
+
+    def _isolation(self, host: str) -> frozenset[Link]:
+        has_peers = self._view[host].member is not None and len(self._view.etcd.members) > 1
+        return links_between([host], self._store.hosts if has_peers else self._hosts)
 
     def partition(self, *groups: Collection[str]) -> None:
         """Cut the links between groups, and restore the others. Hosts in no group form one more.

@@ -29,7 +29,17 @@ Values = Mapping[str, Any]
 
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
-LIMITS = ("terms", "batches", "pods", "stops", "operations", "forced-deletions", "member-changes", "restores")
+LIMITS = (
+    "terms",
+    "batches",
+    "pods",
+    "stops",
+    "operations",
+    "forced-deletions",
+    "member-changes",
+    "restores",
+    "placements",
+)
 
 
 def layout_of(values: Values) -> Layout:

@@ -142,6 +142,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
         OptionalParameter("capacity", "pods that fit on a worker", _room_for_all, minimum=1, maximum=110),
         HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
+        off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
         off("stops", "stops of one program, such as an API server", is_fault=True),
         off("operations", "times that an operator scales or deletes"),
         off("forced-deletions", "pods that an operator deletes by force"),

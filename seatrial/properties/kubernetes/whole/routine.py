@@ -5,21 +5,31 @@ from functools import lru_cache
 from typing import Any
 
 from seatrial.core.process import ProcessId
+from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.data import Data
-from seatrial.model.kubernetes.api.objects import Lease, Role
+from seatrial.model.kubernetes.api.grants import LEASE_OF
+from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Role, Scale
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.events import EndSandbox, RestartContainer, StartContainer
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import in_order
-from seatrial.model.kubernetes.spec import BALANCER, apiserver_on
-from seatrial.model.kubernetes.whole.network import Choose
+from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of, kubelet_on
+from seatrial.model.kubernetes.whole.network import Choose, is_local
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.etcd_routine import RaftRoutine
 
 
 class WholeRoutine(RaftRoutine):
     """Adds health checks, exits, watches and timeouts to the routine of the smaller clusters."""
+
+    def __init__(self, script: Script) -> None:
+        super().__init__(script)
+        self._idle: set[Hashable] = set()
+        """The situations in which a client's turn has achieved nothing. See `_turn`."""
+        self._connected: frozenset[str] = frozenset()
+        self._has_listed = False
 
     def settle(self) -> None:
         """Let time pass until the view no longer changes. Nothing fails or recovers, and no user acts.
@@ -43,6 +53,7 @@ class WholeRoutine(RaftRoutine):
 
     def _pass_time(self) -> None:
         self._take_all("exit", "drop-cache", "lose-contact")
+        self._connected = self._find_connected()
         super().settle()
         self._take_all("watch")
 
@@ -64,7 +75,64 @@ class WholeRoutine(RaftRoutine):
                     self._try(RestartContainer(sandbox.pod, 0))
                     self._try(StartContainer(sandbox.pod, 0))
         for client in self._clients():
-            self._reconcile(client)
+            self._turn(client)
+
+    def _turn(self, client: str) -> None:
+        """Let a client reconcile, unless it has done so in vain with the same objects, memory and faults."""
+        local = self._local(client)
+        if not isinstance(local, Component) and client not in self._connected:
+            return
+        situation = self._situation(local)
+        if situation in self._idle:
+            return
+        length = self.script.length
+        self._has_listed = False
+        self._reconcile(client)
+        if self.script.length == length and situation is not None and self._has_listed:
+            self._idle.add(situation)
+
+    def _list(self, client: str) -> bool:
+        self._has_listed = super()._list(client)
+        return self._has_listed
+
+    def _situation(self, local: Component | Kubelet | Proxy) -> Hashable:
+        """Return all that decides a client's turn, or None for a component that does not hold its lease."""
+        data = self._store.latest
+        pods, nodes, endpoints, scales = _by_kind(_objects(data))
+        if isinstance(local, Kubelet):
+            return local, frozenset(pod for pod in pods if pod.node == local.node)
+        if isinstance(local, Proxy):
+            return local, data.find(("endpoints", SERVICE))
+        lease = data.find(("lease", LEASE_OF[local.role]))
+        is_holder = (
+            lease is not None and isinstance(lease.value, Lease) and lease.value.is_held_on_host_of(local.id)
+        )
+        if local.memory is None or not local.leads or not is_holder:
+            return None
+        remembered = frozenset(item for item in local.memory.remembered if not isinstance(item, Lease))
+        if local.role is Role.NODE_LIFECYCLE:
+            at_risk = frozenset(
+                pod for pod in pods if pod.node and kubelet_on(pod.node) not in self._connected
+            )
+            return local.role, remembered, nodes, at_risk, self._connected
+        return local.role, remembered, nodes, pods, endpoints, scales
+
+    def _find_connected(self) -> frozenset[str]:
+        """Return the running kubelets and proxies that have a way to an API server that works."""
+        network = self._network
+        serving = [host_of(apiserver) for apiserver in self._serving_apiservers()]
+        pool = self._pool
+        connected = set()
+        for local in self.script.locals:
+            if (isinstance(local, Kubelet) and local.memory is not None) or (
+                isinstance(local, Proxy) and local.is_up
+            ):
+                own = host_of(local.id)
+                pinned = [host for host in pool if host == network.choice_of(own)]
+                hosts = [own] if own in self._control_hosts and is_local(local.id, own) else pinned or pool
+                if any(host in serving and network.carries(local.id, host) for host in hosts):
+                    connected.add(local.id)
+        return frozenset(connected)
 
     def _progress(self) -> Hashable:
         return _objects(self._store.latest), tuple(map(_achievements, self.script.locals))
@@ -94,8 +162,14 @@ class WholeRoutine(RaftRoutine):
 
 
 @lru_cache
-def _objects(data: Data) -> Hashable:
+def _objects(data: Data) -> frozenset[Any]:
     return frozenset(item.value for item in data.items if not isinstance(item.value, Lease))
+
+
+@lru_cache
+def _by_kind(objects: frozenset[Any]) -> tuple[frozenset[Any], ...]:
+    kinds = (Pod, Node, Endpoints, Scale)
+    return tuple(frozenset(item for item in objects if isinstance(item, kind)) for kind in kinds)
 
 
 def _achievements(local: Any) -> Hashable:

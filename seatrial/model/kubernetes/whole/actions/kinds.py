@@ -69,6 +69,7 @@ def _routine(layout: Layout, group: Group) -> Kinds:
     yield "start", "a container starts", on_nodes.container_starts(workers)
     yield "end", "a pod sandbox terminates", on_nodes.sandbox_terminations(workers)
     yield "renew", "a kubelet renews its node's lease", traffic.renewals(layout)
+    yield "score", "a scheduler prefers a node", traffic.scores(layout)
     yield "exit", "a leader that cannot renew its lease exits", traffic.exits(layout, group)
     yield "submit", "a user sends a request", traffic.submissions(layout)
     yield "read", "a user reads", traffic.reads(layout, group)

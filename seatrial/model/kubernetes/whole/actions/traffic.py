@@ -9,6 +9,7 @@ from seatrial.model.kubernetes import events as basic
 from seatrial.model.kubernetes.actions import external
 from seatrial.model.kubernetes.api.objects import NodeName, Role
 from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
+from seatrial.model.kubernetes.control_plane.decision import Preferred
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
     BALANCER,
@@ -76,6 +77,14 @@ def exits(layout: Layout, group: Group) -> Iterator[Action]:
             text = say("the {} on {} cannot renew its lease, and exits", program, host)
             for process in processes:
                 yield Action("exit", ((process, events.Leads()), *fails, *restarts), description=text)
+
+
+def scores(layout: Layout) -> Iterator[Action]:
+    """Yield the results of scoring, which let a scheduler choose any node that fits."""
+    for host, worker in product(layout.control_hosts, layout.workers) if layout.limits["placements"] else ():
+        scheduler = component_on(host, Role.SCHEDULER)
+        text = say("{} prefers {} for its next pod", scheduler, worker)
+        yield Action("score", ((scheduler, Preferred(worker)),), description=text)
 
 
 def lost_contacts(layout: Layout) -> Iterator[Action]:

@@ -1,0 +1,169 @@
+"""Run the reference engine over the graph of settled states, and report what the system survives."""
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from time import monotonic
+
+from attrs import evolve
+
+from seatrial.checker.case import Case
+from seatrial.checker.report import Report
+from seatrial.checker.search import reference
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict, Violation
+from seatrial.checker.sequences.graph import Graph, Merging, Settled, failure_model_of
+from seatrial.checker.survival import Survival
+from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.process import Event, Outcome, ProcessId
+from seatrial.core.property import PropertyResult, Shape, always
+from seatrial.core.system import Action, ActionKind, Branching, System
+
+MAX_EVENTS = 20
+
+GRAPH = ProcessId("graph")
+
+MakeCase = Callable[[Mapping[str, object], str | None], Case]
+"""Builds the case for some parameters, with one selected property or all."""
+
+
+def check_sequences(
+    build: MakeCase,
+    given: Mapping[str, object],
+    events: int,
+    *,
+    selected: str | None,
+    never: Collection[str],
+    categories: Collection[str] | None,
+    limits: Limits,
+    on_progress: ProgressCallback,
+) -> Report:
+    """Search every sequence of `events` incidents. A violation ends the search, but an outage does not."""
+    if type(events) is not int or not 1 <= events <= MAX_EVENTS:
+        raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
+    case = build(given, None)
+    model = failure_model_of(case)
+    for name in never:
+        if name not in model.goals and name not in case.added:
+            raise unknown_name("goal", name, model.goals, owner="a search with --events")
+    names = [] if selected is None else selected.replace("_", "-").split(",")
+    goals = [goal for goal in model.goals if goal not in never and (goal in names or not names)]
+    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
+    case = build({**given, **changed}, ",".join(name for name in names if name not in model.goals) or None)
+    if case.witness is not None or case.liveness:
+        raise WrongUsage(
+            "--events checks neither a witness nor a liveness property; use a function of the cluster"
+        )
+    merging = Merging.DETAILED if case.mutant or case.added or case.start else Merging.COARSE
+    graph = Graph(case, goals, merging, categories)
+    with case.checking_determinism():
+        graph.start()
+        result = explore(graph, events, limits, on_progress)
+    return _report(graph, events, goals, result, never)
+
+
+def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCallback) -> Result:
+    """Search a system of one process, whose local state is the index of a settled state."""
+    started = monotonic()
+
+    def react(_: ProcessId, index: int, target: Event) -> Outcome | None:
+        if target is not None:
+            return Outcome(target)
+        depth = len(graph.states[index].run.incidents)
+        if depth == events or any(state.violation for state in graph.states):
+            return None
+        waiting = sum(len(state.run.incidents) < events for state in graph.states) - index
+        on_progress(Progress(len(graph.states), len(graph.edges), depth, waiting, monotonic() - started))
+        steps = (Action(edge.incident.verb, ((GRAPH, edge.target),)) for edge in graph.expand(index))
+        return Branching(index, branches=tuple(steps))
+
+    @always(Shape.ONE, int, cites="")
+    def is_safe(index: int) -> PropertyResult:
+        """No property is violated on the way to a settled state."""
+        violation = graph.states[index].violation
+        return None if violation is None else violation.message
+
+    incidents = ActionKind("incident", "a failure or a repair", (Action("incident", ((GRAPH, None),)),))
+    system = System((GRAPH,), (0,), react, (incidents,), may_branch=True)
+    return reference.search(system, [is_safe], limits)
+
+
+def _report(
+    graph: Graph, events: int, goals: Sequence[str], result: Result, never: Collection[str]
+) -> Report:
+    case = graph.case
+    unsafe = next((state for state in graph.states if state.violation), None)
+    outages = [state for state in graph.states if state.unmet]
+    failed = dict.fromkeys(state.unmet.property for state in outages if state.unmet)
+    is_complete = result.verdict is Verdict.HOLDS
+    if not is_complete:
+        events = max(0, len(graph.states[-1].run.incidents) - 1)
+    statuses = dict.fromkeys(failure_model_of(case).goals, "unchecked")
+    if is_complete and not failed:  # otherwise, one goal's failure hides the others
+        statuses |= dict.fromkeys(goals, "holds")
+    has_all_goals = len(goals) == len(statuses)
+    survival = Survival(
+        events,
+        _tolerated(graph, events) if has_all_goals else {},
+        tuple(incident.text for _, incident in outages[0].run.incidents) if outages else None,
+        outages[0].outage if outages else None,
+        statuses | dict.fromkeys(failed, "violated"),
+    )
+    primary_verdict = result.verdict
+    result = evolve(
+        result, evaluated=frozenset(graph.inspector.evaluated), witnesses=dict.fromkeys(graph.witnesses, "")
+    )
+    unexercised = tuple(name for name in case.added if name not in {*result.evaluated, *never})
+    shown = unsafe or next(iter(outages), None)
+    trace = None
+    if shown is not None:
+        violation, trace = _counterexample(graph, shown)
+        violated = tuple(dict.fromkeys((violation.property, *failed)))
+        result = evolve(result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
+    elif is_complete and unexercised:
+        result = evolve(result, verdict=Verdict.VACUOUS)
+    return Report(
+        case,
+        result,
+        trace,
+        rule_calls=case.rule_calls(),
+        unexercised=unexercised,
+        primary_verdict=primary_verdict,
+        survival=survival,
+    )
+
+
+def _tolerated(graph: Graph, events: int) -> dict[str, int]:
+    """Follow the failures of each category alone, until one leads to an outage."""
+    failures = [edge for edge in graph.edges if not edge.incident.is_repair]
+    tolerated = dict.fromkeys((edge.incident.category for edge in failures), 0)
+    for category in tolerated if graph.states[0].unmet is None else ():
+        own = [edge for edge in failures if edge.incident.category == category]
+        reached = {0}
+        for count in range(1, events + 1):
+            reached = {edge.target for edge in own if edge.source in reached}
+            if not reached or any(
+                graph.states[index].unmet or graph.states[index].violation for index in reached
+            ):
+                break
+            tolerated[category] = count
+    return tolerated
+
+
+def _counterexample(graph: Graph, state: Settled) -> tuple[Violation, Trace]:
+    """Return a state's failure and its trace. One that is only about settled states is stored as a story."""
+    case = graph.case
+    ending = state.violation or state.unmet
+    assert ending is not None
+    violation = evolve(ending, actions=(*state.run.actions, *ending.actions))
+    is_story = state.violation is None or any(
+        prop.name == ending.property for prop in graph.settled_properties
+    )
+    trace = case.trace_of(evolve(violation, property=SCRIPTED) if is_story else violation)
+    offset = len(trace.actions) - len(violation.actions)
+    captions = (Caption(offset + start, str(incident.text)) for start, incident in state.run.incidents)
+    return violation, evolve(
+        trace,
+        captions=(*trace.captions, *captions),
+        title=f"{ending.property} is violated: {ending.message}" if is_story else None,
+        unbounded=any(map(case.system.exceeded, states_of(case.system, violation.actions))),
+    )

@@ -1,0 +1,61 @@
+"""The interface between a scenario and the search over sequences of failures and repairs."""
+
+from collections.abc import Hashable, Mapping, Sequence
+from typing import Any, ClassVar, Protocol
+
+from attrs import frozen
+
+from seatrial.core.verbs import Script
+
+
+@frozen
+class Incident:
+    """A failure or a repair, as the call of a story's verb. `category` is host, zone or partition."""
+
+    verb: str
+    arguments: tuple[Any, ...]
+    text: str
+    category: str
+    is_repair: bool = False
+
+
+class FailureModel(Protocol):
+    """Takes a run from one settled state to the next.
+
+    Args:
+        script: The run, which the search rewinds.
+        memo: A set that lasts for the whole search, for the model's own use.
+    """
+
+    goals: ClassVar[tuple[str, ...]]
+    """The names of the conditions that a settled state should meet."""
+
+    budgets: ClassVar[tuple[str, ...]]
+    """The parameters that the number of incidents replaces."""
+
+    def __init__(self, script: Script, memo: set[Hashable]) -> None: ...
+
+    @staticmethod
+    def parameters_for(values: Mapping[str, Any], given: Mapping[str, Any], events: int) -> dict[str, Any]:
+        """Return the parameters that a search must change. Raises WrongUsage if it would ignore one."""
+
+    def incidents(self) -> Sequence[Incident]:
+        """Return the incidents that can happen now. The model has a method for each verb."""
+
+    def settle(self) -> None:
+        """Let time pass, with the default for every choice."""
+
+    def proceed(self, choice: Any) -> Sequence[Hashable]:
+        """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
+
+    def key(self, choices: Sequence[Any], *, is_detailed: bool) -> Hashable:
+        """Return a value that is equal for states with the same future, in which `choices` are due.
+
+        Unless it `is_detailed`, that holds only for the goals, the correct rules and the usual start.
+        """
+
+    def unmet_goal(self, goals: Sequence[str]) -> tuple[str, str] | None:
+        """Return the first of some goals that fails, and why. The run then ends with the evidence."""
+
+    def leave_mark(self) -> None:
+        """Store something that later states must still have, if that is possible."""
