@@ -14,7 +14,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, make_trace, serialize
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.options import Output, language_option, mutant_option
+from seatrial.cli.options import COUNT, Output, language_option, mutant_option
 from seatrial.cli.output import write_text
 from seatrial.cli.scenario_command import ScenarioCommand
 from seatrial.cli.screen import print_result, progress_line
@@ -23,6 +23,10 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.html.bilingual import HTML_LANGUAGES
 from seatrial.teaching.play import LivePage, play_html
 from seatrial.teaching.server import PageServer
+from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link
+from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
+
+STORY_ROUTE = "story"
 
 
 @click.command(cls=ScenarioCommand)
@@ -33,6 +37,11 @@ from seatrial.teaching.server import PageServer
     metavar="LINK",
     help="Convert a link copied from the page into a trace for seatrial replay.",
 )
+@click.option(
+    "--events",
+    type=COUNT,
+    help=f"With -o and a whole cluster, include N failures and repairs in a row. [default: {DEFAULT_DEPTH}]",
+)
 @click.option("-o", "--output", type=Output(), help="Write to this file instead of opening a browser.")
 def play(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
@@ -40,28 +49,36 @@ def play(  # noqa: PLR0917  # click passes every option by name
     mutant: str | None,
     language: str | None,
     run: str | None,
+    events: int | None,
     output: Path | None,
 ) -> int:
     """Step through SCENARIO interactively in a browser.
 
     SCENARIO is a built-in name or my_module:scenario. By default a local server computes each step, without
     bounds, until you press Ctrl-C. With -o, the bounded model is written to one HTML file that works offline.
+    In a whole cluster, you click hosts, links and zones to make them fail.
     """
     html_language = HTML_LANGUAGES.get(language or "")
     if not given and mutant is None:
         given = find_scenario(scenario).play_parameters
     with mentioning_mutant(scenario, mutant):
         case = make_case(scenario, given, mutant)
-        if run is None and output is None:
+        console = console_of(case)
+        is_story = console is not None and console.is_default
+        if events is not None and not (is_story and output and run is None):
+            raise WrongUsage("--events applies only to a whole cluster's page that -o writes; remove it")
+        if run is not None:
+            document = serialize(trace_from_link(run, case))
+        elif output is None:
+            story = None if console is None else LiveStory(case)
             with case.checking_determinism():
-                serve(LivePage(case), language=html_language)
+                serve(LivePage(case), STORY_ROUTE if is_story else "", html_language, story)
             return 0
-        with progress_line() as on_progress:
-            document = (
-                play_html(case, html_language, on_progress)
-                if run is None
-                else serialize(trace_from_link(run, case))
-            )
+        elif is_story:
+            document = story_html(case, html_language, depth=events or DEFAULT_DEPTH)
+        else:
+            with progress_line() as on_progress:
+                document = play_html(case, html_language, on_progress)
     if output is None:
         print_result(document.rstrip(), is_document=True)
         return 0
@@ -70,9 +87,17 @@ def play(  # noqa: PLR0917  # click passes every option by name
     return 0
 
 
-def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
-    """Open a page in the browser and serve it until Ctrl-C. `run` is the URL fragment."""
-    with PageServer(lambda: page.html(language), page.respond) as server:
+def make_server(page: LivePage, story: LiveStory | None, language: str | None = None) -> PageServer:
+    """Return a server for the page with single steps, and for any page with verbs beside it."""
+    server = PageServer(lambda: page.html(language, STORY_ROUTE if story else ""), page.respond)
+    if story is not None:
+        server.add_page(STORY_ROUTE, lambda: story.html(language), story.respond)
+    return server
+
+
+def serve(page: LivePage, run: str = "", language: str | None = None, story: LiveStory | None = None) -> None:
+    """Open a page in the browser and serve it until Ctrl-C. `run` is the route or URL fragment."""
+    with make_server(page, story, language) as server:
         serving = Thread(target=server.serve_forever, daemon=True)
         serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
@@ -87,8 +112,10 @@ def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
 def trace_from_link(link: str, case: Case) -> Trace:
     """Convert a play page's link into a trace.
 
-    Raises WrongUsage if the run is impossible, or does not end in a violation or witness.
+    Raises WrongUsage if the run is impossible, or if its single steps do not end in a violation or witness.
     """
+    if LINK_PREFIX in link:
+        return trace_from_story_link(link, case)
     match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
     if match is None:
         raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")

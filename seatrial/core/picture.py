@@ -40,6 +40,7 @@ class Host:
         is_down: Whether to cross it out.
         above: Its connection to the row above, if any.
         below: Its connection to the row below, or in the last row to its neighbours.
+        target: The name by which a play page finds the box, if it can be clicked.
     """
 
     name: str
@@ -48,11 +49,17 @@ class Host:
     is_down: bool = False
     above: Wire | None = None
     below: Wire | None = None
+    target: str = ""
 
     @property
     def is_cut_off(self) -> bool:
         """Whether one of its connections is cut."""
         return "cut" in {self.above, self.below}
+
+
+def wire_target(target: str, side: Literal["above", "below"]) -> str:
+    """Return the name by which a play page finds a wire of the host with this `Host.target`."""
+    return f"{target} {side}"
 
 
 @frozen

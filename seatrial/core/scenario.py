@@ -8,6 +8,7 @@ from typing import Any
 from attrs import Attribute, Factory, field, frozen
 
 from seatrial._compat.stored_names import current_property
+from seatrial.core.console import Console
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
@@ -140,6 +141,10 @@ class Description:
 
     def picture(self, local_states: tuple[Any, ...]) -> Picture | None:
         """Return the drawing of a whole state as rows of hosts. By default, each process is drawn alone."""
+        return None
+
+    def play_console(self, local_states: tuple[Any, ...]) -> type[Console] | None:
+        """Return the class that offers verbs in ``seatrial play``, given the initial local states."""
         return None
 
     def epoch(self, message: Any) -> int:

@@ -196,7 +196,7 @@ class TableEncoder:
     def _encode_action(self, action: Action, parts: Sequence[int], numbers: Mapping[Message, int]) -> Json:
         card, process = self._locate_action(action)
         encoded: dict[str, Json] = {
-            "description": self._texts(action.description),
+            "description": self._texts(self._describer.reword(action.description)),
             "parts": [*parts],
             "at": card,
             "of": process,

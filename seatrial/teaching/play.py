@@ -48,6 +48,7 @@ SCRIPTS = (
     "stage.js",
     "track.js",
     "flight.js",
+    "unpack.js",
     "play.js",
 )
 
@@ -97,6 +98,7 @@ def _page(
     goal: Goal | None = None,
     *,
     live: bool = False,
+    story_url: str = "",
 ) -> str:
     title = say("Play {}", case.name if case.mutant is None else f"{case.name}, {case.mutant}")
     return render(
@@ -108,6 +110,7 @@ def _page(
         case=case,
         goal=goal,
         live=live,
+        story_url=story_url,
         packed=b64encode(compress(display_json(data).encode(), 9)).decode(),
     )
 
@@ -238,9 +241,9 @@ class LivePage:
         self._deltas: list[Json] = []
         self._collect_deltas()
 
-    def html(self, language: str | None = None) -> str:
-        """Render the page with the transitions computed so far."""
-        return _page(self._case, self.data(), language, live=True)
+    def html(self, language: str | None = None, story_url: str = "") -> str:
+        """Render the page with the transitions computed so far, and a link to any page with verbs."""
+        return _page(self._case, self.data(), language, live=True, story_url=story_url)
 
     def data(self) -> dict[str, Json]:
         """Return the page's initial data, in the format of `build_page_data`."""

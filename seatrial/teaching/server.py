@@ -27,11 +27,17 @@ class PageServer(ThreadingHTTPServer):
 
     def __init__(self, page: Callable[[], str], respond: Callable[[Any], Json]) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
-        self.page, self.respond = page, respond
         self.host = f"127.0.0.1:{self.server_port}"
         self.path = f"/{token_urlsafe(16)}/"
         self.address = f"http://{self.host}{self.path}"
         self.lock = Lock()
+        self.pages = {self.path: page}
+        self.responders = {self.path: respond}
+
+    def add_page(self, name: str, page: Callable[[], str], respond: Callable[[Any], Json]) -> None:
+        """Serve another page at `address` followed by `name`."""
+        self.pages[self.path + name] = page
+        self.responders[self.path + name] = respond
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -42,7 +48,7 @@ class _Handler(BaseHTTPRequestHandler):
         """Send the page."""
         if self._authorize():
             with self.server.lock:
-                self._send(HTTPStatus.OK, "text/html", self.server.page())
+                self._send(HTTPStatus.OK, "text/html", self.server.pages[self.path]())
 
     def do_POST(self) -> None:
         """Send the JSON response, or a model error as plain text."""
@@ -55,7 +61,7 @@ class _Handler(BaseHTTPRequestHandler):
         try:
             with self.server.lock:
                 response = display_json(
-                    self.server.respond(json.loads(self.rfile.read(int(size)))), (", ", ": ")
+                    self.server.responders[self.path](json.loads(self.rfile.read(int(size)))), (", ", ": ")
                 )
         except WrongUsage as error:
             self._send(HTTPStatus.CONFLICT, "text/plain", str(error))
@@ -65,7 +71,7 @@ class _Handler(BaseHTTPRequestHandler):
             self._send(HTTPStatus.OK, "application/json", response)
 
     def _authorize(self) -> bool:
-        if self.headers.get("Host") == self.server.host and self.path == self.server.path:
+        if self.headers.get("Host") == self.server.host and self.path in self.server.pages:
             return True
         self.send_error(HTTPStatus.NOT_FOUND)
         return False

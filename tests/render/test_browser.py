@@ -6,8 +6,10 @@ set ``SEATRIAL_BROWSER``). They are skipped if either is missing.
 
 import os
 import re
+import runpy
 import shutil
 from collections.abc import Iterator
+from contextlib import contextmanager
 from itertools import pairwise
 from pathlib import Path
 from threading import Thread
@@ -20,10 +22,14 @@ from postmen import letters_narrative
 from prerequisites import missing, required_module
 
 from seatrial.checker.case import make_case
+from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.play import make_server, trace_from_link
+from seatrial.render.html.bilingual import Bilingual
 from seatrial.render.html.page import trace_html
-from seatrial.teaching.play import LivePage, encode_run, play_html
+from seatrial.teaching.play import Goal, LivePage, encode_run, play_html
 from seatrial.teaching.server import PageServer
+from seatrial.teaching.story_page import LiveStory, story_html
 
 pytestmark = pytest.mark.slow
 
@@ -884,3 +890,86 @@ def test_playground_layout_and_contrast(browser: Any, directory: Path, width: in
     lowest, text = contrast_ratios(page)[0]
     assert lowest >= 4.5, text
     assert tab.errors == []
+
+
+# Playing with verbs
+
+
+@contextmanager
+def served(tab, case, route="story"):
+    with make_server(LivePage(case), LiveStory(case)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield tab.load(server.address + route)
+        finally:
+            server.shutdown()
+    tab.errors = [error for error in tab.errors if server.address not in error]
+
+
+def make_moves(page, *names):
+    for name in names:
+        count = page.locator("#moves li").count()
+        page.get_by_role("button", name=name).click()
+        page.locator("#moves li").nth(count).wait_for()
+
+
+def saved(page, button):
+    with page.expect_download() as download:
+        page.get_by_role("button", name=button).click()
+    return Path(download.value.path())
+
+
+def run_saved_test(page):
+    path = saved(page, "Save as a test")
+    runpy.run_path(str(path))["test_story"]()
+    return path.read_text(encoding="utf-8")
+
+
+def test_two_clicks_replace_the_pod_of_a_dead_worker(tab):
+    case = make_case("kubernetes-stacked", {"zones": 3})
+    with served(tab, case) as page:
+        assert re.search("p1 +Running +w1", page.inner_text("#terminal"))
+        make_moves(page, "crash w1", "Let time pass")
+        assert re.search("(?s)w1 +NotReady.*p3 +Running +w3", page.inner_text("#terminal"))
+        assert "w3 starts p3" in page.inner_text("#said")
+
+        make_moves(page, "Create a pod", "isolate cp2")
+        page.get_by_role("button", name="crash zone c").press("Enter")
+        page.locator("#terminal", has_text="timed out").wait_for()
+        assert "assert cluster.outage is not None" in run_saved_test(page)
+        trace = load(saved(page, "Save as a trace"))
+        assert len(replay(trace).run) == len(trace.actions)
+        assert trace.id == trace_from_link(tab.fragment, case).id
+        page.reload()
+        page.locator("#terminal", has_text="timed out").wait_for()
+        page.get_by_role("button", name="Undo").click()
+        page.locator("#terminal", has_text="Running").wait_for()
+
+
+def test_verbs_and_single_steps_save_a_violation_as_a_test(tab):
+    with served(tab, make_case("raft", {}, PLAIN), route="") as page:
+        page.get_by_role("link", name="Play with verbs").click()
+        page.get_by_text("More network failures").click()
+        make_moves(page, "disconnect n1 and n2", "elect n1")
+        page.get_by_role("button", name="Single steps").click()
+        page.get_by_text("time-out", exact=True).click()
+        make_moves(page, "n2 times out", "Let time pass")
+        assert "one-vote-per-term is violated" in page.inner_text("#said")
+        assert "pytest.raises" in run_saved_test(page)
+
+
+def test_offline_page_says_whether_fewer_failures_suffice(tab):
+    case = make_case("kubernetes-stacked", {"control-planes": 1})
+    goal = Goal("writes-succeed", Bilingual("Stop it."), Bilingual("Lesson"), "lesson.html")
+    html = story_html(case, categories=["host"], goal=goal)
+    (tab.directory / "story.html").write_text(html, encoding="utf-8")
+    page = tab.open("story")
+    make_moves(page, "crash w1")
+    assert "stopped" not in page.inner_text("#said")
+    make_moves(page, "crash cp1")
+    assert re.search("(?s)has stopped.*Fewer are enough.*ends here", page.inner_text("#said"))
+    assert 'cluster.crash("w1")' in run_saved_test(page)
+    page.get_by_role("button", name="Start over").click()
+    page.get_by_text("You choose what fails.").wait_for()
+    make_moves(page, "crash cp1")
+    assert "You did it." in page.inner_text("#said")

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from seatrial.core.console import Console
 from seatrial.core.faults import ENVIRONMENT, Environment, Link
 from seatrial.core.process import Message
 from seatrial.core.scenario import Box, Description, Fields, Figure
@@ -16,6 +17,7 @@ from seatrial.model.raft.messages import (
     RequestVoteResponse,
 )
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
+from seatrial.properties.raft.console import RaftConsole
 from seatrial.properties.raft.deliveries import describe_delivery
 from seatrial.properties.raft.explanation import explain_violation, leaders_cut_off, majorities_lost
 from seatrial.properties.raft.milestones import describe_milestone
@@ -102,6 +104,9 @@ class RaftDescription(Description):
             ),
             stands_out=local.leads(),
         )
+
+    def play_console(self, local_states: tuple[Any, ...]) -> type[Console] | None:
+        return RaftConsole if any(isinstance(local, Server) for local in local_states) else None
 
     def epoch(self, message: Message) -> int:
         return int(getattr(message.payload, "term", 0))

@@ -46,6 +46,15 @@ class Block:
         group.extend(self.elements)
         return Block(self.width, self.height, (group,))
 
+    def targeted(self, target: str) -> "Block":
+        """Return a group with the name by which a page makes it clickable, unless that is empty."""
+        if not target:
+            return self
+        (group,) = self.elements
+        named = Element(group.tag, {**group.attrib, "data-target": target})
+        named.extend(group)
+        return Block(self.width, self.height, (named,))
+
 
 Legend = Iterable[tuple[Block, str]]
 """Samples and their meanings."""

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from attrs import evolve, frozen
 
-from seatrial.core.picture import Fact, Host, Part, Picture, Wire
+from seatrial.core.picture import Fact, Host, Part, Picture, Wire, wire_target
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import (
     NORMAL,
@@ -123,7 +123,7 @@ class _Painter:
         height = max(height, body.height + INSET)
         kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
         box = overlay(rectangle(width, height, kind), header, body)
-        return (_marked(box) if is_changed else box).grouped("machine")
+        return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
 
     def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
         """Draw a host without parts on one line."""
@@ -131,7 +131,7 @@ class _Painter:
         content = beside((name, self._text(host.note, width - name.width - 3 * GAP)), GAP).at(GAP, 2)
         kind = "host fresh" if is_changed else "host"
         box = overlay(rectangle(content.width + GAP, content.height + 3, kind), content)
-        return (_marked(box) if is_changed else box).grouped("machine")
+        return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
 
     def _header(self, host: Host, width: float) -> Block:
         """Write the name and the status. A host that is down has them in white on black."""
@@ -190,6 +190,16 @@ class _Painter:
             line(min(used), WIRE, max(used), WIRE, "wire") if used else Block(),
             *(_wire(x, wire) for x, wire in down),
             *(_wire(x, wire).at(0, WIRE) for x, wire in up),
+            *(
+                _handle(x, wire_target(host.target, "below"))
+                for x, host in self._centres(upper)
+                if host.target and host.below
+            ),
+            *(
+                _handle(x, wire_target(host.target, "above")).at(0, WIRE)
+                for x, host in self._centres(lower)
+                if host.target and host.above
+            ),
             Block(0, 2 * WIRE if lower else WIRE),
         )
 
@@ -215,6 +225,12 @@ def _wire(x: float, wire: Wire) -> Block:
     if wire == "cut":
         return cross(11, 11, "cross").at(x - 5.5, (WIRE - 11) / 2).grouped("severed")
     return line(x, 0, x, WIRE, "wire" if wire == "connected" else "idle")
+
+
+def _handle(x: float, target: str) -> Block:
+    """Draw the area in which a click reaches a wire."""
+    area = rectangle(3 * WIRE, WIRE, "", fill="none", pointer_events="all", rx=4)
+    return area.grouped("handle").targeted(target).at(x - area.width / 2, 0)
 
 
 def _marked(block: Block) -> Block:

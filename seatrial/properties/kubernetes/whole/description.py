@@ -5,17 +5,19 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial.core.console import Console
 from seatrial.core.faults import ENVIRONMENT, Environment
 from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.process import Message
-from seatrial.core.scenario import Description, Fields
+from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
 from seatrial.properties.kubernetes.explanation import is_whole
 from seatrial.properties.kubernetes.links import describe_cuts, host_names
+from seatrial.properties.kubernetes.whole.console import WholeClusterConsole
 from seatrial.properties.kubernetes.whole.headlines import headlines
 from seatrial.properties.kubernetes.whole.picture import WholeClusterPicture
 from seatrial.properties.kubernetes.whole.verbs import WholeClusterVerbs
@@ -63,6 +65,15 @@ class FullClusterDescription(KubernetesDescription):
         if not is_whole(local_states):
             return super().picture(local_states)
         return WholeClusterPicture(local_states).picture()
+
+    def play_console(self, local_states: tuple[Any, ...]) -> type[Console] | None:
+        return WholeClusterConsole if is_whole(local_states) else None
+
+    def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
+        figure = RAFT_DESCRIPTION.figure(local)
+        if figure is None:
+            return super().hosted(identity, local)
+        return [Hosted(self.process(identity), "raft", figure, self.is_down(local))]
 
     def headlines(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Sequence[Headline]:
         if not is_whole(before):

@@ -3,10 +3,6 @@
   "use strict";
   const query = (selector) => document.querySelector(selector);
   const queryAll = (selector) => Array.from(document.querySelectorAll(selector));
-  const decompress = async (text) => {
-    const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).json();
-  };
   const MAX_STATES = 400000; // limit of the search for a hint
   const SEARCH_TIMEOUT_MS = 60000;
   const packed = await decompress(query("#packed").textContent);

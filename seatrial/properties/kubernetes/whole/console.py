@@ -1,0 +1,159 @@
+"""The controls of a whole cluster in ``seatrial play``, and the output of ``kubectl``."""
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations
+
+from attrs import evolve
+
+from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
+from seatrial.core.headline import Importance
+from seatrial.core.picture import Host, Picture, wire_target
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.properties.kubernetes.explanation import store_in
+from seatrial.properties.kubernetes.headlines import etcd_events, host_events, worker_events
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view_parts import HostView
+from seatrial.properties.kubernetes.whole.picture import WholeClusterPicture
+from seatrial.support.text import Identifier, joined, say
+
+
+class WholeClusterConsole(Console):
+    """A failure takes effect at once. The cluster reacts when the player lets time pass."""
+
+    view: KubernetesView
+    verbs = (
+        "crash",
+        "restart",
+        "cut",
+        "isolate",
+        "partition",
+        "heal",
+        "crash_zone",
+        "restart_zone",
+        "isolate_zone",
+        "create_pod",
+        "settle",
+    )
+    opening = (SETTLE,)
+    is_default = True
+
+    def picture(self) -> Picture:
+        picture = WholeClusterPicture(self.locals).picture()
+        rows = [tuple(map(self._with_target, row)) for row in picture.rows]
+        zones = tuple(
+            Host(
+                say("zone {}", Identifier(zone)),
+                note=joined(", ", (host.name for host in hosts)),
+                is_down=not any(host.is_up for host in hosts),
+                target=f"zone {zone}",
+            )
+            for zone, hosts in self._zones().items()
+        )
+        return evolve(picture, rows=(zones, *rows) if zones else tuple(rows))
+
+    def _with_target(self, host: Host) -> Host:
+        name, _, _zone = host.name.partition(" ")
+        return evolve(host, target=name) if name in self.view else host
+
+    def _zones(self) -> dict[str, list[HostView]]:
+        names = sorted({host.zone for host in self.view.hosts if host.zone})
+        return {zone: [host for host in self.view.hosts if host.zone == zone] for zone in names}
+
+    def controls(self) -> Iterator[Control]:
+        yield Control(say("let time pass"), (SETTLE,))
+        yield Control(say("create a pod"), (Call("create_pod"),))
+        if self.view.cut_links:
+            yield Control(say("restore all links"), (HEAL,))
+        for host in self.view.hosts:
+            text = say("crash {}" if host.is_up else "restart {}", host.name)
+            yield Control(text, (Call("crash" if host.is_up else "restart", (host.name,)),), host.name)
+            yield self._isolation(host)
+        for host in self.view.control_planes:
+            yield evolve(self._link(host.name, BALANCER), target=wire_target(host.name, "above"))
+        for zone, hosts in self._zones().items():
+            is_up = any(host.is_up for host in hosts)
+            text = say("crash zone {}" if is_up else "restart zone {}", Identifier(zone))
+            yield Control(text, (Call("crash_zone" if is_up else "restart_zone", (zone,)),), f"zone {zone}")
+            text = say("isolate zone {}", Identifier(zone))
+            yield Control(text, (Call("isolate_zone", (zone,)),), group=say("More network failures"))
+        for first, second in combinations(self.view.etcd.members, 2):
+            yield evolve(self._link(first.name, second.name), group=say("More network failures"))
+
+    def _isolation(self, host: HostView) -> Control:
+        """Return the control for the wire that joins a member to its peers, or another host to all."""
+        members = self.view.etcd.members
+        is_external = host.api is None and host not in self.view.workers
+        target = wire_target(host.name, "above" if is_external else "below")
+        if host.member is not None and len(members) > 1:
+            peers = [member.name for member in members]
+        else:
+            peers = [BALANCER, *(other.name for other in self.view.hosts)]
+        cut = [(host.name, peer) for peer in peers if (host.name, peer) in self.view.cut_links]
+        is_alone = all((host.name, peer) in cut for peer in peers if peer not in {host.name, BALANCER})
+        if cut and (host.is_cut_off or is_alone):
+            return Control(say("reconnect {}", host.name), reconnecting(cut, self.view.cut_links), target)
+        return Control(say("isolate {}", host.name), (Call("isolate", (host.name,)),), target)
+
+    def _link(self, *ends: str) -> Control:
+        if ends in self.view.cut_links:
+            return Control(say("reconnect {} and {}", *ends), reconnecting([ends], self.view.cut_links))
+        return Control(say("disconnect {} and {}", *ends), (Call("cut", ends),))
+
+    def events(self, old: KubernetesView) -> Iterator[str]:
+        new = self.view
+        for headline in (*host_events(old, new), *etcd_events(old, new, store_in(self.locals))):
+            yield headline.text
+        for was, host in zip(old.hosts, new.hosts, strict=True):
+            if was.is_up and host.is_up and was.is_cut_off != host.is_cut_off:
+                yield say("{}: {}", host.name, say("cut off") if host.is_cut_off else say("reconnected"))
+        if old.balancer != new.balancer:
+            yield say("the load balancer forwards to {}", new.balancer or say("nobody"))
+        if writes := list(self._writes(old)):
+            yield say("{}: {}", say("etcd commits"), joined(", ", writes))
+        for was, host in zip(old.hosts, new.hosts, strict=True):
+            yield from (item.text for item in worker_events(was, host) if item.importance > Importance.MINOR)
+
+    def _writes(self, old: KubernetesView) -> Iterator[str]:
+        ready = {node.name for node in old.nodes if node.is_ready}
+        for node in self.view.nodes:
+            if node.is_ready != (node.name in ready):
+                yield say("mark {} as reachable" if node.is_ready else "mark {} as unreachable", node.name)
+        yield from (say("remove {}", pod.name) for pod in old.pods if pod.name not in self.view)
+        for pod in self.view.pods:
+            was = next((item for item in old.pods if item.name == pod.name), None)
+            if was is None:
+                yield say("create {}", pod.name)
+            if pod.node and (was is None or was.node != pod.node):
+                yield say("bind {} to {}", pod.name, pod.node)
+            if pod.phase == "Terminating" and (was is None or was.phase != pod.phase):
+                yield say("mark {} for deletion", pod.name)
+
+    def terminal(self) -> list[str]:
+        command = Identifier("$ kubectl get nodes,pods")
+        if outage := self.view.outage:
+            pool = [host for host in self.view.balancer or () if (BALANCER, host) not in self.view.cut_links]
+            if any(self.view[host].runs("apiserver") for host in pool):
+                error = "Error from server: etcdserver: request timed out"
+            else:
+                error = "Unable to connect to the server: i/o timeout"
+            return [command, Identifier(error), "", outage]
+        roles = {host.name: "control-plane" for host in self.view.control_planes}
+        nodes = [
+            (f"node/{node.name}", "Ready" if node.is_ready else "NotReady", roles.get(node.name, "<none>"))
+            for node in self.view.nodes
+        ]
+        pods = [(f"pod/{pod.name}", str(pod.phase), pod.node or "<none>") for pod in self.view.pods]
+        return [command, *_table("ROLES", nodes), "", *_table("NODE", pods)]
+
+    def assertions(self, *, is_exact: bool) -> Iterator[str]:
+        down = [str(host.name) for host in self.view.hosts if not host.is_up]
+        yield f"[host.name for host in cluster.hosts if not host.is_up] == {down!r}"
+        yield "cluster.outage is not None" if self.view.outage else "cluster.outage is None"
+        if is_exact:
+            yield f"cluster.running == {[str(pod) for pod in self.view.running]!r}"
+
+
+def _table(last_column: str, rows: Sequence[tuple[str, str, str]]) -> Iterator[str]:
+    if rows:
+        for name, status, last in (("NAME", "STATUS", last_column), *rows):
+            yield Identifier(f"{name:11} {status:13} {last}")

@@ -1,0 +1,94 @@
+"""The controls of a Raft cluster in ``seatrial play``."""
+
+from collections.abc import Iterator
+from itertools import combinations
+
+from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
+from seatrial.core.picture import Fact, Host, Part, Picture, wire_target
+from seatrial.properties.raft.view import RaftView, ServerView
+from seatrial.support.text import Identifier, clauses, joined, say
+
+
+class RaftConsole(Console):
+    """No timeout fires by itself: the player chooses who stands for election."""
+
+    view: RaftView
+    verbs = ("crash", "restart", "cut", "isolate", "heal", "elect", "request", "settle")
+
+    def picture(self) -> Picture:
+        facts = tuple(
+            Fact(say("{} cannot reach {}", *link), is_alarming=True) for link in self.view.cut_links
+        )
+        return Picture(
+            (tuple(map(self._host, self.view.servers)),),
+            facts,
+            say("leader"),
+            say("committed entry"),
+            say("entry not known to be committed"),
+        )
+
+    def _host(self, server: ServerView) -> Host:
+        role = Part(say(str(server.role)), (say("term {}", server.term),), stands_out=server.is_leader)
+        entries = (
+            Part(Identifier(repr(entry)), shape="workload" if index < server.commit_index else "absent")
+            for index, entry in enumerate(server.log)
+        )
+        return Host(
+            Identifier(server.name),
+            (role, *entries),
+            is_down=not server.is_up,
+            below="cut" if self._is_isolated(server.name) else "connected",
+            target=server.name,
+        )
+
+    def _cuts(self, name: str) -> list[tuple[str, ...]]:
+        return [link for link in self.view.cut_links if name in link]
+
+    def _is_isolated(self, name: str) -> bool:
+        return 0 < len(self._cuts(name)) == len(self.view.servers) - 1
+
+    def controls(self) -> Iterator[Control]:
+        cut = self.view.cut_links
+        yield Control(say("let time pass"), (SETTLE,))
+        for server in self.view.servers:
+            yield from self._server_controls(server)
+        if cut:
+            yield Control(say("restore all links"), (HEAL,))
+        group = say("More network failures")
+        for ends in combinations(self.view.members(), 2):
+            if ends in cut:
+                yield Control(say("reconnect {} and {}", *ends), reconnecting([ends], cut), group=group)
+            else:
+                yield Control(say("disconnect {} and {}", *ends), (Call("cut", ends),), group=group)
+
+    def _server_controls(self, server: ServerView) -> Iterator[Control]:
+        name = server.name
+        text = say("crash {}" if server.is_up else "restart {}", name)
+        yield Control(text, (Call("crash" if server.is_up else "restart", (name,)),), name)
+        wire = wire_target(name, "below")
+        if self._is_isolated(name):
+            yield Control(
+                say("reconnect {}", name), reconnecting(self._cuts(name), self.view.cut_links), wire
+            )
+        else:
+            yield Control(say("isolate {}", name), (Call("isolate", (name,)),), wire)
+        if server.is_leader:
+            yield Control(say("send a request to {}", name), (Call("request", (name,)),))
+        elif server.is_up:
+            yield Control(say("elect {}", name), (Call("elect", (name,)),))
+
+    def events(self, old: RaftView) -> Iterator[str]:
+        for was, server in zip(old.servers, self.view.servers, strict=True):
+            if (was.role, was.term) != (server.role, server.term):
+                yield say("{}: {}", server.name, clauses(say(str(server.role)), say("term {}", server.term)))
+            if stored := [entry.value for entry in server.log if entry not in was.log]:
+                yield say("{} stores {}", server.name, joined(", ", stored))
+            if committed := [entry.value for entry in server.committed if entry not in was.committed]:
+                yield say("{} commits {}", server.name, joined(", ", committed))
+
+    def assertions(self, *, is_exact: bool) -> Iterator[str]:
+        roles = [str(server.role) for server in self.view.servers]
+        yield f"[server.role for server in cluster.servers] == {roles!r}"
+        if is_exact:
+            indexes = [server.commit_index for server in self.view.servers]
+            yield f"[server.commit_index for server in cluster.servers] == {indexes!r}"

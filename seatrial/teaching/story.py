@@ -1,0 +1,137 @@
+"""A played story: its cluster, its link, and its source code as a pytest test.
+
+A link ends in ``#story/MOVE/MOVE``. A move is calls joined by ``+``, a call is a verb and its arguments
+joined by ``:``, and each name in a group ends with a comma: ``#story/crash:w1+settle/partition:cp1,w1,``.
+"""
+
+import json
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from typing import Any, Self
+from urllib.parse import quote, unquote
+
+from seatrial._compat.hooks import hook
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting.cluster import Cluster
+from seatrial.checker.scripting.run import Run
+from seatrial.checker.trace.file import Trace
+from seatrial.core.console import Call, Console
+from seatrial.core.errors import WrongUsage
+
+LINK_PREFIX = "#story/"
+
+
+def console_of(case: Case) -> type[Console] | None:
+    """Return the console of a case, if it can be played by its verbs."""
+    console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
+    return console if isinstance(console, type) and not case.system.start_kind else None
+
+
+def require_console(case: Case) -> type[Console]:
+    """Return the console of a case, or raise WrongUsage."""
+    console = console_of(case)
+    if console is None:
+        raise WrongUsage(f"{case.name} can only be played step by step; use the scenario of the page")
+    return console
+
+
+class Story(Cluster):
+    """The cluster that the test in `story_header` creates, so that the saved test repeats the played run."""
+
+    __slots__ = ()
+
+    @classmethod
+    def begin(cls, case: Case) -> Self:
+        """Return the story before the player's first move."""
+        story = cls(case.name, **_keywords(case))
+        return story.after(require_console(case).opening)
+
+    @property
+    def run(self) -> Run:
+        return self._run
+
+    def after(self, calls: Iterable[Call]) -> Self:
+        """Return a copy that has made some calls, up to the first violation."""
+        story = self.copy()
+        with suppress(Violated):
+            for call in calls:
+                getattr(story, call.verb)(*call.arguments)
+        return story
+
+
+def given_parameters(case: Case) -> dict[str, Any]:
+    """Return the parameters that differ from the defaults, as users type them, or all for a mutant."""
+    given = case.scenario.display_values(case.parameters)
+    for name in list(given) if case.mutant is None else ():
+        rest = {other: value for other, value in given.items() if other != name}
+        with suppress(WrongUsage):
+            if case.scenario.complete(rest) == case.parameters:
+                given = rest
+    return given
+
+
+def _keywords(case: Case) -> dict[str, Any]:
+    keywords = {name.replace("-", "_"): value for name, value in given_parameters(case).items()}
+    return keywords if case.mutant is None else {"mutant": case.mutant, **keywords}
+
+
+# Source code
+
+
+def story_header(case: Case) -> str:
+    """Return the test up to its first verb."""
+    arguments = [
+        _literal(case.name),
+        *(f"{name}={_literal(value)}" for name, value in _keywords(case).items()),
+    ]
+    return f"def test_story():\n    cluster = Cluster({', '.join(arguments)})\n"
+
+
+def statements(calls: Iterable[Call]) -> list[str]:
+    """Return a line of Python for each call."""
+    return [f"cluster.{call.verb}({', '.join(map(_literal, call.arguments))})" for call in calls]
+
+
+def _literal(value: object) -> str:
+    return json.dumps(value, ensure_ascii=False) if isinstance(value, str | tuple | list) else repr(value)
+
+
+# Links
+
+
+def encode_move(calls: Sequence[Call]) -> str:
+    """Return the part of a link that stands for one click."""
+    return "+".join(":".join([call.verb, *map(_encode_argument, call.arguments)]) for call in calls)
+
+
+def _encode_argument(argument: str | Sequence[str]) -> str:
+    if isinstance(argument, str):
+        return quote(argument, safe="")
+    return "".join(f"{_encode_argument(name)}," for name in argument)
+
+
+def _decode_call(text: str) -> Call:
+    verb, *arguments = text.split(":")
+    return Call(verb, tuple(map(_decode_argument, arguments)))
+
+
+def _decode_argument(text: str) -> str | tuple[str, ...]:
+    return tuple(map(unquote, text.removesuffix(",").split(","))) if "," in text else unquote(text)
+
+
+def trace_from_story_link(link: str, case: Case) -> Trace:
+    """Run the moves of a link, and return their trace. Raises WrongUsage if one is not possible."""
+    verbs = {"take", *require_console(case).verbs}
+    story = Story.begin(case)
+    _, _, moves = link.partition(LINK_PREFIX)
+    for move in filter(None, moves.split("/")):
+        calls = [_decode_call(text) for text in move.split("+")]
+        invalid = WrongUsage(f"invalid --run: {move} is not a move. Copy the link from the play page.")
+        if any(call.verb not in verbs for call in calls):
+            raise invalid
+        try:
+            story = story.after(calls)
+        except TypeError as error:  # the wrong number of arguments
+            raise invalid from error
+    return story.trace

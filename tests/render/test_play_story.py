@@ -1,0 +1,94 @@
+"""The play page on which a click runs a verb. `test_browser.py` clicks through it."""
+
+import json
+import re
+from base64 import b64decode
+from zlib import decompress
+
+import pytest
+
+from seatrial.checker.case import make_case
+from seatrial.cli.main import main
+from seatrial.cli.play import trace_from_link
+from seatrial.core.errors import WrongUsage
+from seatrial.teaching.play import Goal, LivePage
+from seatrial.teaching.story_page import LiveStory, story_html
+
+
+def after(page, *labels):
+    """Return the state after clicking the controls with these labels."""
+    moves = []
+    for label in labels:
+        controls = page.respond({"moves": moves})["controls"]
+        moves.append(next(control["move"] for control in controls if control["text"][0] == label))
+    return page.respond({"moves": moves})
+
+
+def test_raft_commits_without_an_isolated_server():
+    page = LiveStory(make_case("raft", {}))
+    state = after(page, "elect n1", "isolate n3", "send a request to n1", "let time pass")
+    assert state["events"][0] == "n1 commits v1; n2 stores v1; n2 commits v1"
+
+
+def test_repairing_a_link_leaves_the_others_cut():
+    state = after(LiveStory(make_case("raft", {})), "isolate n1", "reconnect n1 and n2")
+    assert re.findall(r">(\w+ cannot reach \w+)</text", state["picture"][0]) == ["n1 cannot reach n3"]
+
+
+@pytest.mark.parametrize("move", ["copy", "restart:n1", "crash:n9", "take:nothing"])
+def test_only_listed_moves_are_accepted(move):
+    with pytest.raises(LookupError, match=move):
+        LiveStory(make_case("raft", {})).respond({"moves": [move]})
+
+
+@pytest.mark.parametrize("move", ["copy", "cut:n1"])
+def test_link_with_an_invalid_move_is_refused(move):
+    with pytest.raises(WrongUsage, match=f"{move} is not a move"):
+        trace_from_link(f"#story/{move}", make_case("raft", {}))
+
+
+def test_events_option_is_not_ignored(tmp_path, capsys):
+    with pytest.raises(SystemExit, match="2"):
+        main(["play", "raft", "--events", "1", "-o", str(tmp_path / "page.html")])
+    assert "--events applies only" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
+def test_second_click_repairs_each_part_of_the_picture(scenario):
+    page = LiveStory(make_case(scenario, {"zones": 3, "workers": 2}))
+    start = after(page)
+    labels = {control["target"]: control["text"][0] for control in start["controls"] if control["target"]}
+    assert sorted(labels) == sorted(re.findall('data-target="(.*?)"', start["picture"][0]))
+    for target, label in labels.items():
+        (repair,) = (item["text"][0] for item in after(page, label)["controls"] if item["target"] == target)
+        assert start["controls"] == after(page, label, repair)["controls"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
+def test_each_host_has_one_card(scenario):
+    names = [name for name, _ in LivePage(make_case(scenario, {})).data()["models"][0]["cards"]]
+    assert "cp1" in names
+    assert len(names) == len(set(names))
+
+
+@pytest.mark.slow
+def test_offline_moves_convert_to_traces():
+    case = make_case("kubernetes-stacked", {"control-planes": 4, "zones": 2, "workers": 1})
+    page = story_html(case, depth=1)
+    data = json.loads(decompress(b64decode(re.search('id="packed">(.*?)<', page)[1])))
+    assert data["command"] == "seatrial play kubernetes-stacked --control-planes 4 --worker-nodes 1 --zones 2"
+    by_verb = {item["move"].partition(":")[0]: item["move"] for item in data["states"][0]["controls"]}
+    assert {"crash", "crash_zone", "partition"} <= by_verb.keys()
+    start = trace_from_link("#story/", case)
+    for move in by_verb.values():
+        assert len(trace_from_link(f"#story/{move}", case).actions) > len(start.actions)
+
+
+@pytest.mark.slow
+def test_unreachable_goal_is_refused():
+    with pytest.raises(WrongUsage, match="no outage within a depth of 1"):
+        story_html(
+            make_case("kubernetes-stacked", {}), depth=1, categories=["host"], goal=Goal("", "", "", "")
+        )
