@@ -168,7 +168,11 @@ def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: An
         violations += any(result.is_violation for result in results)
         steps = [*system.actions(current)]
         expected = [
-            (str(action), after, 0 if system.quotient else sum(bounds[name] for name in {*exceeds}))
+            (
+                case.scenario.description.reword(str(action)),
+                after,
+                0 if system.quotient else sum(bounds[name] for name in {*exceeds}),
+            )
             for action, after, exceeds in steps
         ]
         assert expected == [
