@@ -85,7 +85,7 @@ class Cluster(_Cluster):
         "kubernetes-dead-worker", "kubernetes-surplus", "kubernetes-older-pending", "kubernetes-all-silent",
         "kubernetes-silent-workers", "kubernetes-staggered-silence", "kubernetes-addresses",
         "kubernetes-proxy", "kubernetes-balancer-unchecked", "kubernetes-balancer", "kubernetes-retry",
-        "kubernetes-topology", "kubernetes"
+        "kubernetes-topology", "kubernetes-failover", "kubernetes"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> KubernetesCluster: ...
     @overload
     def __new__(cls, scenario: Literal[

@@ -12,13 +12,13 @@ from seatrial.article.evidence import lemmas as article_lemmas
 from seatrial.checker.proof.lemmas import prove
 from seatrial.core.lemma import Lemma, lemmas_in
 from seatrial.model.raft import quorum
-from seatrial.properties.lemmas import availability
+from seatrial.properties.lemmas import availability, placement, replacement
 from seatrial.properties.lemmas import membership as membership_lemmas
 from seatrial.properties.lemmas import quorum as quorum_lemmas
 from seatrial.properties.lemmas.symbolic import SymbolicInt, symbolic_int
 from seatrial.properties.lemmas.venn import Venn
 
-LEMMAS = lemmas_in(quorum_lemmas, availability, membership_lemmas, article_lemmas)
+LEMMAS = lemmas_in(quorum_lemmas, availability, membership_lemmas, placement, replacement, article_lemmas)
 BY_NAME = {lemma.name: lemma for lemma in LEMMAS}
 
 each_lemma = pytest.mark.parametrize("lemma", LEMMAS, ids=lambda lemma: lemma.name)
@@ -47,6 +47,7 @@ def failing() -> set[str]:
     "joint-majority-intersects-both",
     "three-stacked-bear-a-death",
     "as-many-of-each-cost-twice",
+    "zone-tolerance-is-exact",
 )
 @each_lemma
 def test_outcome(lemma: Lemma) -> None:
@@ -112,6 +113,26 @@ def test_refuted_lemma_gives_smallest_counterexample(name: str, counterexample: 
             "majority-is-smallest-quorum",
             "of 1 member, two sets of 1 always intersect, and the quorum is 2",
         ),
+        (
+            lambda members: (members + 1) // 2,
+            "two-zones-are-not-enough",
+            "with N = 2, the quorum is 1 and the failure tolerance is 1",
+        ),
+        (
+            lambda members: (members + 1) // 2,
+            "only-even-splits-lose-quorum",
+            "with N = 2, the quorum is 1 and the failure tolerance is 1",
+        ),
+        (
+            lambda members: members,
+            "only-even-splits-lose-quorum",
+            "with N = 3, the quorum is 3 and the failure tolerance is 0",
+        ),
+        (
+            lambda members: (members + 1) // 2,
+            "adding-first-raises-quorum",
+            "the quorum of 3 members is 2, and with one more it is 2",
+        ),
     ],
 )
 def test_wrong_majority(
@@ -120,6 +141,13 @@ def test_wrong_majority(
     """Lemmas call the model's `majority`, so a wrong one is refuted with the smallest counterexample."""
     monkeypatch.setattr(quorum, "majority", wrong)
     assert counterexample == prove(BY_NAME[name]).explanation
+
+
+@pytest.mark.parametrize("error", [-1, 1])
+def test_wrong_tolerance_refutes_the_zone_lemma(monkeypatch: pytest.MonkeyPatch, error: int) -> None:
+    """Each direction of the equivalence can fail."""
+    monkeypatch.setattr(quorum, "tolerated", lambda members: (members - 1) // 2 + error)
+    assert "refuted" == prove(placement.zone_tolerance_is_exact).outcome.value
 
 
 @pytest.mark.deep

@@ -37,6 +37,7 @@ VIOLATED_ELSEWHERE = {
         "requests-die-with-their-host",
     ),  # test_whole_cluster
     "writes-apply-once",  # test_raft_recovery
+    "pod-runs-despite-failover",  # test_failover
     "commit-index-within-log",  # test_ongaro_safety
     # test_scenarios
     *("acknowledged-on-majority-of-disks", "created-once", "no-unauthorized-deletion", "unbound-never-runs"),

@@ -221,7 +221,7 @@ def test_the_named_command_checks_the_worst_failures(given, dead, verdict):
 
 def test_every_named_command_has_valid_parameters():
     names = {scenario.name for scenario in SCENARIOS}
-    for name in names - {"kubernetes-on-raft", "kubernetes-topology"}:
+    for name in names - {"kubernetes-on-raft", "kubernetes-topology", "kubernetes-failover"}:
         modelled, _, command, *_ = scope_of(name, {})
         assert modelled.startswith("modelled: ")
         assert isinstance(command, Identifier)

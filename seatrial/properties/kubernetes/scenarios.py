@@ -6,6 +6,7 @@
 from seatrial.core.scenario import Scenario
 from seatrial.properties.kubernetes import access, clusters, components, liveness, pods, store, traffic
 from seatrial.properties.kubernetes import reachability as witnesses
+from seatrial.properties.kubernetes.failover import FAILOVER
 from seatrial.properties.kubernetes.full_cluster import FULL_CLUSTERS
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
 from seatrial.properties.kubernetes.parameters import scenario
@@ -514,6 +515,7 @@ SCENARIOS: tuple[Scenario, ...] = (
     BALANCER,
     RETRY,
     TOPOLOGY,
+    FAILOVER,
     ON_RAFT,
     KUBERNETES,
     *FULL_CLUSTERS,

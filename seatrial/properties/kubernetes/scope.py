@@ -37,10 +37,14 @@ def omitted_parts(name: str) -> Iterator[str]:
         yield say("also left out, and checked by other scenarios: {}", joined(", ", parts))
 
 
+def modelled(spec: Spec, extras: Sequence[str] = ()) -> str:
+    """Return a sentence on the cluster and its faults."""
+    return say("modelled: {}", joined("; ", (_cluster(spec), *_faults(spec), *extras)))
+
+
 def scope(spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str] = ()) -> Iterator[str]:
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
-    faults = list(_faults(spec))
-    yield say("modelled: {}", joined("; ", (_cluster(spec), *faults, *extras)))
+    yield modelled(spec, extras)
     if any(prop.name == the_pod_runs.name for prop in liveness):
         yield say("not checked: other sets of dead hosts, and failures during the run. To compare all sets:")
         yield Identifier("seatrial table topology")
