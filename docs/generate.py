@@ -44,7 +44,7 @@ def counterexample() -> dict[Path, str]:
     """Return the pictures of the README."""
     return {
         DOCS / "counterexample.svg": picture(ROOT / "seatrial" / "traces" / "zoo" / "vote-twice.json"),
-        DOCS / "kubernetes.svg": summary_picture("ST-ZODLEPB7QF"),
+        DOCS / "kubernetes.svg": summary_picture("ST-3NIJ76HHWS"),
     }
 
 

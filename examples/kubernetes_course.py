@@ -7,8 +7,10 @@ import sys
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 from seatrial import Cluster, NotPossible
+from seatrial.checker.trace.file import canonical
 
 LESSONS = "seatrial.properties.kubernetes.lessons"
 
@@ -21,24 +23,35 @@ def story(function):
     return function
 
 
+def whole_cluster(topology="stacked", workers=1, **parameters):
+    """Return a cluster with all components, in which the pod p1 runs."""
+    return Cluster(f"kubernetes-{topology}", workers=workers, replicas=1, **parameters)
+
+
+def leaders(cluster):
+    """Return the hosts on which etcd, the scheduler or a controller acts as the leader."""
+    return {host.name for host in cluster.hosts for part in host.components if part.is_up and part.is_leader}
+
+
 def assert_no_quorum(cluster, up, members):
-    """Assert that etcd has no quorum, and let a request for a pod time out."""
-    with pytest.raises(NotPossible, match=f"etcd has no quorum: {up} of {members} members"):
-        cluster.create_pod()
-    pods = cluster.pods
-    cluster.take("user asks balancer")
-    cluster.take("balancer forwards")
+    """Let time pass, and assert that nothing leads and no write succeeds."""
     cluster.settle()
-    cluster.take("gives up")
-    assert cluster.pods == pods
+    assert len(cluster.etcd.members) == members
+    assert sum(member.is_up for member in cluster.etcd.members) == up
+    assert not cluster.etcd.has_quorum
+    assert not leaders(cluster)
+    assert cluster.outcomes("write") == {"unreachable"}
+
+
+def assert_writable(cluster):
+    cluster.settle()
+    assert cluster.outcomes("write") == {"acknowledged"}
 
 
 def run_a_pod(cluster):
+    cluster.scale("web", 2)
     cluster.settle()
-    pod = cluster.create_pod()
-    cluster.settle()
-    assert cluster[pod].phase == "Running"
-    assert pod in cluster.running
+    assert cluster.running == ("p1", "p2")
 
 
 @story
@@ -133,6 +146,15 @@ def control_plane_dies():
     return cluster
 
 
+def with_dead_backend():
+    cluster = whole_cluster()
+    cluster.phase("The request goes to cp1 and times out")
+    cluster.crash("cp1")
+    cluster.elect("cp2")
+    time_out(cluster)
+    return cluster
+
+
 def time_out(cluster):
     """Send a request that the load balancer forwards to the dead cp1."""
     cluster.take("user asks balancer")
@@ -145,59 +167,54 @@ def time_out(cluster):
 @story
 def balancer_without_checks():
     """A load balancer without health checks keeps using a dead API server"""
-    cluster = Cluster("kubernetes-balancer-unchecked")
-    for caption in ("The request goes to cp1 and times out", "The retry times out too"):
-        cluster.phase(caption)
-        time_out(cluster)
-        assert "cp1" in cluster.balancer
+    cluster = with_dead_backend()
+    cluster.phase("The retry times out too")
+    time_out(cluster)
+    assert "cp1" in cluster.balancer
     return cluster
 
 
 @story
 def balancer_with_checks():
     """A health check takes a dead API server out of the load balancer"""
-    cluster = Cluster("kubernetes-balancer", hangs=0)
-    cluster.phase("The request goes to cp1 and times out")
-    time_out(cluster)
+    cluster = with_dead_backend()
     cluster.phase("cp1 fails the health check")
     cluster.take("apiserver-cp1 fails the check")
-    assert [*cluster.balancer] == ["cp2"]
-    cluster.phase("The retry succeeds through cp2")
-    assert cluster.request() == "acknowledged"
-    assert [*cluster.objects] == ["a"]
+    assert [*cluster.balancer] == ["cp2", "cp3"]
+    cluster.phase("The retry succeeds")
+    assert cluster.write() == "acknowledged"
+    assert [*cluster.objects] == ["b"]
     return cluster
 
 
-def healthy(**sizes):
-    cluster = Cluster(f"{LESSONS}:failover", **sizes)
+def healthy(topology="stacked", **parameters):
+    cluster = whole_cluster(topology, **parameters)
     cluster.phase("All hosts are up")
-    cluster.settle()
-    assert cluster["cp1"].components[1].is_leader
+    assert_writable(cluster)
+    assert "cp1" in leaders(cluster)
     return cluster
 
 
 @story
 def stacked_etcd():
     """Stacked etcd survives one lost host, but not two"""
-    cluster = healthy(control_planes=3)
+    cluster = healthy()
     cluster.phase("cp1 dies, and a new pod still runs")
     cluster.crash("cp1")
     run_a_pod(cluster)
-    assert cluster.etcd.leader.name == "cp2"
-    assert cluster["cp2"].components[1].is_leader
+    assert leaders(cluster) == {"cp2"}
     cluster.phase("cp2 dies, and etcd has no quorum")
     cluster.crash("cp2")
-    cluster.settle()
     assert_no_quorum(cluster, 1, 3)
-    assert cluster["cp3"].runs("apiserver")
-    assert cluster.running == ("p1",)
+    assert cluster.outcomes("write", via="cp3") == {"timeout"}
+    assert cluster.running == ("p1", "p2")
     return cluster
 
 
 @story
 def external_etcd():
     """External etcd survives two lost control-plane nodes, but not two lost members"""
-    cluster = healthy(control_planes=3, members=3)
+    cluster = healthy("external")
     other = cluster.copy()
     other.crash("db1", "db2")
     assert_no_quorum(other, 1, 3)
@@ -210,12 +227,11 @@ def external_etcd():
     assert not other.serving
     cluster.phase("db1 dies, and etcd keeps its quorum")
     cluster.crash("db1")
-    cluster.settle()
-    assert cluster.serving == ("cp3",)
+    assert_writable(cluster)
     cluster.phase("db2 dies, and etcd has no quorum")
     cluster.crash("db2")
     assert_no_quorum(cluster, 1, 3)
-    assert cluster.running == ("p1",)
+    assert cluster.running == ("p1", "p2")
     return cluster
 
 
@@ -226,38 +242,119 @@ def two_members():
     assert cluster.etcd.quorum == 2
     cluster.phase("cp1 dies, and etcd has no quorum")
     cluster.crash("cp1")
-    cluster.settle()
     assert_no_quorum(cluster, 1, 2)
+    return cluster
+
+
+def lose_two_followers(members, quorum):
+    cluster = whole_cluster(control_planes=members)
+    assert cluster.etcd.quorum == quorum
+    cluster.phase("cp3 dies, and writes still succeed")
+    cluster.crash("cp3")
+    assert_writable(cluster)
+    assert leaders(cluster) == {"cp1"}
+    cluster.phase("cp2 dies, and etcd has no quorum")
+    cluster.crash("cp2")
+    assert_no_quorum(cluster, members - 2, members)
     return cluster
 
 
 @story
 def three_members():
     """Three etcd members tolerate one failure"""
-    cluster = Cluster(f"{LESSONS}:failover", control_planes=3)
-    cluster.phase("cp3 dies, and a new pod still runs")
-    cluster.crash("cp3")
-    run_a_pod(cluster)
-    assert cluster.etcd.quorum == 2
-    cluster.phase("cp2 dies, and etcd has no quorum")
-    cluster.crash("cp2")
-    cluster.settle()
-    assert_no_quorum(cluster, 1, 3)
-    return cluster
+    return lose_two_followers(members=3, quorum=2)
 
 
 @story
 def four_members():
     """Four etcd members tolerate one failure, as three do"""
-    cluster = Cluster(f"{LESSONS}:failover", control_planes=4)
-    cluster.phase("cp1 dies, and a new pod still runs")
-    cluster.crash("cp1")
-    run_a_pod(cluster)
-    assert cluster.etcd.quorum == 3
-    cluster.phase("cp2 dies, and etcd has no quorum")
-    cluster.crash("cp2")
-    cluster.settle()
-    assert_no_quorum(cluster, 2, 4)
+    return lose_two_followers(members=4, quorum=3)
+
+
+@story
+def two_against_two():
+    """A partition stops four members, although every host is up"""
+    cluster = healthy(control_planes=4)
+    cluster.phase("Three against one")
+    cluster.partition(["cp4"])
+    assert_writable(cluster)
+    assert cluster.outcomes("write", via="cp4") == {"timeout"}
+    assert cluster.balancer == ("cp1", "cp2", "cp3")
+    cluster.phase("Two against two")
+    cluster.partition(["cp3", "cp4"])
+    assert_no_quorum(cluster, 4, 4)
+    assert cluster.running == ("p1",)
+    cluster.phase("The network heals")
+    cluster.heal()
+    assert_writable(cluster)
+    return cluster
+
+
+@story
+def two_zones():
+    """A cluster in two zones does not survive the loss of the larger"""
+    cluster = healthy(workers=2, control_plane_zones="a,a,b", worker_zones="a,b")
+    other = cluster.copy()
+    other.crash_zone("b")
+    assert_writable(other)
+    cluster.phase("Zone a fails, and nothing replaces p1")
+    cluster.crash_zone("a")
+    assert_no_quorum(cluster, 1, 3)
+    assert cluster["w2"].is_up
+    assert not cluster.running
+    return cluster
+
+
+@story
+def three_zones():
+    """A cluster in three zones survives the loss of any one"""
+    cluster = healthy(workers=2, zones=3)
+    for zone in ("b", "c"):
+        other = cluster.copy()
+        other.crash_zone(zone)
+        assert_writable(other)
+        assert other.running == ("p1",)
+    cluster.phase("Zone a fails")
+    cluster.crash_zone("a")
+    assert cluster.etcd.has_quorum
+    assert not cluster.running
+    cluster.phase("p2 replaces p1 in zone b")
+    assert_writable(cluster)
+    assert leaders(cluster) == {"cp2"}
+    assert (cluster["p2"].node, cluster.running) == ("w2", ("p2",))
+    return cluster
+
+
+def survives(cluster, host):
+    other = cluster.copy()
+    other.crash(host)
+    other.settle()
+    return other.outcomes("write") == {"acknowledged"}
+
+
+@story
+def replace_member():
+    """To replace a dead member, remove it before adding the new one"""
+    cluster = whole_cluster()
+    cluster.phase("cp3 dies for good")
+    cluster.crash("cp3")
+    assert_writable(cluster)
+    assert not survives(cluster, "cp2")
+    with pytest.raises(NotPossible, match="unhealthy cluster"):
+        cluster.copy().add_member("cp4")
+    cluster.phase("The operator removes cp3")
+    cluster.remove_member("cp3")
+    assert (len(cluster.etcd.members), cluster.etcd.quorum) == (2, 2)
+    assert not survives(cluster, "cp2")
+    cluster.phase("The operator adds cp4")
+    cluster.add_member("cp4", start=False)
+    assert (len(cluster.etcd.members), cluster.etcd.quorum) == (3, 2)
+    assert cluster.outcomes("write", via="cp1") == {"acknowledged"}
+    assert not survives(cluster, "cp2")
+    cluster.phase("The new member starts")
+    cluster.start("cp4", "etcd")
+    assert_writable(cluster)
+    assert all(survives(cluster, host) for host in ("cp1", "cp2", "cp4"))
     return cluster
 
 
@@ -292,7 +389,7 @@ def backup_and_restore():
 @story
 def five_hosts():
     """Two control-plane nodes and three etcd members survive the loss of any one host"""
-    cluster = healthy(control_planes=2, members=3)
+    cluster = healthy("external", control_planes=2)
     for host in ("cp1", "cp2", "db1", "db2", "db3"):
         other = cluster.copy()
         other.crash(host)
@@ -304,8 +401,16 @@ def five_hosts():
 
 
 def save(name, directory):
-    """Run a story, and write its trace to a directory."""
-    return STORIES[name]().save(Path(directory, f"{name}.json"), title=STORIES[name].__doc__)
+    """Run a story, and write its trace to a directory.
+
+    Runs of the whole cluster are long, so they are stored without the steps' text, which a replay restores.
+    """
+    path = Path(directory, f"{name}.json")
+    trace = STORIES[name]().save(path, title=STORIES[name].__doc__)
+    if trace.scenario in {"kubernetes-stacked", "kubernetes-external"}:
+        trace = evolve(trace, steps=())
+        path.write_text(canonical(trace.as_json()) + "\n", encoding="utf-8")
+    return trace
 
 
 if __name__ == "__main__":

@@ -53,13 +53,15 @@ def make_citation(trace: Trace, path: Path) -> Citation:
         reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
     steps_differ = tuple(_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps))
+    if not trace.steps and is_shipped(trace.id):
+        steps_differ = ()  # long built-in traces store only their actions
     released = steps_on(released_model, trace) if steps_differ else None
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
         steps_differ = ()  # the same actions had other effects before the model was corrected
     for difference in (*steps_differ, *contradictions):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
-    steps = plural(len(trace.steps), "step")
+    steps = plural(len(trace.actions), "step")
     outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
     title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
     if trace.property == replayed.trace.property == SCRIPTED:

@@ -9,7 +9,7 @@ from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.cli.options import Output, trace_drivers, trace_modules
 from seatrial.cli.output import write_text
-from seatrial.cli.screen import print_result, progress_line
+from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
@@ -52,14 +52,14 @@ def gallery(
         Output(is_directory=True).check(traces, "--traces")
         _write_counterexamples(traces / ZOO)
     count = len(trace_files(traces))
-    with progress_line() as on_progress:
-        pages, play_urls = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
-        site = pages | build_gallery(traces, play_urls, drivers)
-        site |= {
-            lesson.exercise_page: exercise_html(lesson, on_progress)
-            for course in load_courses(traces, drivers)
-            for lesson in course.lesson
-        }
+    lessons = [lesson for course in load_courses(traces, drivers) for lesson in course.lesson]
+    pages_per_trace = 2 if play else 1
+    with counted_progress(pages_per_trace * count + 2 * len(lessons), "pages") as on_page:
+        pages, play_urls = build_play_pages(traces, drivers=drivers, on_page=on_page) if play else ({}, {})
+        site = pages | build_gallery(traces, play_urls, drivers, on_page=on_page)
+        for lesson in lessons:
+            site[lesson.exercise_page] = exercise_html(lesson)
+            on_page()
     directory.mkdir(exist_ok=True)
     for name, page in site.items():
         write_text(directory / name, f"{page}\n")

@@ -7,7 +7,9 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from io import TextIOWrapper
+from itertools import count
 from time import monotonic
+from typing import TypeVar
 
 from seatrial.checker.search.verdict import Progress
 from seatrial.cli.exit_codes import report_lost_output
@@ -15,6 +17,8 @@ from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
 from seatrial.support.platform import resident_bytes
 from seatrial.support.printable import printable
+
+_Status = TypeVar("_Status")
 
 PLAIN_UPDATE_INTERVAL = 10.0
 """Seconds between progress lines without a terminal. A short run prints none, and a CI log stays small."""
@@ -79,6 +83,24 @@ def progress_line(
     formatter: Callable[[Progress], str] = format_search_progress,
 ) -> Iterator[Callable[[Progress], None]]:
     """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
+    with _status_line(formatter) as on_progress:
+        yield on_progress
+
+
+@contextmanager
+def counted_progress(total: int, unit: str) -> Iterator[Callable[[], None]]:
+    """Yield a function to call after each of `total` items. The status line counts the calls."""
+    numbers = count(1)
+
+    def describe(done: int) -> str:
+        return f"{done} of {total} {unit} done"
+
+    with _status_line(describe) as on_progress:
+        yield lambda: on_progress(next(numbers))
+
+
+@contextmanager
+def _status_line(formatter: Callable[[_Status], str]) -> Iterator[Callable[[_Status], None]]:
     if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
         from rich.console import Console  # noqa: PLC0415  # slow to import
 
@@ -87,7 +109,7 @@ def progress_line(
         return
     last = monotonic()
 
-    def on_progress(progress: Progress) -> None:
+    def on_progress(progress: _Status) -> None:
         nonlocal last
         if monotonic() - last >= PLAIN_UPDATE_INTERVAL:
             last = monotonic()

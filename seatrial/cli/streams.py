@@ -3,7 +3,7 @@
 import codecs
 import sys
 import warnings
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from io import TextIOWrapper
 from typing import Any
@@ -47,7 +47,8 @@ def brief_warnings() -> Iterator[None]:
         yield
 
 
-def print_error(message: str) -> None:
-    """Print an error or a warning, as one line on standard error."""
+def print_error(message: str, notes: Iterable[str] = ()) -> None:
+    """Print an error or a warning, as one line on standard error, and any notes below it."""
     line = printable(message).replace("\n", "\\n")
     sys.stderr.write(f"seatrial: {line}\n")
+    sys.stderr.writelines(f"{printable(note)}\n" for note in notes)

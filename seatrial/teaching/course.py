@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import starmap, zip_longest
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from attrs import Factory, frozen
 from cattrs import BaseValidationError, Converter, transform_error
@@ -23,6 +23,9 @@ from seatrial.render.html.bilingual import Bilingual, to_bilingual
 from seatrial.support.files import read_text
 
 COURSE = "course.toml"
+
+OUTAGE = "outage"
+"""The goal of an exercise in which students choose the failures."""
 
 
 @frozen
@@ -54,13 +57,19 @@ class Walkthrough:
 
 @frozen
 class Task:
-    """An exercise: violate the property or reach the witness named by `goal`."""
+    """An exercise: violate the property or reach the witness named by `goal`.
+
+    With `events`, the goal is `OUTAGE`: stop a cluster with at most so many failures. Those are failures of
+    hosts, unless `categories` names others.
+    """
 
     text: Bilingual
     goal: str
     scenario: str
     mutant: str | None = None
     parameters: Mapping[str, Any] = Factory(dict)
+    events: int | None = None
+    categories: tuple[Literal["host", "zone", "partition"], ...] = ()
 
 
 @frozen
@@ -171,9 +180,20 @@ def _load(file: Path, drivers: Collection[str]) -> Course:
                 f"{file}: the lesson name {lesson.name!r} cannot be part of a file name; rename it"
             )
         check_names(str(file), lesson.task.scenario, lesson.task.mutant, drivers)
+        _check_task(lesson.task, f"{file}: the task of {lesson.name}")
         if lesson.question.phase is not None and lesson.question.property is not None:
             raise WrongUsage(f"{file}: the question of {lesson.name} has a phase and a property; remove one")
     return course
+
+
+def _check_task(task: Task, source: str) -> None:
+    if task.events is None:
+        if task.categories:
+            raise WrongUsage(f"{source} has categories of failures; add their number, such as events = 2")
+    elif task.events < 1:
+        raise WrongUsage(f"{source} has {task.events} events; use 1 or more")
+    elif task.goal != OUTAGE:
+        raise WrongUsage(f'{source} has events, so any outage solves it; set goal = "{OUTAGE}"')
 
 
 _CONVERTER = Converter(forbid_extra_keys=True)

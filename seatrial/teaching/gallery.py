@@ -7,7 +7,7 @@ by directory. Every trace is replayed, and rejected if it no longer reproduces.
 import json
 import re
 import sys
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from urllib.parse import quote
@@ -34,6 +34,7 @@ from seatrial.support.files import read_text
 from seatrial.teaching.course import Course, Lesson, load_courses, quiz_answer
 from seatrial.teaching.lesson import draw_walkthrough, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.teaching.play import Goal, encode_run, play_html
+from seatrial.teaching.story_page import story_html
 
 INDEX = "index.html"
 
@@ -117,19 +118,25 @@ class GalleryEntry:
 
 
 def build_gallery(
-    traces: Path, play_urls: Mapping[str, str] = {}, drivers: Collection[str] = ()
+    traces: Path,
+    play_urls: Mapping[str, str] = {},
+    drivers: Collection[str] = (),
+    *,
+    on_page: Callable[[], None] = lambda: None,
 ) -> dict[str, str]:
     """Return the gallery's pages and figures by file name. `play_urls` maps trace ids to play page URLs.
 
-    Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
+    Calls `on_page` after the page of each trace and lesson. Raises WrongUsage if the directory tree has no
+    traces, or one no longer reproduces.
     """
     captions = load_captions(traces)
-    by_path = {
-        path.relative_to(traces).with_suffix("").as_posix(): _load_entry(
-            path, traces, captions, play_urls, drivers
-        )
-        for path in trace_files(traces)
-    }
+    by_path = dict[str, GalleryEntry]()
+    pages = dict[str, str]()
+    for path in trace_files(traces):
+        entry = _load_entry(path, traces, captions, play_urls, drivers)
+        by_path[path.relative_to(traces).with_suffix("").as_posix()] = entry
+        pages[entry.page] = trace_html(entry.narrative, INDEX, entry.claim, play=entry.play)
+        on_page()
     entries = by_path.values()
     names = [entry.page for entry in entries]
     if INDEX in names:
@@ -137,15 +144,13 @@ def build_gallery(
     duplicate = next((name for name in names if names.count(name) > 1), None)
     if duplicate is not None:
         raise WrongUsage(f"{traces}: two traces would both be written to {duplicate}; rename one of them")
-    pages = {
-        entry.page: trace_html(entry.narrative, INDEX, entry.claim, play=entry.play) for entry in entries
-    }
     courses = load_courses(traces, drivers)
     lesson_files = dict[str, str]()
     for course in courses:
         for lesson in course.lesson:
             lesson_files[lesson.page] = lesson_html(lesson, course.lesson, by_path, course.title)
             lesson_files |= _lesson_figures(lesson, by_path)
+            on_page()
     return {INDEX: index_html(entries, courses=courses), **lesson_files, **pages}
 
 
@@ -202,11 +207,16 @@ def lesson_html(
 
 
 def build_play_pages(
-    traces: Path, on_progress: ProgressCallback = ignore_progress, drivers: Collection[str] = ()
+    traces: Path,
+    on_progress: ProgressCallback = ignore_progress,
+    drivers: Collection[str] = (),
+    *,
+    on_page: Callable[[], None] = lambda: None,
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the play pages by file name, and their URLs by trace id.
 
     Traces with the same scenario, mutant and parameters share a page. Models that are too large get none.
+    Calls `on_page` after each trace.
     """
     pages, play_urls, file_names = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
     for path in trace_files(traces):
@@ -219,6 +229,7 @@ def build_play_pages(
                 pages[file_names[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
         if file_names[key] in pages:
             play_urls[trace.id] = quote(file_names[key])
+        on_page()
     return pages, play_urls
 
 
@@ -226,9 +237,10 @@ def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progres
     """Render a lesson's exercise page."""
     task = lesson.task
     goal = Goal(task.goal, task.text, lesson.title, lesson.page)
-    return play_html(
-        make_case(task.scenario, task.parameters, task.mutant), on_progress=on_progress, goal=goal
-    )
+    case = make_case(task.scenario, task.parameters, task.mutant)
+    if task.events is None:
+        return play_html(case, on_progress=on_progress, goal=goal)
+    return story_html(case, depth=task.events, categories=task.categories or ("host",), goal=goal)
 
 
 def index_html(

@@ -284,8 +284,9 @@ def test_question_lookup(run: Run) -> None:
 )
 def test_the_nearest_questions_are_offered_but_not_answered(run, query, question, claim):
     result = run("ask", query)
-    assert_usage_error(result, f"`seatrial claims {claim}")
-    assert re.findall(r"`seatrial ask ([\w-]+)", result.err)[0] == question
+    assert (result.code, result.out) == (2, "")
+    assert f"\n  seatrial claims {claim}" in result.err
+    assert re.findall(r"(?m)^  seatrial ask ([\w-]+)", result.err)[0] == question
     formatter = english if query.isascii() else chinese
     assert formatter(BY_ID[question].question) in result.err
 

@@ -176,7 +176,7 @@ def test_comment_preserves_an_entry(tmp_path: Path, comment: str) -> None:
 ENGLISH_TERMS = {
     *("apiserver", "balancer", "client", "cluster", "container", "endpoints", "etcd", "kubelet", "proxy"),
     *("scheduler", "revision", "serializable", "linearizable", "static", "taint", "topology"),
-    *("id", "uid", "web", "no-op", "session"),
+    *("id", "uid", "web", "no-op", "session", "controller-manager", "kubectl", "watch"),
     *("get", "put", "append", "ok"),  # the operations of the key-value store, and a result
 }
 """Technical terms and identifiers that stay in English."""

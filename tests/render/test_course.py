@@ -4,10 +4,12 @@ import json
 import re
 import runpy
 import shutil
+from base64 import b64decode
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from xml.etree import ElementTree as ET
+from zlib import decompress
 
 import pytest
 from console import run_in_process
@@ -16,6 +18,7 @@ from pages import ParsedPage
 
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import find_trace
+from seatrial.cli import screen
 from seatrial.core.errors import WrongUsage
 from seatrial.teaching.course import load_course, load_courses
 from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
@@ -109,7 +112,7 @@ def test_lesson_has_panels_figures_links_and_one_answer(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson])
+@pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if not lesson.task.events])
 def test_exercise_can_be_solved(name, capsys):
     task = LESSONS[name].task
     options = [f"--{key}={value}" for key, value in task.parameters.items()]
@@ -118,12 +121,94 @@ def test_exercise_can_be_solved(name, capsys):
     assert 'id="packed"' in exercise_html(LESSONS[name])
 
 
+FEWEST_FAILURES = {
+    "stacked-or-external": 2,
+    "three-members": 2,
+    "network-partition": 1,
+    "two-zones": 1,
+    "replace-member": 1,
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if lesson.task.events])
+def test_exercise_starts_healthy_and_not_every_failure_solves_it(name):
+    (packed,) = re.findall(r'id="packed">([^<]+)', exercise_html(LESSONS[name]))
+    page = json.loads(decompress(b64decode(packed)))
+    start = page["states"][0]
+    assert not start["outage"]
+    assert not all(page["states"][control["to"]]["outage"] for control in start["controls"])
+    assert page["fewest"] == FEWEST_FAILURES[name]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "identifier",
+    [
+        "ST-UBVZS6BNXD",
+        "ST-BRU2JBQ33M",
+        "ST-ZODLEPB7QF",
+        "ST-3OGCK32GDE",
+        "ST-JYHWXJHQXL",
+        "ST-646UZYIMYK",
+        "ST-WMWNAGVBDE",
+        "ST-MWMLGTQIRM",
+    ],
+)
+def test_trace_of_an_earlier_lesson_can_still_be_cited(identifier, capsys):
+    assert f"Trace {identifier}" in " ".join(run_in_process(capsys, "cite", identifier).out.split())
+
+
+@pytest.mark.slow
+def test_trace_stored_without_its_steps_is_cited_with_their_number(capsys):
+    trace = load(TRACES / "course" / "balancer-without-checks.json")
+    assert not trace.steps
+    assert f"{len(trace.actions)} steps" in run_in_process(capsys, "cite", trace.id).out
+
+
+@pytest.mark.slow
+def test_gallery_counts_its_pages(tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0)
+    copy_lessons(tmp_path, "election")
+    result = run_in_process(capsys, "gallery", str(tmp_path / "site"), "--traces", str(tmp_path))
+    assert re.findall(r"(\d+) of 4 pages done", result.err) == ["1", "2", "3", "4"]
+    assert "depth" not in result.err
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("events = 1", "events = 0", "has 0 events; use 1 or more"),
+        ("events = 1", "", "add their number"),
+        ('"outage"', '"pod-runs"', 'set goal = "outage"'),
+        ('["zone"]', '["rack"]', "is damaged.*categories"),
+    ],
+)
+def test_invalid_failure_exercise_is_rejected(tmp_path, old, new, message):
+    text = (TRACES / FILE).read_text(encoding="utf-8")
+    (tmp_path / FILE).write_text(text.replace(old, new), encoding="utf-8")
+    with pytest.raises(WrongUsage, match=message):
+        load_courses(tmp_path)
+
+
 @pytest.mark.slow
 def test_panels_show_the_state_at_the_end_of_their_phase():
     page = site("stacked-or-external")["lesson-stacked-or-external.html"]
     panels = re.findall(r'<div class="en">(<svg.*?</svg>)', page, re.DOTALL)
     assert ["noquorum" in words(panel) for panel in panels] == [False, False, True, False, False, False, True]
     assert [words(panel).count("DOWN") for panel in panels] == [0, 1, 2, 0, 2, 3, 4]
+    assert [words(panel).count("★") for panel in panels] == [3, 3, 0, 3, 3, 3, 0]
+    assert "acknowledged" not in words(panels[2])
+    for name in (
+        "apiserver",
+        "etcd",
+        "scheduler",
+        "controllermgr",
+        "kubelet",
+        "containerruntime",
+        "kube-proxy",
+    ):
+        assert all(words(panel).count(name) >= 3 for panel in panels), name
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ one question matches, it raises an error that offers the `nearest` questions and
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import get_close_matches
 
 from seatrial.article.claims import CLAIMS
@@ -26,7 +26,7 @@ QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster), Questi
 def find_question(words: Sequence[str], language: str = "en") -> Question:
     """Find a question by name, number or keywords in English or Chinese.
 
-    Raises WrongUsage, which offers the nearest questions, unless exactly one question contains all the keywords.
+    Raises WrongUsage, whose notes list the nearest questions, unless exactly one question contains all the keywords.
     """
     by_id = {question.id: question for question in QUESTIONS}
     query = " ".join(words).casefold()
@@ -47,12 +47,21 @@ def find_question(words: Sequence[str], language: str = "en") -> Question:
         raise WrongUsage(f"{len(matches)} questions match {' and '.join(keywords)}. Choose one of {names}.")
     suggestions = get_close_matches(query, by_id, n=1, cutoff=0.8)
     hint = f"; did you mean {suggestions[0]}?" if suggestions else f": `seatrial ask` lists all {len(QUESTIONS)}"
-    offer = "" if suggestions else _offer(query, language)
-    raise WrongUsage(offer or f"no question matches {query!r}{hint}")
+    offer = [] if suggestions else [*_offer(query, language)]
+    if not offer:
+        raise WrongUsage(f"no question matches {query!r}{hint}")
+    error = WrongUsage(_local(say("no question matches {}.", repr(query)), language))
+    for line in offer:
+        error.add_note(line)
+    raise error
 
 
-def _offer(query: str, language: str) -> str:
-    """Return a message with the nearest questions and claims, or nothing if none is near."""
+def _local(text: str, language: str) -> str:
+    return spaced(translated(text, language) or text)
+
+
+def _offer(query: str, language: str) -> Iterator[str]:
+    """Yield the lines that list the nearest questions and claims, if any is near."""
     questions = {question.id: question.question for question in QUESTIONS}
     claims = {claim.id: claim.statement for claim in CLAIMS}
     question_entries = [
@@ -60,19 +69,18 @@ def _offer(query: str, language: str) -> str:
     ]
     claim_entries = [_entry(claim.id, claim.statement, "", [claim.reason, claim.correction]) for claim in CLAIMS]
 
-    def local(text: str) -> str:
-        return translated(text, language) or text
-
-    def offered(command: str, names: Sequence[str], texts: dict[str, str]) -> str:
+    def offered(heading: str, command: str, names: Sequence[str], texts: dict[str, str]) -> Iterator[str]:
         option = "" if language == "en" else f" --lang {language}"
-        return "; ".join(f"`seatrial {command} {name}{option}` ({local(texts[name])})" for name in names)
+        yield ""
+        yield _local(heading, language)
+        for name in names:
+            yield f"  seatrial {command} {name}{option}"
+            yield f"      {_local(texts[name], language)}"
 
-    parts = []
     if names := nearest(query, question_entries, 3):
-        parts.append(local(say("Nearest questions: {}.", offered("ask", names, questions))))
+        yield from offered(say("Nearest questions:"), "ask", names, questions)
     if names := nearest(query, claim_entries, 2):
-        parts.append(local(say("Related statements of the article, which may be false: {}.", offered("claims", names, claims))))
-    return spaced(" ".join([local(say("no question matches {}.", repr(query))), *parts])) if parts else ""
+        yield from offered(say("Related statements of the article, which may be false:"), "claims", names, claims)
 
 
 def _entry(name: str, text: str, keywords: str, details: Iterable[str | None]) -> Entry:

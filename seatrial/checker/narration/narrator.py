@@ -16,7 +16,7 @@ from seatrial.checker.narration.description import Describer, parts_of
 from seatrial.checker.narration.divergence import DescribedRun, divergence_of, prevented_in
 from seatrial.checker.narration.flights import FlightTracker
 from seatrial.checker.narration.folding import fold
-from seatrial.checker.narration.narrative import Chapter, Moment, Narrative, PropertyStatus
+from seatrial.checker.narration.narrative import Chapter, Moment, Narrative, PropertyStatus, StateView
 from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
@@ -154,15 +154,15 @@ class Narrator:
         """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
         states, flights = states_of(system, run), FlightTracker(self.describer.label)
         first_visit, moments = dict[GlobalState, int](), list[Moment]()
+        views = self._state_views(system, states)
         for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
             before = states[max(number - 1, 0)]
-            local_states = zip(system.processes, state.locals, before.locals, strict=True)
             moment = Moment(
                 number=number,
                 description=say("the beginning"),
                 kind="initial",
                 actors=(),
-                states=tuple(self.describer.state(*local) for local in local_states),
+                states=next(views),
                 statuses=statuses,
                 cuts=self.describer.cuts(state.locals),
                 same_as=first_visit.get(state),
@@ -205,6 +205,19 @@ class Narrator:
         if not actors:
             actors = background if effects.by_network else foreground or background
         return tuple(actors), tuple(process for process in effects.participants if process not in actors)
+
+    def _state_views(self, system: System, states: Sequence[GlobalState]) -> Iterator[tuple[StateView, ...]]:
+        """Describe the processes in each state. Most are idle in a step, and keep their description."""
+        idle = dict[ProcessId, StateView]()
+        for before, state in zip([states[0], *states], states, strict=False):
+            views = []
+            for process, local, old in zip(system.processes, state.locals, before.locals, strict=True):
+                if local is not old:
+                    idle.pop(process, None)
+                elif process not in idle:
+                    idle[process] = self.describer.state(process, local, old)
+                views.append(idle.get(process) or self.describer.state(process, local, old))
+            yield tuple(views)
 
     def _statuses(self, states: Sequence[GlobalState]) -> Iterator[tuple[PropertyStatus, ...]]:
         """Yield the status of the properties in each state of a run."""

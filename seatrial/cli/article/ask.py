@@ -11,6 +11,7 @@ from seatrial.article.render.answer import answer_page, ask_command, caption, qu
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
+from seatrial.cli.exit_codes import WRONG_USAGE
 from seatrial.cli.options import language_option, report_options
 from seatrial.cli.output import publish
 from seatrial.cli.screen import format_search_progress, task_progress
@@ -51,7 +52,11 @@ def ask(
         )
         page = "\n".join([*lines, "", hint])
         return publish({"questions": entries}, lambda _: on_screen(page), form, output)
-    questions = (find_question(words, formatter.language),) if words else QUESTIONS
+    try:
+        questions = (find_question(words, formatter.language),) if words else QUESTIONS
+    except WrongUsage as error:
+        print_error(str(error), getattr(error, "__notes__", ()))
+        return WRONG_USAGE
     if words and not (query := " ".join(words).casefold()).isdecimal() and query != questions[0].id:
         chosen = questions[0]  # it may not be the one that was meant, and a figure does not quote it
         print_error(

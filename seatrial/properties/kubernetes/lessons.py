@@ -87,6 +87,7 @@ one_replica = scenario(
     (*_PROPERTIES, witnesses.container_restarted, witnesses.pod_evicted, witnesses.pod_replaced),
 )
 
+# No lesson uses this scenario, but retired traces do, and their ids may have been cited.
 failover = scenario(
     "failover",
     "A user creates two pods while control-plane and etcd hosts fail. The schedulers elect a leader.",

@@ -69,12 +69,22 @@ class WholeClusterPicture(ClusterPicture):
         return super()._node(host) if host.node.is_ready else say("API: NotReady")
 
     def _components(self, host: HostView) -> Iterator[Part]:
-        """A control-plane node runs no pods, so its kube-proxy's routes are left out."""
+        """Add the container runtime, which fails only with its host.
+
+        A control-plane node runs no pods, so its kube-proxy's routes are left out.
+        """
         for part in super()._components(host):
             if part.name == "kube-proxy" and host.api is not None:
                 yield evolve(part, notes=(), is_alarming=False)
             elif part.name == "apiserver":
                 yield evolve(part, is_alarming=bool(part.notes))
+            elif part.name == "controllers":
+                yield evolve(
+                    part, name=Identifier("controller mgr")
+                )  # the full name leaves no room for a star
+            elif part.name == "kubelet":
+                yield part
+                yield Part(Identifier("container runtime"), is_down=not host.is_up)
             else:
                 yield part
 
@@ -87,6 +97,16 @@ class WholeClusterPicture(ClusterPicture):
             yield say("not a member")
         else:
             yield from super()._notes(host, component)
+
+    def _requests(self) -> Iterator[Fact]:
+        """During an outage, an earlier success would read as if the API still worked."""
+        return (
+            fact for fact in super()._requests() if fact.is_alarming or self.view.serving or self._is_waiting
+        )
+
+    @property
+    def _is_waiting(self) -> bool:
+        return any(user.waits is not None for user in self.users)
 
     def _health(self) -> Iterator[Fact]:
         if self.links:
