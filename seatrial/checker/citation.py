@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 from seatrial._compat.migrations import released_model
 from seatrial.checker.reproduction import options_of, reproducing_command, search_command
 from seatrial.checker.trace.file import SCRIPTED, Trace
-from seatrial.checker.trace.library import is_shipped
+from seatrial.checker.trace.library import find_trace, is_shipped
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
     describe_no_violation,
@@ -53,7 +53,7 @@ def make_citation(trace: Trace, path: Path) -> Citation:
         reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
     steps_differ = tuple(_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps))
-    if not trace.steps and is_shipped(trace.id):
+    if not trace.steps and is_shipped(trace.id) and not find_trace(trace.id)["steps"]:
         steps_differ = ()  # long built-in traces store only their actions
     released = steps_on(released_model, trace) if steps_differ else None
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
