@@ -163,7 +163,7 @@ def test_a_script_has_a_panel_for_each_phase_and_marks_the_changes() -> None:
     assert [1, 1, 0] == [len(elements(panel, "severed")) for panel in panels]
     assert [set(), {"cp3"}, {"cp3"}] == [hosts_with(panel, "dead") for panel in panels]
     assert "load balancer forwards to cp1, cp2, cp3" == words(hosts(panels[0])["load"])
-    assert facts(panels[1])[0].startswith("etcd: 2 of 3 up, quorum 2")
+    assert facts(panels[1])[1].startswith("etcd: 2 of 3 up, quorum 2")
 
 
 @pytest.mark.slow
