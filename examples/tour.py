@@ -10,6 +10,7 @@ from tempfile import TemporaryDirectory
 from seatrial.cli.streams import configure_streams
 
 VERDICT = r"\S+: HOLDS|(?P<part>.* distinct states, .* depth \d+)"
+ANSWER = r"  survives .*(\n    .*)*"
 
 
 def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> str:
@@ -25,9 +26,9 @@ def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int 
     if result.returncode != exit_code:
         output = result.stdout + result.stderr
         sys.exit(f"\n$ {command}\n{output}exit code {result.returncode}, expected {exit_code}")
-    matches = filter(None, (re.match(keep, line) for line in result.stdout.splitlines()))
+    matches = re.finditer(f"^(?:{keep}).*", result.stdout, re.MULTILINE)
     return "\n".join(
-        [f"\n$ {command}", *(match.groupdict().get("part") or match.string for match in matches)]
+        [f"\n$ {command}", *(match.groupdict().get("part") or match.group() for match in matches)]
     )
 
 
@@ -47,6 +48,9 @@ def main() -> None:
         raft = pool.submit(run, "seatrial check raft", scratch, keep=VERDICT)
         proof = pool.submit(run, "seatrial prove even-member-adds-nothing", scratch)
         kubernetes = pool.submit(run, "seatrial check kubernetes-writes", scratch, keep=VERDICT)
+        cluster = pool.submit(
+            run, "seatrial check kubernetes-stacked --zones 3 --events 2", scratch, keep=ANSWER, exit_code=12
+        )
         citation = pool.submit(cite_counterexample, scratch)
         sections = {
             "Fuzz crashes and partitions with pytest and Hypothesis": [fuzz],
@@ -54,6 +58,7 @@ def main() -> None:
                 raft,
                 kubernetes,
             ],
+            "Ask which failures a whole cluster in three zones survives": [cluster],
             "Let a server vote twice, get the shortest counterexample, and cite it": [citation],
             "Prove with Z3 that an even number of etcd members adds no fault tolerance": [proof],
         }

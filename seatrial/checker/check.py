@@ -59,8 +59,6 @@ def check(  # noqa: C901  # the phases of a check, in order
     open_checkpoint: CheckpointOpener | None = None,
     properties: Iterable[AddedProperty] = (),
     start_from: Any = None,
-    events: int | None = None,
-    categories: Collection[str] | None = None,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
 
@@ -79,31 +77,14 @@ def check(  # noqa: C901  # the phases of a check, in order
         open_checkpoint: Opens the checkpoint directory, given the settings that identify this run.
         properties: Properties to add to the scenario's.
         start_from: A `Cluster` or a trace, at whose end the search begins.
-        events: Search the sequences of this many failures and repairs instead, settling after each.
-        categories: With `events`, the categories of failures to include, or None for all.
 
     Raises:
         WrongUsage: A name is unknown, or a value is invalid.
     """
     deadline = time_limit(limits.seconds)
-    build = partial(make_case, count_calls=coverage, properties=properties, start_from=start_from)
-    if events is not None:
-        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
-
-        _check_sequence_options(engine, limits, fair=fair, has_checkpoint=open_checkpoint is not None)
-        with deadline:
-            return check_sequences(
-                lambda values, selected: build(scenario, values, mutant, selected),
-                given or {},
-                events,
-                selected=property,
-                never=never,
-                categories=categories,
-                limits=limits,
-                on_progress=on_progress,
-            )
     try:
         budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
+        build = partial(make_case, count_calls=coverage, properties=properties, start_from=start_from)
         case = budget.call(partial(build, scenario, given or {}, mutant, property))
     except LimitReached as error:
         result = not_started(while_building(error), engine.name)
@@ -168,22 +149,6 @@ def check(  # noqa: C901  # the phases of a check, in order
         unexercised=unexercised,
         primary_verdict=primary_verdict,
     )
-
-
-def _check_sequence_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:
-    """Raise WrongUsage for an option that a search over failures would ignore."""
-    options = {
-        "--workers, the number of CPUs,": engine.workers != 1,
-        "--symmetry": engine.symmetric,
-        "--cluster": engine.cluster is not None,
-        "--deadlock": limits.deadlock,
-        "--max-depth": limits.depth is not None,
-        "--no-fairness": not fair,
-        "--checkpoint": has_checkpoint,
-    }
-    for option, is_given in options.items():
-        if is_given:
-            raise WrongUsage(f"{option} has no effect with --events; remove it")
 
 
 def _check_additions(case: Case, engine: Engine) -> None:

@@ -1,6 +1,6 @@
 """``seatrial check``: search every reachable state of a scenario."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import click
 from attrs import evolve
 
-from seatrial.checker.check import check as run_check
+from seatrial.checker.check import check as check_states
 from seatrial.checker.further import search_further
 from seatrial.checker.report import Report
 from seatrial.checker.search import budget
@@ -152,7 +152,14 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
     if should_deepen and start_from:
         raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    run_check: Callable[..., Report] = check_states
     if events is not None:
+        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
+
+        run_check = partial(check_sequences, events=events)
+        source = click.get_current_context().get_parameter_source("engine")
+        if engine != "reference" and source is not click.core.ParameterSource.DEFAULT:
+            raise WrongUsage("--events always uses the reference engine; remove --engine")
         if should_deepen:
             raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")
         should_deepen = False
@@ -182,7 +189,6 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 open_checkpoint=None if is_further else open_checkpoint,
                 properties=properties,
                 start_from=start_from,
-                events=events,
             )
 
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:

@@ -75,7 +75,9 @@ def play(  # noqa: PLR0917  # click passes every option by name
                 serve(LivePage(case), STORY_ROUTE if is_story else "", html_language, story)
             return 0
         elif is_story:
-            document = story_html(case, html_language, depth=events or DEFAULT_DEPTH)
+            with progress_line() as on_progress:
+                depth = events or DEFAULT_DEPTH
+                document = story_html(case, html_language, depth=depth, given=given, on_progress=on_progress)
         else:
             with progress_line() as on_progress:
                 document = play_html(case, html_language, on_progress)

@@ -1,6 +1,6 @@
 """The interface between a scenario and the search over sequences of failures and repairs."""
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
 from typing import Any, ClassVar, Protocol
 
 from attrs import frozen
@@ -36,8 +36,13 @@ class FailureModel(Protocol):
     def __init__(self, script: Script, memo: set[Hashable]) -> None: ...
 
     @staticmethod
-    def parameters_for(values: Mapping[str, Any], given: Mapping[str, Any], events: int) -> dict[str, Any]:
-        """Return the parameters that a search must change. Raises WrongUsage if it would ignore one."""
+    def parameters_for(
+        values: Mapping[str, Any], given: Collection[str], events: int, *, is_new: bool = True
+    ) -> dict[str, Any]:
+        """Return the parameters that a search must change. Raises WrongUsage if it would ignore one.
+
+        Only bounds change, unless the system `is_new`, that is, it does not continue a story.
+        """
 
     def incidents(self) -> Sequence[Incident]:
         """Return the incidents that can happen now. The model has a method for each verb."""
@@ -54,8 +59,11 @@ class FailureModel(Protocol):
         Unless it `is_detailed`, that holds only for the goals, the correct rules and the usual start.
         """
 
-    def unmet_goal(self, goals: Sequence[str]) -> tuple[str, str] | None:
-        """Return the first of some goals that fails, and why. The run then ends with the evidence."""
+    def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
+        """Return the first of some goals that fails, and why. The run then ends with the evidence.
+
+        Unless it `is_detailed`, the model may skip choices that do not matter under the correct rules.
+        """
 
     def leave_mark(self) -> None:
         """Store something that later states must still have, if that is possible."""

@@ -6,13 +6,14 @@ Both describe a state to ``story.js`` in the same way.
 
 import shlex
 from base64 import b64encode
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 from zlib import compress
 
 from attrs import evolve
 
 from seatrial.checker.case import Case
+from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.trace.file import serialize
 from seatrial.core.console import SETTLE, Call, Console, Control
@@ -101,13 +102,15 @@ def story_html(
     depth: int = DEFAULT_DEPTH,
     categories: Sequence[str] = ("host", "zone", "partition"),
     goal: Goal | None = None,
+    given: Collection[str] = (),
+    on_progress: ProgressCallback = ignore_progress,
 ) -> str:
     """Render an offline page with every sequence of up to `depth` failures and repairs.
 
     With a `goal`, the player is to find a smallest outage. Raises WrongUsage if there is none.
     """
     console_type = require_console(case)
-    graph = graph_of(case, depth, categories=tuple(categories))
+    graph = graph_of(case, depth, categories, given, on_progress)
     for state in graph.states:
         if state.violation is not None:  # the graph is incomplete
             raise WrongUsage(f"{case.name} violates {state.violation.property}; omit -o to play it live")

@@ -1,14 +1,15 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from seatrial._compat.reports import spelled_as_asked
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
-from seatrial.checker.check import check as search
+from seatrial.checker.check import check as check_states
 from seatrial.checker.construction import while_building
 from seatrial.checker.further import search_further
 from seatrial.checker.narration.narrator import narrate
@@ -100,6 +101,11 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
     events = parameters.pop("events", None) if resolved.failure_model() else None
+    search: Callable[..., Report] = check_states
+    if events is not None:
+        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
+
+        search = partial(check_sequences, events=events)
     if isinstance(properties, Iterator):  # every search needs them
         properties = list(properties)
 
@@ -119,7 +125,6 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             never=never,
             properties=properties,
             start_from=start_from,
-            events=events,
         )
 
     limits = Limits(seconds=seconds)

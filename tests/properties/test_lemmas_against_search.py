@@ -10,8 +10,8 @@ import z3
 
 from seatrial import Cluster, NotPossible
 from seatrial.checker.case import case_of
-from seatrial.checker.check import check
 from seatrial.checker.sequences import graph_of
+from seatrial.checker.sequences.search import check_sequences
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas import placement, replacement, topology
 from seatrial.registry.catalogue import find_scenario
@@ -47,7 +47,9 @@ def hosts(kind, members, control_planes):
 
 
 def tolerated(kind, category, parameters, events=1):
-    report = check(f"kubernetes-{kind}", {"replicas": 1, **parameters}, events=events, categories=(category,))
+    report = check_sequences(
+        f"kubernetes-{kind}", {"replicas": 1, **parameters}, events=events, categories=(category,)
+    )
     assert events == report.survival.events, "the search is complete, and no safety property is violated"
     return report.survival.tolerated[category]
 

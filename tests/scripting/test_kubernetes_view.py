@@ -11,16 +11,31 @@ from seatrial.checker.case import make_case
 from seatrial.properties.kubernetes.scenarios import SCENARIOS
 from seatrial.properties.kubernetes.view import KubernetesView
 
+CONTROL_PLANES = ("cp1", "cp2", "cp3")
+
+
+def lacks_links(network, host, others):
+    return all({host, other} in network.links for other in others if other != host)
+
+
+def cut_hosts(network, etcd):
+    yield from (host for host in CONTROL_PLANES if lacks_links(network, host, etcd.hosts))
+    backends = [host for host in CONTROL_PLANES if not lacks_links(network, host, ["balancer"])]
+    for host in ("w1", "w2", "w3"):
+        if lacks_links(network, host, backends) or lacks_links(network, host, ["balancer"]):
+            yield host
+
 
 def read_states(states):
     """Return the facts of a state, from the fields of each process."""
     etcd, faults = states["etcd"], states["faults"]
     newest = max(etcd.members, key=lambda member: member.data.revision).data
     facts = {("dead", host) for host in faults.dead} | {("cut", name.split("-")[1]) for name in faults.cut}
+    facts |= {("cut", host) for host in cut_hosts(faults, etcd)} if "n1" in states else set()
     for number, member in enumerate(etcd.members, 1):
         if server := states.get(f"n{number}"):
-            peers = {frozenset({server.id, f"n{peer + 1}"}) for peer in range(len(etcd.members))}
-            is_up, is_cut = server.volatile is not None, len(peers & states["environment"].cut_links) == 2
+            is_up = server.volatile is not None
+            is_cut = lacks_links(faults, member.id, etcd.hosts)
             leads, term = is_up and server.volatile.role.value == "leader", server.durable.current_term
         else:
             is_up, is_cut, term = member.is_up, member.is_cut, member.term
@@ -50,7 +65,7 @@ def read_process(kind, name, host, local):
         return {("process", name, host, local.is_up and not local.is_hung, False)}
     if kind == "Component":
         return {("process", name, host, bool(local.memory), bool(local.memory and local.memory.leads))}
-    if kind == "Proxy":
+    if kind.endswith("Proxy"):
         return {("process", name, host, local.is_up, False), *(("route", host, to) for to in local.backends)}
     if kind == "Kubelet":
         sandboxes = (
@@ -96,7 +111,7 @@ def test_the_view_agrees_with_the_local_states(name):
     system, choose = make_case(name, {}).system, Random(0).choice
     for _ in range(3):
         state = system.initial()
-        for _ in range(300 if "environment" in system.processes else 40):
+        for _ in range(300 if "n1" in system.processes else 40):
             view = KubernetesView.of(system.processes, [*map(KubernetesView.project, state.locals)])
             assert read_states(dict(zip(system.processes, state.locals, strict=True))) == read_view(view)
             successors = {}

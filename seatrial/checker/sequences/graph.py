@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Hashable, Sequence
 from enum import Enum
+from time import monotonic
 from typing import Any, NamedTuple
 
 from attrs import evolve, frozen
@@ -10,7 +11,7 @@ from seatrial.checker.case import Case, case_of
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.run import Run
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.verdict import Violation
+from seatrial.checker.search.verdict import Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel, Incident
 from seatrial.core.property import Shape
@@ -97,6 +98,7 @@ class Graph:
         self.settled_properties = [prop for prop in case.checked if prop.source and prop.shape is Shape.ALL]
         self.inspector = Inspector(self.settled_properties, raise_model_errors=True)
         self.witnesses: set[str] = set()
+        self._started = monotonic()
         self._goals = goals
         self._merging = merging
         self._categories = categories
@@ -152,6 +154,12 @@ class Graph:
         self.edges += edges
         return edges
 
+    def progress(self, index: int, events: int) -> Progress:
+        """Return the progress of a breadth-first search that is about to expand a state."""
+        depth = len(self.states[index].run.incidents)
+        waiting = sum(len(state.run.incidents) < events for state in self.states) - index
+        return Progress(len(self.states), len(self.edges), depth, waiting, monotonic() - self._started)
+
     def _open(self, path: Path) -> tuple[Run, FailureModel]:
         """Begin a run where a path ends. Its memoized steps are freed with it."""
         system = evolve(self.case.system, initial_locals=path.locals, initial_messages=path.state.messages)
@@ -184,7 +192,7 @@ class Graph:
     def _examine(self, path: Path, run: Run, model: FailureModel) -> Settled:
         path = evolve(path, actions=(*path.actions, *run.actions), state=run.state)
         start = run.length
-        unmet = model.unmet_goal(self._goals)
+        unmet = model.unmet_goal(self._goals, is_detailed=self.case.mutant is not None)
         return Settled(path, None if unmet is None else Violation(*unmet, tuple(run.actions[start:])))
 
     def _add(self, state: Settled) -> int:
@@ -202,14 +210,24 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     return model
 
 
-def graph_of(case: Case, events: int, categories: Collection[str] | None = None) -> Graph:
-    """Return the states within some incidents, with one outcome for each. Its `case` has larger bounds."""
+def graph_of(
+    case: Case,
+    events: int,
+    categories: Collection[str] | None = None,
+    given: Collection[str] = (),
+    on_progress: ProgressCallback = ignore_progress,
+) -> Graph:
+    """Return the states within some incidents, with one outcome for each.
+
+    The graph's `case` has larger bounds, except for the parameters that the user has `given`.
+    """
     model = failure_model_of(case)
-    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), {}, events)
+    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
     case = case_of(case.scenario, case.name, {**case.parameters, **changed}, case.mutant)
     graph = Graph(case, model.goals, Merging.DETAILED, categories, branches=False)
     graph.start()
     for index, state in enumerate(graph.states):  # the list grows
         if state.violation is None and len(state.run.incidents) < events:
+            on_progress(graph.progress(index, events))
             graph.expand(index)
     return graph

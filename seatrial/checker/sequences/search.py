@@ -1,69 +1,124 @@
 """Run the reference engine over the graph of settled states, and report what the system survives."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from time import monotonic
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import Case
+from seatrial.checker.added import AddedProperty
+from seatrial.checker.case import Case, make_case
+from seatrial.checker.check import assert_replays
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
+from seatrial.checker.search.budget import time_limit
+from seatrial.checker.search.checkpoint import CheckpointOpener
+from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
-from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict, Violation
+from seatrial.checker.search.verdict import (
+    Limits,
+    ProgressCallback,
+    Result,
+    Verdict,
+    Violation,
+    ignore_progress,
+)
 from seatrial.checker.sequences.graph import Graph, Merging, Settled, failure_model_of
 from seatrial.checker.survival import Survival
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
+from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, Branching, System
+from seatrial.support.text import say
 
 MAX_EVENTS = 20
 
 GRAPH = ProcessId("graph")
 
-MakeCase = Callable[[Mapping[str, object], str | None], Case]
-"""Builds the case for some parameters, with one selected property or all."""
-
 
 def check_sequences(
-    build: MakeCase,
-    given: Mapping[str, object],
-    events: int,
+    scenario: Scenario | str,
+    given: Mapping[str, object] | None = None,
     *,
-    selected: str | None,
-    never: Collection[str],
-    categories: Collection[str] | None,
-    limits: Limits,
-    on_progress: ProgressCallback,
+    events: int,
+    categories: Collection[str] | None = None,
+    mutant: type | str | None = None,
+    property: str | None = None,  # noqa: A002  # matches --property
+    limits: Limits = Limits(),
+    engine: Engine = Engine(),
+    fair: bool = True,
+    on_progress: ProgressCallback = ignore_progress,
+    never: Collection[str] = (),
+    coverage: bool = False,
+    open_checkpoint: CheckpointOpener | None = None,
+    properties: Iterable[AddedProperty] = (),
+    start_from: Any = None,
 ) -> Report:
-    """Search every sequence of `events` incidents. A violation ends the search, but an outage does not."""
+    """Search every sequence of `events` incidents. A violation ends the search, but an outage does not.
+
+    `categories` selects the failures. The other arguments are those of `seatrial.checker.check.check`.
+    """
+    _check_options(engine, limits, fair=fair, has_checkpoint=open_checkpoint is not None)
+    deadline = time_limit(limits.seconds)
+    given = given or {}
+    build = partial(make_case, scenario, count_calls=coverage, properties=properties, start_from=start_from)
     if type(events) is not int or not 1 <= events <= MAX_EVENTS:
         raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
-    case = build(given, None)
+    case = build(given, mutant)
     model = failure_model_of(case)
     for name in never:
         if name not in model.goals and name not in case.added:
             raise unknown_name("goal", name, model.goals, owner="a search with --events")
-    names = [] if selected is None else selected.replace("_", "-").split(",")
+    names = [] if property is None else property.replace("_", "-").split(",")
     goals = [goal for goal in model.goals if goal not in never and (goal in names or not names)]
-    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
-    case = build({**given, **changed}, ",".join(name for name in names if name not in model.goals) or None)
+    values = case.scenario.with_defaults(case.parameters)
+    changed = model.parameters_for(values, given, events, is_new=case.start is None)
+    selected = ",".join(name for name in names if name not in model.goals)
+    case = build({**given, **changed}, mutant, selected or None)
     if case.witness is not None or case.liveness:
         raise WrongUsage(
             "--events checks neither a witness nor a liveness property; use a function of the cluster"
         )
-    merging = Merging.DETAILED if case.mutant or case.added or case.start else Merging.COARSE
-    graph = Graph(case, goals, merging, categories)
-    with case.checking_determinism():
+    graph = Graph(case, goals, _merging_for(case), categories)
+    with deadline, case.checking_determinism():
         graph.start()
         result = explore(graph, events, limits, on_progress)
-    return _report(graph, events, goals, result, never)
+    if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stopped_by:
+        result = evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=case.rule_monitor.stopped_by)
+    if result.verdict is Verdict.HOLDS and not graph.edges:
+        raise WrongUsage("--events has no failure to try in this cluster; allow more kinds of failure")
+    report = _report(graph, events, goals, result, never)
+    if report.trace is not None and case.mutant:
+        assert_replays(report.trace)
+    return report
+
+
+def _merging_for(case: Case) -> Merging:
+    if case.mutant or case.added:
+        return Merging.NONE  # the user's code may read what the keys leave out, such as a term
+    return Merging.COARSE if case.start is None else Merging.DETAILED
+
+
+def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:
+    """Raise WrongUsage for an option that a search over failures would ignore."""
+    options = {
+        "--workers, the number of CPUs,": engine.workers != 1,
+        "--symmetry": engine.symmetric,
+        "--cluster": engine.cluster is not None,
+        "--deadlock": limits.deadlock,
+        "--max-depth": limits.depth is not None,
+        "--no-fairness": not fair,
+        "--checkpoint": has_checkpoint,
+    }
+    for option, is_given in options.items():
+        if is_given:
+            raise WrongUsage(f"{option} has no effect with --events; remove it")
 
 
 def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCallback) -> Result:
     """Search a system of one process, whose local state is the index of a settled state."""
-    started = monotonic()
 
     def react(_: ProcessId, index: int, target: Event) -> Outcome | None:
         if target is not None:
@@ -71,8 +126,7 @@ def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCall
         depth = len(graph.states[index].run.incidents)
         if depth == events or any(state.violation for state in graph.states):
             return None
-        waiting = sum(len(state.run.incidents) < events for state in graph.states) - index
-        on_progress(Progress(len(graph.states), len(graph.edges), depth, waiting, monotonic() - started))
+        on_progress(graph.progress(index, events))
         steps = (Action(edge.incident.verb, ((GRAPH, edge.target),)) for edge in graph.expand(index))
         return Branching(index, branches=tuple(steps))
 
@@ -160,10 +214,11 @@ def _counterexample(graph: Graph, state: Settled) -> tuple[Violation, Trace]:
     )
     trace = case.trace_of(evolve(violation, property=SCRIPTED) if is_story else violation)
     offset = len(trace.actions) - len(violation.actions)
-    captions = (Caption(offset + start, str(incident.text)) for start, incident in state.run.incidents)
+    captions = [Caption(offset, str(say("the cluster settles")))]
+    captions += [Caption(offset + start, str(incident.text)) for start, incident in state.run.incidents]
     return violation, evolve(
         trace,
         captions=(*trace.captions, *captions),
-        title=f"{ending.property} is violated: {ending.message}" if is_story else None,
+        title=f"A run after which {ending.property} failed: {ending.message}" if is_story else None,
         unbounded=any(map(case.system.exceeded, states_of(case.system, violation.actions))),
     )

@@ -2,7 +2,7 @@
 
 Start with `scenarios`. A whole cluster has too many states to exhaust, so each scenario asks one question of
 the smallest cluster that can answer it. It combines a `Spec` from `clusters` with default bounds, properties
-and mutation tests. `full_cluster` has every component at once, for fuzzing.
+and mutation tests. `full_cluster` has every component at once.
 
 Safety properties are grouped by subject: `store`, `access`, `pods`, `components` and `traffic`. They read
 states and never call the rules, so a mutant cannot change what counts as correct. A property over several

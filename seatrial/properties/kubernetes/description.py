@@ -18,6 +18,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
@@ -208,10 +209,11 @@ def _store(store: Store) -> str:
     up = sum(member.is_up for member in store.members)
     cut = [member.id for member in store.members if member.is_up and member.is_cut]
     newest = store.leading or max(store.members, key=lambda member: member.position)
+    leader = say("led by {}", store.leader) if store.leader else "no leader"
     return _with_tail(
         newest,
         _data(newest.data),
-        say("led by {}", store.leader) if store.leader else "no leader",
+        None if isinstance(store, ReplicatedStore) else leader,  # only its Raft servers know who leads
         say("{} of {} members up", up, len(store.members)) if len(store.members) > 1 else None,
         say("{} cut off", cut) if cut else None,
     )

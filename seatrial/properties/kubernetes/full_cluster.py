@@ -55,7 +55,20 @@ class WholeClusterScenario(ClusterScenario):
             return super().describe_scope(parameters)
         values = self.with_defaults(parameters)
         layout = layout_of({**values, "spare-hosts": 0})
-        return [*scope(layout.spec, self.liveness, [*whole_cluster_extras(layout, values["spare-hosts"])])]
+        extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
+        return [*scope(layout.spec, self.liveness, extras, self._events_command(values))]
+
+    def _events_command(self, values: Mapping[str, Any]) -> str:
+        """Return the command that searches the failures of the same cluster."""
+        shown = self.display_values(values)
+        defaults = self.with_defaults(self.complete({}))
+        options = [
+            f"{parameter.option} {shown[parameter.name]}"
+            for parameter in self.parameters
+            if parameter.name not in ClusterFailures.budgets
+            if values[parameter.name] != defaults[parameter.name]
+        ]
+        return " ".join(["seatrial check", self.name, *options, "--events 1"])
 
     def is_outdated(self, values: Mapping[str, Any]) -> bool:
         return values.get("revision") == 1
@@ -118,9 +131,9 @@ def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
 
 FULL_CLUSTERS = (
     _scenario(
-        "kubernetes-stacked", "A whole cluster with stacked etcd on Raft, for fuzzing.", is_external=False
+        "kubernetes-stacked", "A whole cluster with stacked etcd. Check it with --events.", is_external=False
     ),
     _scenario(
-        "kubernetes-external", "A whole cluster with external etcd on Raft, for fuzzing.", is_external=True
+        "kubernetes-external", "A whole cluster with external etcd. Check it with --events.", is_external=True
     ),
 )

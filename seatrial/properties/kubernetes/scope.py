@@ -42,7 +42,9 @@ def modelled(spec: Spec, extras: Sequence[str] = ()) -> str:
     return say("modelled: {}", joined("; ", (_cluster(spec), *_faults(spec), *extras)))
 
 
-def scope(spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str] = ()) -> Iterator[str]:
+def scope(
+    spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str] = (), command: str | None = None
+) -> Iterator[str]:
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
     yield modelled(spec, extras)
     if any(prop.name == the_pod_runs.name for prop in liveness):
@@ -55,7 +57,7 @@ def scope(spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str
         if not any(prop.source for prop in liveness)
         else "not checked by the built-in properties: availability. To check that a new pod can run:"
     )
-    yield Identifier(availability_command(spec))
+    yield Identifier(command or availability_command(spec))
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:

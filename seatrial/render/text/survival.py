@@ -10,15 +10,21 @@ from seatrial.support.text import Identifier, joined, say
 def survival_lines(report: Report, survival: Survival) -> Iterator[str]:
     """Yield the answer, the cluster, and what the search leaves out."""
     scenario = report.case.scenario
-    if survival.tolerated or survival.outage is not None:
-        yield survival.sentence
+    yield survival.sentence
     if report.result.stopped_by and report.trace is not None:
         yield say("the search is unfinished; it has covered sequences of this length: {}", survival.events)
     faults = {parameter.name: 0 for parameter in scenario.parameters if parameter.is_fault}
     yield scenario.describe_scope({**report.case.parameters, **faults})[0]
     verbs = joined(", ", map(Identifier, report.result.taken))
     yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
-    yield say("not checked: failures during a recovery, and cuts of single links. Use Fuzz for those.")
+    if report.case.added:
+        yield say("your properties of one state are checked only after the cluster has settled")
+    if report.case.added or report.case.mutant:
+        yield say("before the first event, leaders and pods are where settle() puts them")
+    yield say(
+        "not checked: failures during a recovery, and partitions other than cutting off a host, a zone or "
+        "up to half of etcd. Use Fuzz for those."
+    )
 
 
 def relevant_parameters(report: Report) -> Mapping[str, int | None]:

@@ -1,6 +1,6 @@
 """The failures and repairs of a whole cluster that a search tries, and the goals of its settled states."""
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from itertools import combinations
 from typing import Any, ClassVar
 
@@ -39,21 +39,26 @@ class ClusterFailures(StagedVerbs):
         self._idle = memo
 
     @staticmethod
-    def parameters_for(values: Mapping[str, Any], given: Mapping[str, Any], events: int) -> dict[str, Any]:
+    def parameters_for(
+        values: Mapping[str, Any], given: Collection[str], events: int, *, is_new: bool = True
+    ) -> dict[str, Any]:
         for name in ClusterFailures.budgets:
             if name in given and (name not in SWITCHES or values[name]):
                 remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
-                raise WrongUsage(f"--{LABELS.get(name, name)} has no effect with --events; {remedy}")
+                raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
         if not values["deaths"] and not values["cuts"]:
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
+        most_replicas = (
+            values["pods"] if values["operations"] else values["replicas"]
+        )  # a story may have scaled
         changed = {
             "user-pods": values["user-pods"] + 1,
             "writes": values["writes"] + events + 1,
-            "pods": values["pods"]
-            + events * max(values["replicas"], values["pods"] // 2 * bool(values["operations"])),
+            "pods": values["pods"] + events * most_replicas,
             "placements": 1,
         }
-        if "capacity" not in given and values["capacity"] == values["replicas"] + values["stateful-replicas"]:
+        replicas = values["replicas"] + values["stateful-replicas"]
+        if is_new and "capacity" not in given and values["capacity"] == replicas:
             changed["capacity"] = values["capacity"] + 1  # one worker has room for the new pod too
         return changed
 
@@ -93,7 +98,10 @@ class ClusterFailures(StagedVerbs):
                 continue
             yield Incident("crash_zone", (zone,), say("the zone {} is lost", name), "zone")
             if not links_between(hosts, [*self._hosts, BALANCER]) <= self._network.links:
-                yield Incident("isolate_zone", (zone,), say("the zone {} is cut off", name), "zone")
+                category = (
+                    "zone" if self.script.candidates("die") else "partition"
+                )  # "any zone" means its loss
+                yield Incident("isolate_zone", (zone,), say("the zone {} is cut off", name), category)
 
     def _of_links(self) -> Iterator[Incident]:
         for host in self._view.hosts:
@@ -113,16 +121,13 @@ class ClusterFailures(StagedVerbs):
             self._prepare_request()
             self._write(None, self._backend)
 
-    def unmet_goal(self, goals: Sequence[str]) -> tuple[str, str] | None:
-        """Without a working API, the other goals are not judged unless one is the only goal."""
+    def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
         start = self.script.length
-        if reason := self._why_writes_fail():
-            if WRITES_SUCCEED in goals:
-                return WRITES_SUCCEED, reason
-            if len(goals) > 1:
-                return None
+        reason = self._why_writes_fail()
+        if reason and WRITES_SUCCEED in goals:
+            return WRITES_SUCCEED, reason
         for goal, why_not in (
-            (NEW_POD_RUNS, self._why_no_new_pod),
+            (NEW_POD_RUNS, lambda: self._why_no_new_pod(on_every_node=is_detailed)),
             (REPLICAS_RESTORED, self._why_too_few_replicas),
         ):
             self.script.rewind(start)
@@ -146,16 +151,25 @@ class ClusterFailures(StagedVerbs):
                 return outage or say("the writes that go through {} fail", [*way])
         return None
 
-    def _why_no_new_pod(self) -> str | None:
+    def _why_no_new_pod(self, *, on_every_node: bool) -> str | None:
         try:
             name = self.create_pod()
         except WrongUsage:
             return self._view.outage or say("a new pod cannot be created")
-        self.settle()
-        view = self._view
-        if name in view.running and view[name].phase == "Running":
-            return None
-        return say("a new pod stays Pending")
+        if not on_every_node:
+            self.settle()
+        return None if self._runs(name, [None] if on_every_node else ()) else say("a new pod stays Pending")
+
+    def _runs(self, pod: str, choices: Sequence[Hashable]) -> bool:
+        """Return whether a pod runs after each of the choices that are due. If not, the run shows it."""
+        if not choices:
+            return pod in self._view.running and self._view[pod].phase == "Running"
+        start = self.script.length
+        for choice in choices:
+            self.script.rewind(start)
+            if not self._runs(pod, self.proceed(choice)):
+                return False
+        return True
 
     def _why_too_few_replicas(self) -> str | None:
         view = self._view

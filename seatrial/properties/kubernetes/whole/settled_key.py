@@ -38,7 +38,7 @@ def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) 
 
 
 def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
-    """Return the facts about each host by name, who leads, whose log and term are newer, and where traffic goes."""
+    """Return the facts about each host by name, the leaders, the order of logs and terms, and the routes."""
     servers = [local.durable for local in states if isinstance(local, Server)]
     return (
         frozenset(_facts(store, network, states).items()),

@@ -1,0 +1,46 @@
+"""Measure ``seatrial check --events`` on three control planes and three workers in three zones.
+
+    python benchmarks/failure_sequences.py
+
+Each row is one whole process. The exit code is 1 if one exceeds its budget of CPU time or memory.
+"""
+
+import json
+import os
+import subprocess
+import sys
+from argparse import ArgumentParser, RawDescriptionHelpFormatter
+
+CPU_SECONDS = {1: 5, 2: 60, 3: 60}
+MEMORY_MIB = 1024
+
+
+def measure(*arguments: str) -> tuple[int, float, float]:
+    """Return the states, CPU seconds and peak MiB of a search."""
+    command = [sys.executable, "-m", "seatrial", "check", *arguments, "--format", "json"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
+        report = json.load(process.stdout)
+        _, _, usage = os.wait4(process.pid, 0)
+    return report["states"], usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
+
+
+def main() -> None:
+    """Print a row for each number of events."""
+    parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
+    parser.add_argument("scenario", nargs="?", default="kubernetes-stacked")
+    scenario = parser.parse_args().scenario
+    measure("raft")  # compiles the kernels
+    _, baseline, _ = measure("raft")
+    print("| Events | Settled states | CPU seconds | Against `check raft` | MiB |\n|--:|--:|--:|--:|--:|")
+    is_over = False
+    for events, budget in CPU_SECONDS.items():
+        states, seconds, memory = measure(scenario, "--zones", "3", "--events", str(events))
+        print(
+            f"| {events} | {states:,} | {seconds:.1f} | {seconds / baseline:.1f} | {memory:.0f} |", flush=True
+        )
+        is_over |= seconds > budget or memory > MEMORY_MIB
+    sys.exit(is_over)
+
+
+if __name__ == "__main__":
+    main()

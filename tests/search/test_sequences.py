@@ -1,0 +1,241 @@
+"""``check --events``: every sequence of failures of a whole cluster."""
+
+from collections import defaultdict
+
+import pytest
+
+from seatrial import CheckFailed, Cluster, WrongUsage, check
+from seatrial.checker.case import make_case
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits, ignore_progress
+from seatrial.checker.sequences import graph_of
+from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
+from seatrial.checker.sequences.search import check_sequences as search
+from seatrial.checker.sequences.search import explore
+from seatrial.checker.trace.replay import replay
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+
+STACKED = "kubernetes-stacked"
+EXTERNAL = "kubernetes-external"
+SMALL = {"workers": 2, "replicas": 1}
+
+
+def explored(scenario, given, events, merging, categories=None):
+    case = make_case(scenario, given)
+    model = failure_model_of(case)
+    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
+    graph = Graph(make_case(scenario, given | changed), model.goals, merging, categories)
+    graph.start()
+    explore(graph, events, Limits(), ignore_progress)
+    return graph
+
+
+def behaviours(graph, events, label, observe):
+    """Return every path as the labels of its incidents, each with what is observed after it."""
+    edges = defaultdict(list)
+    for edge in graph.edges:
+        edges[edge.source].append(edge)
+    observed = [observe(state) for state in graph.states]
+    paths = {((), 0)}
+    for _ in range(events):
+        paths = {
+            ((*path, label(edge.incident), observed[edge.target]), edge.target)
+            for path, end in paths
+            for edge in edges[end]
+        }
+    return {path for path, _ in paths}
+
+
+def leaders(view):
+    return {(part.name, host.name) for host in view.hosts for part in host.components if part.is_leader}
+
+
+def with_names(state):
+    view = state.run.view
+    pods = sorted((pod.node or "", pod.phase) for pod in view.pods)
+    return state.outage, frozenset(leaders(view)), tuple(pods), view.balancer
+
+
+def without_names(state):
+    view = state.run.view
+    phases = sorted(pod.phase for pod in view.pods)
+    return state.unmet and state.unmet.property, tuple(phases), len(view.balancer), len(view.running)
+
+
+@pytest.mark.parametrize(
+    ("scenario", "given", "events", "categories"),
+    [
+        pytest.param(STACKED, {"control-planes": 1, **SMALL}, 3, ("host",), marks=pytest.mark.slow),
+        pytest.param(STACKED, {"workers": 1, "replicas": 1}, 2, ("host",), marks=pytest.mark.slow),
+        pytest.param(STACKED, {"zones": 3}, 2, None, marks=pytest.mark.deep),
+        pytest.param(STACKED, SMALL, 3, ("host",), marks=pytest.mark.deep),
+        pytest.param(
+            STACKED, {"control-planes": 1, "stateful-replicas": 1, **SMALL}, 3, None, marks=pytest.mark.deep
+        ),
+        pytest.param(EXTERNAL, {"control-planes": 2, "zones": 2, **SMALL}, 2, None, marks=pytest.mark.deep),
+    ],
+)
+def test_merging_loses_no_behaviour_and_adds_none(scenario, given, events, categories):
+    tree = explored(scenario, given, events, Merging.NONE, categories)
+    for merging, label, observe in (
+        (Merging.DETAILED, lambda incident: incident.text, with_names),
+        (Merging.COARSE, lambda incident: incident.verb, without_names),
+    ):
+        merged = explored(scenario, given, events, merging, categories)
+        assert len(merged.states) < len(tree.states)
+        assert behaviours(tree, events, label, observe) == behaviours(merged, events, label, observe)
+
+
+@pytest.mark.slow
+def test_it_branches_on_every_leader_and_placement():
+    graph = explored(STACKED, {}, 1, Merging.DETAILED, ("host",))
+    after = defaultdict(list)
+    for edge in graph.edges:
+        after[edge.incident.text].append(graph.states[edge.target].run.view)
+    assert len({frozenset(leaders(view)) for view in after["cp1 dies"]}) == 2 * 2 * 2
+    assert {view["p3"].node for view in after["w1 dies"]} == {"w2", "w3"}
+
+
+@pytest.mark.slow
+def test_the_answer_is_a_sentence_with_a_trace():
+    progress = []
+    report = search(STACKED, {"zones": 2}, events=1, on_progress=progress.append)
+    assert report.exit_code == 12
+    assert report.as_json()["survival"]["sentence"] == (
+        "survives any 1 host and any 1 isolated host; "
+        "the shortest outage is: the zone a is lost (etcd has no quorum: 1 of 3 members is up)"
+    )
+    assert replay(report.trace).finding is not None
+    assert report.trace.captions[-1].text == "the zone a is lost"
+    assert progress
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("parameters", "goal", "outage"),
+    [
+        ({"control_planes": 2}, "writes-succeed", "cp1 dies"),
+        ({"health_check": "tcp"}, "writes-succeed", "cp1 is cut off"),
+        ({"workers": 1}, "new-pod-runs", "w1 dies"),
+        ({"workers": 2, "capacity": 2}, "new-pod-runs", "w1 dies"),
+        ({"replicas": 0, "stateful_replicas": 1}, "replicas-restored", "w1 dies"),
+    ],
+)
+def test_each_goal_can_fail(parameters, goal, outage):
+    with pytest.raises(CheckFailed, match=f"VIOLATED: {goal}") as failure:
+        check(STACKED, events=1, **parameters)
+    assert failure.value.report.survival.outage == (outage,)
+
+
+@pytest.mark.slow
+def test_a_goal_can_be_dropped_or_expected_to_fail():
+    report = check(STACKED, events=1, stateful_replicas=1, never=["replicas-restored"])
+    assert report.property_statuses()["replicas-restored"] == "unchecked"
+    check(STACKED, events=1, stateful_replicas=1, violates="replicas-restored")
+
+
+@pytest.mark.slow
+def test_no_pod_runs_without_a_quorum_even_if_writes_need_not_succeed():
+    with pytest.raises(CheckFailed, match="VIOLATED: new-pod-runs"):
+        check(STACKED, events=1, control_planes=2, never=["writes-succeed"], **SMALL)
+
+
+@pytest.mark.slow
+def test_the_sentence_claims_only_what_was_checked():
+    report = search(STACKED, {"control-planes": 1, **SMALL}, events=1, property="election-safety")
+    assert report.survival.sentence == "an outage is not ruled out"
+    assert "zone" not in search(STACKED, {"zones": 3, "deaths": 0}, events=1).survival.sentence
+
+
+@pytest.mark.slow
+def test_a_story_keeps_its_capacity():
+    check(STACKED, events=1, start_from=Cluster(STACKED, workers=2, capacity=2), violates="new-pod-runs")
+
+
+class ThirdWorkerRunsNothing(WholeCluster):
+    def should_run(self, pod, node):
+        return node != "w3" and super().should_run(pod, node)
+
+
+@pytest.mark.slow
+def test_the_new_pod_must_run_wherever_it_is_placed():
+    report = check(
+        STACKED,
+        events=1,
+        mutant=ThirdWorkerRunsNothing,
+        violates="new-pod-runs",
+        control_planes=1,
+        replicas=0,
+    )
+    assert report.survival.outage == ()
+
+
+def terms_stay_low(cluster):
+    return all(member.term < 3 for member in cluster.etcd.members)
+
+
+@pytest.mark.slow
+def test_a_users_property_may_read_a_counter():
+    tiny = {"control_planes": 1, "workers": 1, "replicas": 0, "cuts": 0}
+    check(STACKED, events=4, properties=[terms_stay_low], violates=terms_stay_low, **tiny)
+
+
+def replicas_are_spread(cluster):
+    nodes = [pod.node for pod in cluster.pods if pod.phase == "Running"]
+    assert len(nodes) == len(set(nodes))
+
+
+def cp3_never_leads(cluster):
+    assert ("etcd", "cp3") not in leaders(cluster)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prop", [replicas_are_spread, cp3_never_leads])
+def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop):
+    with pytest.raises(CheckFailed, match=f"VIOLATED: {prop.__name__.replace('_', '-')}"):
+        check(STACKED, events=1, properties=[prop])
+
+
+@pytest.mark.slow
+def test_safety_is_checked_on_the_way():
+    mutant = "seatrial.model.kubernetes.mutants.node:StopWhenCutOff"
+    report = check(STACKED, events=1, mutant=mutant, violates="pods-survive-disconnection", **SMALL)
+    assert replay(report.trace).finding is not None
+
+
+@pytest.mark.slow
+def test_a_search_continues_a_story():
+    cluster = Cluster(STACKED, **SMALL)
+    cluster.crash("cp3")
+    report = check(STACKED, events=1, start_from=cluster, violates="writes-succeed")
+    assert report.survival.outage == ("cp1 dies",)
+
+
+@pytest.mark.slow
+def test_an_unfinished_search_claims_nothing():
+    report = search(STACKED, SMALL, events=1, limits=Limits(states=2))
+    assert report.verdict == "incomplete"
+    assert not any(report.survival.tolerated.values())
+
+
+def test_the_graph_of_a_page_keeps_a_given_capacity():
+    given = {"control-planes": 1, "workers": 1, "capacity": 2}
+    graph = graph_of(make_case(STACKED, given), 0, given=given)
+    assert graph.states[0].outage == "a new pod stays Pending"
+
+
+@pytest.mark.parametrize(
+    ("scenario", "arguments", "message"),
+    [
+        ("raft", {}, "needs .* a whole cluster"),
+        (STACKED, {"events": 0}, "from 1 to"),
+        (STACKED, {"given": {"terms": 3}}, "--terms has no effect"),
+        (STACKED, {"given": {"deaths": 2}}, "--host-failures has no effect"),
+        (STACKED, {"given": {"deaths": 0, "cuts": 0}}, "no failure to try"),
+        (STACKED, {"engine": Engine(symmetric=True)}, "--symmetry has no effect"),
+        (STACKED, {"never": ["write-succeed"]}, "did you mean writes-succeed"),
+    ],
+)
+def test_a_setting_without_effect_is_refused(scenario, arguments, message):
+    with pytest.raises(WrongUsage, match=message):
+        search(scenario, **{"events": 1, **arguments})
