@@ -118,7 +118,10 @@ def _model_messages() -> Iterator[str]:
     for scenario in scenarios():
         yield scenario.summary
         yield from (parameter.name for parameter in scenario.parameters)
-        yield from (text for prop in scenario.all_properties for text in (prop.name, prop.description))
+        failure_model = scenario.failure_model()
+        goals = failure_model.goals.values() if failure_model else ()
+        for prop in (*scenario.all_properties, *goals):
+            yield from (prop.name, prop.description)
         for mutant in (test.mutant for test in scenario.mutation_tests):
             yield from (mutant.description, rules_of(mutant.protocol)[mutant.rule].description)
             # The gallery lists a mutant under the docstring of its module.

@@ -157,11 +157,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
 
         run_check = partial(check_sequences, events=events)
-        source = click.get_current_context().get_parameter_source("engine")
-        if engine != "reference" and source is not click.core.ParameterSource.DEFAULT:
-            raise WrongUsage("--events always uses the reference engine; remove --engine")
-        if should_deepen:
-            raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")
+        _check_event_options(engine, should_deepen=bool(should_deepen))
         should_deepen = False
     is_single_search = should_deepen is False
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
@@ -224,3 +220,16 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             "a --time-limit must also cover re-verifying the checkpoint"
         )
     return report.exit_code
+
+
+def _check_event_options(engine: str, *, should_deepen: bool) -> None:
+    """Refuse the options that ``--events`` would ignore, even if they are given with their default."""
+    source_of = click.get_current_context().get_parameter_source
+    if source_of("workers") is not click.core.ParameterSource.DEFAULT:
+        raise WrongUsage(
+            "--workers counts CPUs, and --events uses one; for the cluster's size, use --worker-nodes"
+        )
+    if engine != "reference" and source_of("engine") is not click.core.ParameterSource.DEFAULT:
+        raise WrongUsage("--events always uses the reference engine; remove --engine")
+    if should_deepen:
+        raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")

@@ -5,6 +5,7 @@ from typing import Any, ClassVar, Protocol
 
 from attrs import frozen
 
+from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 
 
@@ -27,8 +28,8 @@ class FailureModel(Protocol):
         memo: A set that lasts for the whole search, for the model's own use.
     """
 
-    goals: ClassVar[tuple[str, ...]]
-    """The names of the conditions that a settled state should meet."""
+    goals: ClassVar[Mapping[str, Property]]
+    """The conditions that a settled state should meet, by name. Each judges the state after its trial."""
 
     budgets: ClassVar[tuple[str, ...]]
     """The parameters that the number of incidents replaces."""
@@ -62,7 +63,7 @@ class FailureModel(Protocol):
     def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
         """Return the first of some goals that fails, and why. The run then ends with the evidence.
 
-        Unless it `is_detailed`, the model may skip choices that do not matter under the correct rules.
+        Unless it `is_detailed`, the model may skip choices that matter only with a mutant or after a story.
         """
 
     def leave_mark(self) -> None:

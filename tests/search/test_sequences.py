@@ -1,5 +1,6 @@
 """``check --events``: every sequence of failures of a whole cluster."""
 
+import json
 from collections import defaultdict
 
 import pytest
@@ -12,6 +13,7 @@ from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
 from seatrial.checker.sequences.search import check_sequences as search
 from seatrial.checker.sequences.search import explore
+from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 
@@ -124,7 +126,10 @@ def test_the_answer_is_a_sentence_with_a_trace():
 def test_each_goal_can_fail(parameters, goal, outage):
     with pytest.raises(CheckFailed, match=f"VIOLATED: {goal}") as failure:
         check(STACKED, events=1, **parameters)
-    assert failure.value.report.survival.outage == (outage,)
+    report = failure.value.report
+    assert report.survival.outage == (outage,)
+    replayed = replay(json.loads(serialize(report.trace)))
+    assert (replayed.finding, replayed.is_witness) == (report.survival.cause, False)
 
 
 @pytest.mark.slow
@@ -170,6 +175,14 @@ def test_the_new_pod_must_run_wherever_it_is_placed():
     assert report.survival.outage == ()
 
 
+@pytest.mark.slow
+def test_without_a_controller_the_new_pod_may_go_to_a_dead_worker():
+    cluster = Cluster(STACKED, replicas=0, control_plane_zones="a,b,c", worker_zones="c,b,a")
+    cluster.stop("cp2", "controller-manager")
+    cluster.stop("cp3", "controller-manager")
+    check(STACKED, events=1, start_from=cluster, violates="new-pod-runs")
+
+
 def terms_stay_low(cluster):
     return all(member.term < 3 for member in cluster.etcd.members)
 
@@ -178,6 +191,20 @@ def terms_stay_low(cluster):
 def test_a_users_property_may_read_a_counter():
     tiny = {"control_planes": 1, "workers": 1, "replicas": 0, "cuts": 0}
     check(STACKED, events=4, properties=[terms_stay_low], violates=terms_stay_low, **tiny)
+
+
+def etcd_has_a_leader(cluster):
+    return any(member.is_leader for member in cluster.etcd.members)
+
+
+@pytest.mark.slow
+def test_a_settled_property_is_judged_neither_during_a_story_nor_during_a_replay():
+    cluster = Cluster(STACKED, **SMALL)
+    cluster.crash("cp3")
+    report = check(
+        STACKED, events=1, start_from=cluster, properties=[etcd_has_a_leader], violates=etcd_has_a_leader
+    )
+    assert replay(report.trace).seen_after == len(report.trace.actions)
 
 
 def replicas_are_spread(cluster):

@@ -102,7 +102,7 @@ def chapters_of(
 ) -> tuple[Chapter, ...]:
     """Fold a run or its slice. The step at index `faulty` is always kept, and so is one that ends it."""
     key_steps = [] if faulty is None else [faulty]
-    if loop is None and replayed.trace.property != SCRIPTED:
+    if loop is None and replayed.trace.property != SCRIPTED and not replayed.trace.settled:
         key_steps.append(len(steps) - 1)
     return fold(steps, key_steps=key_steps, loop=loop, captions=replayed.trace.captions)
 

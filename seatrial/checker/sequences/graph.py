@@ -14,7 +14,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel, Incident
-from seatrial.core.property import Shape
+from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState
 
 
@@ -95,7 +95,7 @@ class Graph:
         self.case = case
         self.states: list[Settled] = []
         self.edges: list[Edge] = []
-        self.settled_properties = [prop for prop in case.checked if prop.source and prop.shape is Shape.ALL]
+        self.settled_properties = list(filter(needs_settling, case.checked))
         self.inspector = Inspector(self.settled_properties, raise_model_errors=True)
         self.witnesses: set[str] = set()
         self._started = monotonic()
@@ -110,6 +110,9 @@ class Graph:
     def start(self) -> None:
         """Add the first state."""
         path = Path(self.case, (), (), self.case.system.initial())
+        if self.case.start and self.case.start.violation:
+            self._add(Settled(path, violation=self.case.start.violation))
+            return
         try:
             run, model = self._open(path)
             model.settle()
@@ -192,12 +195,17 @@ class Graph:
     def _examine(self, path: Path, run: Run, model: FailureModel) -> Settled:
         path = evolve(path, actions=(*path.actions, *run.actions), state=run.state)
         start = run.length
-        unmet = model.unmet_goal(self._goals, is_detailed=self.case.mutant is not None)
+        unmet = model.unmet_goal(self._goals, is_detailed=bool(self.case.mutant or self.case.start))
         return Settled(path, None if unmet is None else Violation(*unmet, tuple(run.actions[start:])))
 
     def _add(self, state: Settled) -> int:
         self.states.append(state)
         return len(self.states) - 1
+
+
+def needs_settling(prop: Property) -> bool:
+    """Return whether a property is checked only in settled states."""
+    return prop.source is not None and prop.shape is Shape.ALL
 
 
 def failure_model_of(case: Case) -> type[FailureModel]:
@@ -224,7 +232,7 @@ def graph_of(
     model = failure_model_of(case)
     changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
     case = case_of(case.scenario, case.name, {**case.parameters, **changed}, case.mutant)
-    graph = Graph(case, model.goals, Merging.DETAILED, categories, branches=False)
+    graph = Graph(case, tuple(model.goals), Merging.DETAILED, categories, branches=False)
     graph.start()
     for index, state in enumerate(graph.states):  # the list grows
         if state.violation is None and len(state.run.incidents) < events:

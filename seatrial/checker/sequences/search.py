@@ -23,9 +23,10 @@ from seatrial.checker.search.verdict import (
     Violation,
     ignore_progress,
 )
-from seatrial.checker.sequences.graph import Graph, Merging, Settled, failure_model_of
+from seatrial.checker.sequences.graph import Graph, Merging, Settled, failure_model_of, needs_settling
+from seatrial.checker.start import recorded_run, start_of
 from seatrial.checker.survival import Survival
-from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
+from seatrial.checker.trace.file import Caption, Trace
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
@@ -68,10 +69,8 @@ def check_sequences(
         raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
     case = build(given, mutant)
     model = failure_model_of(case)
-    for name in never:
-        if name not in model.goals and name not in case.added:
-            raise unknown_name("goal", name, model.goals, owner="a search with --events")
     names = [] if property is None else property.replace("_", "-").split(",")
+    _check_names(case, names, never)
     goals = [goal for goal in model.goals if goal not in never and (goal in names or not names)]
     values = case.scenario.with_defaults(case.parameters)
     changed = model.parameters_for(values, given, events, is_new=case.start is None)
@@ -81,6 +80,10 @@ def check_sequences(
         raise WrongUsage(
             "--events checks neither a witness nor a liveness property; use a function of the cluster"
         )
+    if case.start and case.start.violation:  # it may be a property that need not hold during the story
+        at_each_step = [prop for prop in case.checked if not needs_settling(prop)]
+        start = start_of(recorded_run(start_from), case.whole_system, at_each_step)
+        case = evolve(case, system=start.rest(), start=start)
     graph = Graph(case, goals, _merging_for(case), categories)
     with deadline, case.checking_determinism():
         graph.start()
@@ -95,6 +98,19 @@ def check_sequences(
     return report
 
 
+def _check_names(case: Case, selected: Collection[str], never: Collection[str]) -> None:
+    goals = failure_model_of(case).goals
+    for name in never:
+        if name not in goals and name not in case.added:
+            raise unknown_name("goal", name, goals, owner="a search with --events")
+    for name in selected:
+        if name in never:
+            raise WrongUsage(f"{name} is both selected and left out; remove it from --never")
+        if name not in goals and not case.scenario.named(name):
+            known = [*goals, *(prop.name for prop in case.checked)]
+            raise unknown_name("property", name, known, owner=case.name)
+
+
 def _merging_for(case: Case) -> Merging:
     if case.mutant or case.added:
         return Merging.NONE  # the user's code may read what the keys leave out, such as a term
@@ -104,7 +120,7 @@ def _merging_for(case: Case) -> Merging:
 def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:
     """Raise WrongUsage for an option that a search over failures would ignore."""
     options = {
-        "--workers, the number of CPUs,": engine.workers != 1,
+        "--workers": engine.workers != 1,
         "--symmetry": engine.symmetric,
         "--cluster": engine.cluster is not None,
         "--deadlock": limits.deadlock,
@@ -204,21 +220,19 @@ def _tolerated(graph: Graph, events: int) -> dict[str, int]:
 
 
 def _counterexample(graph: Graph, state: Settled) -> tuple[Violation, Trace]:
-    """Return a state's failure and its trace. One that is only about settled states is stored as a story."""
+    """Return a state's failure and its trace."""
     case = graph.case
     ending = state.violation or state.unmet
     assert ending is not None
     violation = evolve(ending, actions=(*state.run.actions, *ending.actions))
-    is_story = state.violation is None or any(
-        prop.name == ending.property for prop in graph.settled_properties
-    )
-    trace = case.trace_of(evolve(violation, property=SCRIPTED) if is_story else violation)
+    settled = {prop.name for prop in graph.settled_properties}
+    trace = case.trace_of(violation)
     offset = len(trace.actions) - len(violation.actions)
     captions = [Caption(offset, str(say("the cluster settles")))]
     captions += [Caption(offset + start, str(incident.text)) for start, incident in state.run.incidents]
     return violation, evolve(
         trace,
         captions=(*trace.captions, *captions),
-        title=f"A run after which {ending.property} failed: {ending.message}" if is_story else None,
+        settled=state.violation is None or ending.property in settled,
         unbounded=any(map(case.system.exceeded, states_of(case.system, violation.actions))),
     )

@@ -40,6 +40,8 @@ FORMAT_VERSION = 5
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
 """A trace that uses none of these fields is written as version 3, which more readers accept."""
 
+SINCE_VERSION_5 = ("abridged", "settled")
+
 MAX_UNABRIDGED_STEPS = 200
 """A longer trace is abridged if it has long values, which needs version 5."""
 
@@ -75,6 +77,7 @@ class Trace:
         property_source: The ``module:name`` of the property, if the user has added it to the scenario.
         unbounded: Whether the steps may exceed the scenario's bounds, as those of a script may.
         abridged: Whether the changes in `steps` omit the unchanged items of long values.
+        settled: Whether the property applies only to the last state, in which the system has settled.
     """
 
     id: str
@@ -93,15 +96,17 @@ class Trace:
     property_source: str | None = None
     unbounded: bool = False
     abridged: bool = False
+    settled: bool = False
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
         unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
         version = 3 if len(unused) == len(SINCE_VERSION_4) else 4
-        if self.abridged:
-            version = 5
-        else:
-            unused.append("abridged")
+        for name in SINCE_VERSION_5:
+            if getattr(self, name):
+                version = 5
+            else:
+                unused.append(name)
         omitted = unused if self.loop is not None else ["loop", "returns", "fair", *unused]
         fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
         return {"format_version": version, **swap_trace_property(fields)}

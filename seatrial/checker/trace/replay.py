@@ -27,7 +27,7 @@ from seatrial.checker.trace.vocabulary import check_known
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.property import Property, PropertyKind
+from seatrial.core.property import Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.registry.catalogue import (
@@ -227,6 +227,8 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
         scenario = with_properties(scenario, system, [recorded_property(trace.property_source)])
         added = (prop for prop in scenario.all_properties if prop.source is not None)
         trace = evolve(trace, property=next((prop.name for prop in added), trace.property))
+    elif trace.settled:
+        scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario)))
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
@@ -236,6 +238,24 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
     prop = candidates[0]
     trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # as the scenario spells it
     return _replay_system(trace, scenario, system, prop)
+
+
+def _goal_of(trace: Trace, scenario: Scenario) -> Property:
+    model = scenario.failure_model()
+    if model is None or trace.property not in model.goals:
+        raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
+    return model.goals[trace.property]
+
+
+def _only_in(state: GlobalState, prop: Property) -> Property:
+    """Return a property of all processes that holds in any other state."""
+    if prop.shape is not Shape.ALL:
+        raise WrongUsage(f"it sets settled, but {prop.name} is not a property of one state")
+
+    def check(local_states: tuple[Any, ...]) -> PropertyResult:
+        return prop(local_states) if local_states == state.locals else None
+
+    return evolve(prop, check=check, projection=None)
 
 
 def _replay_script(trace: Trace, scenario: Scenario, system: System) -> Replay:
@@ -267,6 +287,10 @@ def _replay_system(
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
+    if trace.settled and isinstance(prop, Property):
+        prop = _only_in(states[-1], prop)
+        others = [other for other in scenario.properties if other.name != prop.name]
+        scenario = evolve(scenario, properties=(*others, prop))
     steps = steps_of(system, run, abridge=trace.abridged)
     replayed = Replay(evolve(trace, steps=steps), scenario, system, run, None, None)
     replayed = evolve(replayed, is_earlier_model=scenario.is_outdated(scenario.from_stored(trace.parameters)))

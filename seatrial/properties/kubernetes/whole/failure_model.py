@@ -1,24 +1,20 @@
 """The failures and repairs of a whole cluster that a search tries, and the goals of its settled states."""
 
-from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from itertools import combinations
 from typing import Any, ClassVar
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
+from seatrial.core.property import Property
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.actions.failures import links_between
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.properties.kubernetes.parameters import LABELS
 from seatrial.properties.kubernetes.whole.choices import STAGES, StagedVerbs
+from seatrial.properties.kubernetes.whole.goals import GOALS, new_pod_runs, replicas_restored, writes_succeed
 from seatrial.properties.kubernetes.whole.settled_key import coarse_key, detailed_key
 from seatrial.support.text import Identifier, say
-
-WRITES_SUCCEED = "writes-succeed"
-REPLICAS_RESTORED = "replicas-restored"
-NEW_POD_RUNS = "new-pod-runs"
 
 SWITCHES = ("deaths", "returns", "cuts")
 """The budgets with which 0 leaves out some incidents."""
@@ -27,7 +23,7 @@ SWITCHES = ("deaths", "returns", "cuts")
 class ClusterFailures(StagedVerbs):
     """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
 
-    goals: ClassVar[tuple[str, ...]] = (WRITES_SUCCEED, NEW_POD_RUNS, REPLICAS_RESTORED)
+    goals: ClassVar[Mapping[str, Property]] = GOALS
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
         *("terms", "batches", "failures", "user-pods", "writes", "pods", "placements", "stops"),
@@ -48,9 +44,8 @@ class ClusterFailures(StagedVerbs):
                 raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
         if not values["deaths"] and not values["cuts"]:
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
-        most_replicas = (
-            values["pods"] if values["operations"] else values["replicas"]
-        )  # a story may have scaled
+        may_have_scaled = values["operations"]
+        most_replicas = values["pods"] if may_have_scaled else values["replicas"]
         changed = {
             "user-pods": values["user-pods"] + 1,
             "writes": values["writes"] + events + 1,
@@ -98,9 +93,8 @@ class ClusterFailures(StagedVerbs):
                 continue
             yield Incident("crash_zone", (zone,), say("the zone {} is lost", name), "zone")
             if not links_between(hosts, [*self._hosts, BALANCER]) <= self._network.links:
-                category = (
-                    "zone" if self.script.candidates("die") else "partition"
-                )  # "any zone" means its loss
+                # "Survives any zone" must not rest on isolation alone.
+                category = "zone" if self.script.candidates("die") else "partition"
                 yield Incident("isolate_zone", (zone,), say("the zone {} is cut off", name), category)
 
     def _of_links(self) -> Iterator[Incident]:
@@ -122,64 +116,53 @@ class ClusterFailures(StagedVerbs):
             self._write(None, self._backend)
 
     def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
+        if self._pool:
+            self._read(None, self._backend, cached=False)  # lets the properties look for earlier writes
         start = self.script.length
-        reason = self._why_writes_fail()
-        if reason and WRITES_SUCCEED in goals:
-            return WRITES_SUCCEED, reason
-        for goal, why_not in (
-            (NEW_POD_RUNS, lambda: self._why_no_new_pod(on_every_node=is_detailed)),
-            (REPLICAS_RESTORED, self._why_too_few_replicas),
-        ):
+        trials: dict[str, Callable[[], str | None]] = {
+            writes_succeed.name: self._try_writes,
+            new_pod_runs.name: lambda: self._try_new_pod(on_every_node=is_detailed),
+            replicas_restored.name: lambda: replicas_restored(self.script.locals),
+        }
+        for goal, trial in trials.items():
             self.script.rewind(start)
-            if goal in goals and (reason := why_not()):
+            reason = trial()  # even for a goal that is left out, since its steps may violate a property
+            if reason and goal in goals:
                 return goal, reason
         return None
 
-    def _why_writes_fail(self) -> str | None:
-        """Write through every backend and member. The read lets the properties look for earlier writes."""
-        outage = self._view.outage
+    def _try_writes(self) -> str | None:
+        """Write through every backend and member, until one fails."""
+        start = self.script.length
         if not self._pool:
             self._write(None, None)
-            return outage or say("the load balancer reaches no API server that works")
-        self._read(None, self._backend, cached=False)
-        start = self.script.length
         for host, member in self._routes(self._pool):
             self.script.rewind(start)
             self._route(None, host, member)
             if self._write(None, host) != "acknowledged":
-                way = dict.fromkeys(filter(None, (host, member)))
-                return outage or say("the writes that go through {} fail", [*way])
-        return None
+                break
+        return writes_succeed(self.script.locals)
 
-    def _why_no_new_pod(self, *, on_every_node: bool) -> str | None:
+    def _try_new_pod(self, *, on_every_node: bool) -> str | None:
         try:
-            name = self.create_pod()
+            self.create_pod()
         except WrongUsage:
-            return self._view.outage or say("a new pod cannot be created")
-        if not on_every_node:
-            self.settle()
-        return None if self._runs(name, [None] if on_every_node else ()) else say("a new pod stays Pending")
+            reason = new_pod_runs(self.script.locals)
+            if reason is None:  # it has judged an earlier pod
+                raise
+            return reason
+        if on_every_node:
+            return self._try_placements([None])
+        self.settle()
+        return new_pod_runs(self.script.locals)
 
-    def _runs(self, pod: str, choices: Sequence[Hashable]) -> bool:
-        """Return whether a pod runs after each of the choices that are due. If not, the run shows it."""
+    def _try_placements(self, choices: Sequence[Hashable]) -> str | None:
+        """Settle after each of the choices that are due, until the new pod does not run."""
         if not choices:
-            return pod in self._view.running and self._view[pod].phase == "Running"
+            return new_pod_runs(self.script.locals)
         start = self.script.length
         for choice in choices:
             self.script.rewind(start)
-            if not self._runs(pod, self.proceed(choice)):
-                return False
-        return True
-
-    def _why_too_few_replicas(self) -> str | None:
-        view = self._view
-        ready = {node.name for node in view.nodes if node.is_ready}
-        owners = [
-            STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT
-            for pod in view.pods
-            if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
-        ]
-        for scale in self._store.latest.values(Scale):
-            if (count := owners.count(scale.name)) != scale.replicas:
-                return say("{} has {} of its {} replicas", Identifier(scale.name), count, scale.replicas)
+            if reason := self._try_placements(self.proceed(choice)):
+                return reason
         return None

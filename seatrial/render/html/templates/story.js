@@ -64,7 +64,7 @@
       : [createElement("h2", {}, gettext("You choose what fails.")), paragraph(gettext("Click a box or a shaded link in the picture to make it fail, and again to repair it. Tab and Enter work too."))];
     if (path.length && !violation && !events[0] && current.picture[0] === current.parent.picture[0]) lines.push(paragraph(gettext("The picture does not change.")));
     if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
-    if (outage) lines.push(paragraph(gettext("The cluster has stopped: {}", localize(outage)), "outage"));
+    if (outage) lines.push(paragraph(gettext("An outage: {}", localize(outage)), "outage"));
     if (outage && packed.fewest !== null) lines.push(verdict());
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
