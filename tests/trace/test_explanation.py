@@ -230,7 +230,11 @@ def test_every_named_command_has_valid_parameters():
             key[2:]: int(value) if value.isdigit() else value
             for key, value in zip(words[::2], words[1::2], strict=True)
         }
-        assert TOPOLOGY.complete(given)["dead"]
+        if "events" in given:
+            assert command == f"seatrial check {name} --events 1"
+        else:
+            assert TOPOLOGY.complete(given)["dead"]
+    assert scope_of("kubernetes-stacked", {"workers": 2})[2].endswith("stacked --worker-nodes 2 --events 1")
 
 
 @pytest.mark.slow
