@@ -27,7 +27,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.strategies import SearchStrategy
 
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
-from seatrial.aio.plan import CLIENT, FAULTS, Values
+from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, Values
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.testing.attributes import is_read, own_attributes
@@ -128,9 +128,9 @@ class Definition:
         self.max_drift, self.max_skew = self._positive("max_drift", below=1), self._positive("max_skew")
         self._weights = self._read_weights(test.weights)
         impossible = {"partition": len(self.hosts) < 2, "cut": len(self.linked) < 2}
-        chosen = self._names("faults", "fault", FAULTS)
+        chosen = self._names("faults", "fault", ALL_FAULTS)
         self.faults = tuple(
-            kind for kind in FAULTS if kind in chosen and self.weight(kind) and not impossible.get(kind)
+            kind for kind in ALL_FAULTS if kind in chosen and self.weight(kind) and not impossible.get(kind)
         )
         if chosen and not self.faults and all(map(self.weight, chosen)):
             raise WrongUsage(f"one host cannot have a {chosen[0]}; add hosts, or choose other faults")
@@ -155,7 +155,7 @@ class Definition:
 
     def _settings_without_effect(self) -> Iterator[tuple[str, str]]:
         own = vars(type(self.test))  # a base class may have them for its other subclasses
-        for kind in FAULTS:
+        for kind in ALL_FAULTS:
             if kind not in self.faults and self.weight(kind):
                 if kind in own.get("faults", ()) and own["faults"] is not FAULTS:
                     yield f"the fault {kind}", "there is only one host"
@@ -203,7 +203,7 @@ class Definition:
             isinstance(weight, int | float) and 0 <= weight < inf for weight in weights.values()
         ):
             raise self._invalid("weights", "map operations and faults to numbers from 0, as in {'crash': 2}")
-        self._names("weights", "operation or fault", [*self.operations, *FAULTS])
+        self._names("weights", "operation or fault", [*self.operations, *ALL_FAULTS])
         return weights
 
     def _read_tolerated(self, classes: Any) -> tuple[type[BaseException], ...]:

@@ -5,14 +5,15 @@ from collections.abc import Callable
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Link, Network
 from seatrial.aio.kernel.tcp import TcpSocket
-from seatrial.aio.plan import CLIENT, Fault
+from seatrial.aio.plan import CLIENT, Fault, Plan
 
 
 class FaultInjector:
     """Keeps the faults that are in force. `boot` starts the program on a machine."""
 
-    def __init__(self, network: Network, boot: Callable[[Machine], object]) -> None:
+    def __init__(self, network: Network, boot: Callable[[Machine], object], plan: Plan) -> None:
         self._network, self._world, self._boot = network, network.world, boot
+        self._plan = plan
         self._active: list[Fault] = []
 
     def inject(self, fault: Fault) -> None:

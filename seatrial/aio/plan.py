@@ -30,6 +30,11 @@ FAULTS = (
     "skew",
 )
 
+OPTIONAL_FAULTS = ("power",)
+"""The faults that a test must ask for, since not every program promises to survive them."""
+
+ALL_FAULTS = (*FAULTS, *OPTIONAL_FAULTS)
+
 CLIENT = "client"
 """The machine that runs client operations and checks. It never fails, but its links do."""
 

@@ -93,7 +93,7 @@ class _Run:
         self._result, self._tolerance = Result(), Tolerance(definition)
         world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
-        self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot)
+        self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot, plan)
         self._hosts = {
             name: Host(network.machines[name], index, self._imports)
             for index, name in enumerate(definition.hosts)
