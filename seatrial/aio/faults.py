@@ -1,27 +1,58 @@
 """Apply the faults of a plan to the machines and links, and repair them."""
 
 from collections.abc import Callable
+from functools import partial
+from inspect import currentframe
+from pathlib import Path
+from traceback import walk_stack
 
+from attrs import evolve
+
+from seatrial.aio.interruption import Interruption, can_interrupt
+from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Link, Network
+from seatrial.aio.kernel.storage import Storage
 from seatrial.aio.kernel.tcp import TcpSocket
-from seatrial.aio.plan import CLIENT, Fault, Plan
+from seatrial.aio.plan import CLIENT, CRASHES, JOB_SECONDS, Fault, Plan
+
+SLOW_DISK_TAIL = 0.25
+"""The seconds for which disks stay slow after the last step. A program recovers with fast ones."""
 
 
 class FaultInjector:
-    """Keeps the faults that are in force. `boot` starts the program on a machine."""
+    """Keeps the faults that are in force. `boot` starts the program on a machine.
+
+    Attributes:
+        test: The test object of the run, whose records a dead program must not change.
+    """
 
     def __init__(self, network: Network, boot: Callable[[Machine], object], plan: Plan) -> None:
         self._network, self._world, self._boot = network, network.world, boot
-        self._plan = plan
+        self.test: object = None
         self._active: list[Fault] = []
+        self._waiting: dict[Machine, dict[Fault, int]] = {}  # crashes, with the writes until each strikes
+        powerless = {fault.hosts[0] for fault in plan.faults if fault.kind == "power"}
+        storage = Storage()
+        storage.records_writes = bool(powerless)
+        for machine in network.machines.values():
+            machine.storage = storage
+            machine.can_lose_power = machine.name in powerless
+            self._waiting[machine] = {}
+        if plan.job_seconds != JOB_SECONDS:
+            self._set_job_seconds(plan.job_seconds)
+            self._world.at(plan.end + SLOW_DISK_TAIL, self._set_job_seconds, JOB_SECONDS)
 
     def inject(self, fault: Fault) -> None:
         """Start a fault now, and schedule its repair."""
         machine = self._network.machines[fault.hosts[0]]
-        if fault.kind in {"crash", "reboot"}:
-            if machine.is_up:
-                self.crash(machine, self._describe(fault), fault.seconds, is_silent=fault.kind == "reboot")
+        if fault.kind in CRASHES:
+            if fault.before_write:
+                self._waiting[machine][fault] = fault.before_write
+                self._watch_writes(machine)
+                self._world.at(self._world.now + fault.seconds / 2, self._stop_waiting, machine, fault)
+            elif machine.is_up:
+                self._strike(machine, fault)
             return
         self._world.note("fault", machine.name, self._describe(fault))
         assert machine.loop is not None
@@ -36,15 +67,49 @@ class FaultInjector:
         self._apply(fault)
         self._world.at(self._world.now + fault.seconds, self._repair, fault)
 
-    def crash(self, machine: Machine, text: str, seconds: float, *, is_silent: bool = False) -> None:
+    def crash(self, machine: Machine, text: str, seconds: float) -> None:
         """Kill a machine's program, and start it again later."""
         self._world.note("down", machine.name, text)
-        machine.crash(is_silent=is_silent)
+        machine.crash(is_silent=False)
         self._world.at(self._world.now + seconds, self._restart, machine)
+
+    def _set_job_seconds(self, seconds: float) -> None:
+        for machine in self._network.machines.values():
+            machine.job_seconds = seconds
+
+    def _strike(self, machine: Machine, fault: Fault, moment: str = "") -> None:
+        world = self._world
+        if fault.before_write:
+            fault = evolve(fault, seconds=round(fault.at + fault.seconds - world.now, 4))
+        power = world.random(f"power/{machine.name}/{fault.at}") if fault.kind == "power" else None
+        world.note("down", machine.name, self._describe(fault) + moment)
+        machine.crash(is_silent=fault.kind != "crash", is_running=bool(moment), power=power)
+        world.at(world.now + fault.seconds, self._restart, machine)
+
+    def _watch_writes(self, machine: Machine) -> None:
+        is_waiting = machine.is_up and self._waiting[machine]
+        machine.on_write = partial(self._on_write, machine) if is_waiting else None
+
+    def _stop_waiting(self, machine: Machine, fault: Fault) -> None:
+        if self._waiting[machine].pop(fault, None) is not None and machine.is_up:
+            self._strike(machine, fault)
+
+    def _on_write(self, machine: Machine, action: str) -> None:
+        if self._world.is_stopped or not can_interrupt():
+            return
+        waiting = self._waiting[machine]
+        for fault in [*waiting]:
+            waiting[fault] -= 1
+            if not waiting[fault]:
+                del waiting[fault]
+                self._strike(machine, fault, f" before {action}{_place()}")
+                assert machine.loop is not None
+                Interruption(machine.loop, self.test).start()
 
     def _restart(self, machine: Machine) -> None:
         self._world.note("up", machine.name, "restarts")
         self._boot(machine)
+        self._watch_writes(machine)
 
     def _repair(self, fault: Fault) -> None:
         self._world.note("repair", fault.hosts[0], f"the {fault.kind} from {fault.at:.4f} s ends")
@@ -76,6 +141,7 @@ class FaultInjector:
         text = {
             "crash": "the process is killed",
             "reboot": "the machine goes silent",
+            "power": "the machine loses power",
             "pause": "the process stops running",
             "partition": f"{', '.join(fault.hosts)} | {', '.join(others)}",
             "cut": f"nothing from {fault.hosts[0]} reaches {fault.hosts[-1]}",
@@ -88,6 +154,11 @@ class FaultInjector:
             "skew": f"its wall clock is {abs(fault.amount):g} s {'ahead' if fault.amount > 0 else 'behind'}",
         }[fault.kind]
         return f"{fault.kind}{f' for {fault.seconds:g} s' if fault.seconds else ''}: {text}"
+
+
+def _place() -> str:
+    frames = program_frames(walk_stack(currentframe()))
+    return next((f" ({Path(frame.f_code.co_filename).name}:{line})" for frame, line in frames), "")
 
 
 def _degrade(link: Link, fault: Fault) -> None:

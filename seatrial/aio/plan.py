@@ -35,6 +35,15 @@ OPTIONAL_FAULTS = ("power",)
 
 ALL_FAULTS = (*FAULTS, *OPTIONAL_FAULTS)
 
+CRASHES = frozenset({"crash", "reboot", "power"})
+"""The faults that kill a program."""
+
+JOB_SECONDS = 0.002
+"""The longest wait for a job of an executor, on a fast disk."""
+
+SLOW_JOB_SECONDS = (0.01, 0.02, 0.05)
+"""The same for the slow disks that half of the runs have."""
+
 CLIENT = "client"
 """The machine that runs client operations and checks. It never fails, but its links do."""
 
@@ -49,6 +58,8 @@ class Fault:
     Attributes:
         hosts: The hosts that it affects: one side of a partition, or the source and destination of a cut.
         amount: A probability, the longest delay, a clock's rate, or its error in seconds.
+        before_write: If positive, a crash waits for the host's file operation or socket write with this
+            number, and strikes just before it. It waits for at most half of `seconds`.
     """
 
     at: float
@@ -56,6 +67,7 @@ class Fault:
     hosts: tuple[str, ...]
     seconds: float = 0.0
     amount: float = 0.0
+    before_write: int = 0
 
 
 @frozen
@@ -70,11 +82,12 @@ class Call:
 
 @frozen
 class Plan:
-    """The steps of a run, and the seed of everything else that is random in it."""
+    """The steps of a run, the longest wait for a job of an executor, and the seed of everything else."""
 
     seed: int
     faults: tuple[Fault, ...] = ()
     calls: tuple[Call, ...] = ()
+    job_seconds: float = JOB_SECONDS
 
     @property
     def steps(self) -> list[Fault | Call]:
@@ -99,12 +112,16 @@ class Plan:
 
 
 def draw_plan(definition: "Definition", seed: int, values: Values) -> Plan:
-    """Return the plan of a seed. That of seed 0, which Hypothesis tries first, has no faults."""
+    """Return the plan of a seed. Seed 0, which Hypothesis tries first, has no faults or slow disks."""
     planner = _Planner(definition, seed)
     slots = planner.slots()
     faults = [*planner.faults(slots)] if seed and definition.faults else []
-    calls = planner.calls([*slots, *planner.probes(faults, len(slots) // 2)], values)
-    return Plan(seed, tuple(sorted(faults, key=lambda fault: fault.at)), tuple(calls))
+    calls = tuple(planner.calls([*slots, *planner.probes(faults, len(slots) // 2)], values))
+    faults = [planner.aim(fault, calls) for fault in faults]
+    if faults and calls:
+        faults += planner.last_crash(calls)
+    faults.sort(key=lambda fault: fault.at)
+    return Plan(seed, tuple(faults), calls, planner.job_seconds() if seed else JOB_SECONDS)
 
 
 Slot = tuple[float, str]
@@ -163,6 +180,31 @@ class _Planner:
                 victim = host if index == 0 and random.random() < 0.6 else random.choice(definition.hosts)
                 seconds = round(self._log_uniform(longest / 64, longest), 4)
                 yield from self._fault(random.choice(kinds), at, victim, seconds)
+
+    def aim(self, fault: Fault, calls: Sequence[Call]) -> Fault:
+        """Make half of the crashes wait for a write, usually from the start of the latest call."""
+        random = self._random
+        if fault.kind not in CRASHES or random.random() < 0.5:
+            return fault
+        at = fault.at
+        if random.random() < 0.8:
+            at = max((call.at for call in calls if call.at <= at), default=at)
+        return evolve(fault, at=at, before_write=random.randint(1, random.choice((3, 6, 6, 12, 36))))
+
+    def last_crash(self, calls: Sequence[Call]) -> Iterator[Fault]:
+        """Sometimes crash in the last call of an operation, where no later one overwrites the damage."""
+        definition = self._definition
+        random = self._random
+        drawn = random.choices(definition.faults, [*map(definition.weight, definition.faults)], k=3)
+        kinds = [kind for kind in drawn if kind in CRASHES]
+        if kinds:
+            call = random.choice([*{call.operation: call for call in calls}.values()])
+            seconds = round(definition.max_fault_seconds * self._log_uniform(1 / 64, 1 / 4), 4)
+            for fault in self._fault(kinds[0], call.at, call.host, seconds):
+                yield evolve(fault, before_write=random.randint(2, random.choice((2, 4, 8, 16))))
+
+    def job_seconds(self) -> float:
+        return self._random.choice(SLOW_JOB_SECONDS) if self._random.random() < 0.5 else JOB_SECONDS
 
     def _fault(self, kind: str, at: float, host: str, seconds: float) -> Iterator[Fault]:
         definition, random = self._definition, self._random

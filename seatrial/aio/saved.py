@@ -9,11 +9,11 @@ from math import isfinite
 from pathlib import Path
 from typing import TYPE_CHECKING, get_args
 
-from attrs import asdict, evolve, frozen
+from attrs import Attribute, asdict, evolve, frozen
 
 from seatrial.aio.failure import Failure
 from seatrial.aio.kernel.world import Event, EventKind
-from seatrial.aio.plan import CLIENT, FAULTS, Plan
+from seatrial.aio.plan import ALL_FAULTS, CLIENT, CRASHES, JOB_SECONDS, Plan
 from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_id
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -22,7 +22,10 @@ from seatrial.support.printable import printable_json
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 1
+FORMAT_VERSION = 2
+
+_SINCE_VERSION_2 = {"before_write": 0, "job_seconds": JOB_SECONDS}
+"""Fields of a plan that files and ids leave out while they have these values."""
 
 MAX_EVENTS = 20_000
 """A file has this many of the last events. Of earlier ones, it leaves out the messages and log lines."""
@@ -54,7 +57,13 @@ class SavedFailure:
     def id(self) -> str:
         """The hash of all that determines the run, apart from the code."""
         setting = {"hosts": self.hosts, "hash_seed": self.hash_seed}
-        return trace_id(self.test, setting, None, [asdict(self.plan)])
+        return trace_id(self.test, setting, None, [asdict(self.plan, filter=_is_stored)])
+
+    @property
+    def format_version(self) -> int:
+        """The oldest format that can hold the plan."""
+        has_new_fault = any(fault.before_write or fault.kind == "power" for fault in self.plan.faults)
+        return 2 if has_new_fault or self.plan.job_seconds != JOB_SECONDS else 1
 
     def with_events(self, events: Sequence[Event]) -> "SavedFailure":
         """Return a copy with as much of a timeline as a file holds."""
@@ -63,11 +72,11 @@ class SavedFailure:
 
     def as_json(self) -> Json:
         """Return the content of its file."""
-        content = asdict(evolve(self, events=()))
+        content = asdict(evolve(self, events=()), filter=_is_stored)
         events = [[*event] for event in self.events]
         return {
             "format": ASYNCIO_FORMAT,
-            "format_version": FORMAT_VERSION,
+            "format_version": self.format_version,
             "id": self.id,
             **content,
             "events": events,
@@ -79,6 +88,10 @@ class SavedFailure:
         events = ",\n  ".join(printable_json(event) for event in self.events)
         before, _, after = head.rpartition('"events": []')
         return f'{before}"events": [\n  {events}\n ]{after}\n'
+
+
+def _is_stored(field: "Attribute[object]", value: object) -> bool:
+    return field.name not in _SINCE_VERSION_2 or value != _SINCE_VERSION_2[field.name]
 
 
 def bounded(events: Sequence[Event]) -> tuple[Event, ...]:
@@ -94,7 +107,8 @@ def structure_failure(content: Json, path: Path | str) -> SavedFailure:
     version = content.get("format_version")
     if type(version) is int and version > FORMAT_VERSION:
         raise WrongUsage(
-            f"{path} has format {version}, but this release reads only {FORMAT_VERSION}; upgrade seatrial"
+            f"{path} has format {version}, but this release reads only up to {FORMAT_VERSION}; "
+            "upgrade seatrial"
         )
     try:
         saved = _converter().structure(fields, SavedFailure)
@@ -129,8 +143,10 @@ def _converter() -> "Converter":
 
 def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
     plan, machines = saved.plan, {*saved.hosts, CLIENT}
-    if content.get("format_version") != FORMAT_VERSION:
-        yield f"format_version must be {FORMAT_VERSION}"
+    if content.get("format_version") not in range(saved.format_version, FORMAT_VERSION + 1):
+        yield f"format_version must be {saved.format_version}"
+    if not _are_times(plan.job_seconds):
+        yield "job_seconds is out of range"
     if saved.id != content.get("id"):
         yield f"its id is {content.get('id')}, but its test, hosts and plan hash to {saved.id}"
     if saved.hash_seed is not None and not 0 <= saved.hash_seed < 2**32:
@@ -138,7 +154,8 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
     for fault in plan.faults:
         ends = machines if fault.kind == "cut" else {*saved.hosts}
         is_valid = (
-            fault.kind in FAULTS
+            fault.kind in ALL_FAULTS
+            and (fault.before_write >= 0 if fault.kind in CRASHES else fault.before_write == 0)
             and fault.hosts
             and ends >= {*fault.hosts}
             and (fault.amount or fault.kind != "drift")
@@ -146,7 +163,7 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
         if not is_valid or not _are_times(
             fault.at, fault.seconds, abs(fault.amount) if fault.kind == "skew" else fault.amount
         ):
-            yield f"the fault {json.dumps(asdict(fault))} is invalid"
+            yield f"the fault {json.dumps(asdict(fault, filter=_is_stored))} is invalid"
     for call in plan.calls:
         if (
             call.host not in saved.hosts

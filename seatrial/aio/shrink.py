@@ -1,10 +1,12 @@
-"""Shrink a failing plan by deleting its steps."""
+"""Shrink a failing plan by deleting its steps, and by making its disks faster."""
 
 from pathlib import Path
 
+from attrs import evolve
+
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
-from seatrial.aio.plan import Plan
+from seatrial.aio.plan import JOB_SECONDS, SLOW_JOB_SECONDS, Plan
 from seatrial.aio.run import STALLED, run_plan
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 
@@ -26,9 +28,12 @@ def shrink(directory: Path, definition: Definition, plan: Plan, failure: Failure
 
     if len(steps) < len(plan.steps) and not fails(plan.with_steps(steps)):
         steps = plan.steps  # the later steps made the run long enough
-    length = len(steps) + 1
-    while len(steps) < length:
-        length = len(steps)
+    previous = None
+    while plan.with_steps(steps) != previous:
+        previous = plan.with_steps(steps)
+        for seconds in (JOB_SECONDS, *SLOW_JOB_SECONDS):
+            if seconds < plan.job_seconds and fails(evolve(previous, job_seconds=seconds)):
+                plan = evolve(plan, job_seconds=seconds)
         for start, size in chunks_to_remove(lambda: len(steps)):  # noqa: B023  # it must see each change
             rest = [*steps[:start], *steps[start + size :]]
             if fails(plan.with_steps(rest)):

@@ -258,3 +258,35 @@ def test_an_idle_connection_can_be_polled():
         return found
 
     assert all(on_one_host(poll))
+
+
+@pytest.mark.skipif(not hasattr(socket, "TCP_KEEPIDLE"), reason="the option has another name")
+@pytest.mark.parametrize(
+    ("is_on", "fault", "expected"),
+    [
+        (True, Fault(1.5, "reboot", ("n1",), 0.1), [(ConnectionResetError, 3)]),
+        (True, Fault(1.5, "reboot", ("n1",), 9), [(TimeoutError, 7)]),
+        (True, Fault(1.5, "partition", ("n1",), 2), []),
+        (True, Fault(1.5, "pause", ("n1",), 9), []),
+        (False, Fault(1.5, "reboot", ("n1",), 9), []),
+    ],
+)
+def test_keep_alive_notices_a_silent_peer(is_on, fault, expected):
+    errors = []
+
+    async def boot(self, host):
+        host.app = await asyncio.get_running_loop().create_server(asyncio.Protocol, host.address, 80)
+        if host.name == "n2":
+            await asyncio.sleep(1)
+            reader, writer = await asyncio.open_connection("n1", 80)
+            sock = writer.get_extra_info("socket")
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, is_on)
+            for option in (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL, socket.TCP_KEEPCNT):
+                sock.setsockopt(socket.IPPROTO_TCP, option, 2)
+            try:
+                await reader.read()
+            except OSError as error:
+                errors.append((type(error), round(self.now)))
+
+    passing(booting(boot, hosts=2), fault)
+    assert expected == errors

@@ -10,12 +10,14 @@ from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
+from attrs import evolve
 from console import ROOT, assert_usage_error, run_in_process
 from hypothesis import settings
 from simulated import booting
 
 from seatrial import CheckFailed, operation
 from seatrial.aio import saved as saved_module
+from seatrial.aio.plan import Fault
 from seatrial.aio.saved import structure_failure
 
 FIXTURE = Path(__file__).with_name("failure_1.json")
@@ -217,7 +219,17 @@ def with_own_id(content):
 
 DAMAGE = {
     "hash to": lambda content: content["plan"].update(seed=5),
-    "upgrade seatrial": lambda content: content.update(format_version=2),
+    "upgrade seatrial": lambda content: content.update(format_version=3),
+    "format_version must be 2": lambda content: content["plan"].update(job_seconds=0.02),
+    "job_seconds is out of range": lambda content: (
+        content.update(format_version=2),
+        content["plan"].update(job_seconds=-1),
+    ),
+    '"before_write": -1} is invalid': lambda content: (
+        content.update(format_version=2),
+        content["plan"]["faults"][0].update(before_write=-1),
+        with_own_id(content),
+    ),
     r"$.plan.seed": lambda content: content["plan"].update(seed="5"),
     r"$.failure": lambda content: content.pop("failure"),
     r"$.events[0]": lambda content: content["events"].insert(0, [1]),
@@ -242,6 +254,23 @@ def test_a_damaged_file_is_refused(capsys, message):
     DAMAGE[message](content)
     Path("damaged.json").write_text(json.dumps(content), encoding="utf-8")
     assert_usage_error(run_in_process(capsys, "replay", "damaged.json"), message)
+
+
+@pytest.mark.parametrize(
+    ("change", "version"),
+    [
+        ({"faults": (Fault(1.0, "crash", ("n1",), 1.0),)}, 1),
+        ({"faults": (Fault(1.0, "crash", ("n1",), 1.0, before_write=2),)}, 2),
+        ({"faults": (Fault(1.0, "power", ("n1",), 1.0),)}, 2),
+        ({"job_seconds": 0.02}, 2),
+    ],
+)
+def test_a_file_has_the_oldest_format_that_holds_its_plan(change, version):
+    old = structure_failure(json.loads(FIXTURE.read_text("utf-8")), FIXTURE)
+    new = evolve(old, plan=evolve(old.plan, **change))
+    content = json.loads(new.serialize())
+    assert (version, new) == (content["format_version"], structure_failure(content, ""))
+    assert old.id != new.id
 
 
 def test_a_long_timeline_keeps_its_steps(monkeypatch):

@@ -1,5 +1,6 @@
 """The service of ``seatrial new NAME --like asyncio`` is correct, and its test finds planted bugs."""
 
+import os
 from pathlib import Path
 
 import pytest
@@ -47,6 +48,18 @@ def test_the_correct_service_survives_ten_minutes():
     finally:
         TIME_BUDGET.reset(token)
     assert "never injected" not in test.fuzzed
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
+@pytest.mark.parametrize("line", ["os.fsync(file.fileno())", "os.fsync(descriptor)"])
+def test_the_service_needs_each_fsync(line, monkeypatch):
+    monkeypatch.setitem(BUGS, line, [(line, "pass")])
+    definition = define(planted_test(line)())
+    with sandbox() as directory:
+        plans = (draw_plan(definition, seed, definition.values) for seed in range(100))
+        plan = next(plan for plan in plans if run_plan(directory, definition, plan).failure)
+    assert "power" in {fault.kind for fault in plan.faults}
 
 
 @pytest.mark.slow

@@ -1,78 +1,222 @@
-"""Keep the changes that hosts make to files on their disks. Other files would outlive the run."""
+"""Observe how hosts create, rename and remove files. Refuse that outside their disks, where it would last."""
 
 import builtins
 import os
 import shutil
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from importlib import import_module
 from pathlib import Path
-from typing import Any
+from stat import S_ISDIR, S_ISLNK, S_ISREG
+from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.current import refuse
+from seatrial.aio.isolation.timestamps import patch_timestamps
+from seatrial.aio.isolation.writes import as_kernel, record_write, resize, watch_writes
+from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.durability import Change, Edit, Inode, Write
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.storage import read_content
 from seatrial.support.platform import is_device
 
 _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
 
-_CHANGED = {
-    **dict.fromkeys(("unlink", "remove", "rmdir", "truncate"), ("path",)),
-    **dict.fromkeys(("rename", "replace"), ("src", "dst")),
-    **dict.fromkeys(("link", "symlink"), ("", "dst")),
-}
-"""The leading parameters of functions in `os`, for the paths that they change."""
+_CAN_SYNC_DIRECTORIES = hasattr(os, "O_DIRECTORY")
 
 
-def _check_write(loop: HostLoop, file: object) -> None:
+class _Entry(NamedTuple):
+    """A name in a directory of the run, with the file that it refers to before a change."""
+
+    path: str
+    directory: Inode
+    name: str
+    status: os.stat_result | None
+    inode: Inode | None
+
+
+def _is_bytecode(path: str, *, is_directory: bool) -> bool:
+    if "__pycache__" in path:
+        return True
+    if not sys.pycache_prefix:
+        return False
+    file = Path(path).resolve()
+    prefix = Path(sys.pycache_prefix).resolve()
+    if is_directory:
+        return file.is_relative_to(prefix) or prefix.is_relative_to(file)
+    return file.is_relative_to(prefix) and ".pyc" in file.suffixes
+
+
+def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) -> bool:
+    """Return whether a path belongs to the run. Refuse any other, unless changing it is harmless."""
     if not isinstance(file, str | bytes | os.PathLike):
-        return
-    loop.require_alive()
+        return False
+    loop.machine.require_alive(loop)
     path = os.path.abspath(os.fsdecode(file))  # noqa: PTH100  # much faster
-    if (
-        not path.startswith(loop.machine.network.root)
-        and "__pycache__" not in path
-        and not is_device(Path(path))
-    ):
+    if (path + os.sep).startswith(loop.machine.network.root):
+        return True
+    if not _is_bytecode(path, is_directory=is_directory) and not is_device(Path(path)):
+        current.loop = loop
         refuse(
             f"changes {path}, which is not on its disk",
             "configure a path under host.disk, or for a relative path call os.chdir(host.disk) in boot",
         )
+    return False
 
 
-def _change(names: tuple[str, ...], loop: HostLoop, original: Any, *args: Any, **options: Any) -> Any:
-    if not any(value is not None for name, value in options.items() if name.endswith("dir_fd")):
-        paths = {**options, **dict(zip(names, args, strict=False))}
-        for name in filter(None, names):
-            _check_write(loop, paths.get(name))
-    return original(*args, **options)
+def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, *, is_directory: bool = False) -> _Entry | None:
+    """Return the entry that a host is about to change, unless it is outside the run or has no directory."""
+    if dir_fd is None and not _check_write(loop, file, is_directory=is_directory):
+        return None
+    storage = loop.machine.storage
+    now = loop.machine.timestamp()
+    path = os.fsdecode(file).rstrip(os.sep)
+    parent, name = os.path.split(path)
+    try:
+        status = os.stat(parent or os.curdir, dir_fd=dir_fd)
+    except OSError:
+        return None
+    directory = storage.adopt(status, now) if dir_fd is None else storage.find(status)
+    if directory is None:
+        return None
+    try:
+        status = os.lstat(path, dir_fd=dir_fd)
+    except OSError:
+        return _Entry(path, directory, name, None, None)
+    return _Entry(path, directory, name, status, storage.adopt(status, now))
 
 
-def _mkdir(loop: HostLoop, original: Any, path: Any, *args: Any, **options: Any) -> Any:
-    if options.get("dir_fd") is None and not os.path.exists(path):  # noqa: PTH110  # it may be bytes
-        _check_write(loop, path)
-    return original(path, *args, **options)
+def _record(loop: HostLoop, action: str, *updates: tuple[_Entry, Inode | None]) -> None:
+    """Record that entries now refer to other files."""
+    machine = loop.machine
+    now = machine.timestamp()
+    for entry, inode in updates:
+        entry.directory.modified = entry.directory.changed = now
+        if inode is not None:
+            inode.changed = now
+    if machine.can_lose_power and _CAN_SYNC_DIRECTORIES:
+        change = Change(
+            action, [Edit(entry.directory, entry.name, entry.inode, new) for entry, new in updates]
+        )
+        machine.changes.append(change)
+        for edit in change.edits:
+            edit.directory.changes.append(change)
+
+
+def _displace(loop: HostLoop, entry: _Entry, dir_fd: int | None, call: Callable[[], object]) -> None:
+    """Make a call that removes the file at an entry, which a power failure may bring back."""
+    if entry.inode is not None and loop.machine.can_lose_power:
+        entry.inode.entries.clear()
+        read_content(entry.inode, entry.path, dir_fd)
+    call()
+    if entry.status is not None and (entry.status.st_nlink == 1 or S_ISDIR(entry.status.st_mode)):
+        loop.machine.storage.forget(entry.status)
+
+
+def _remove(loop: HostLoop, original: Any, path: Any, *, dir_fd: int | None = None) -> None:
+    call = partial(original, path, dir_fd=dir_fd)
+    entry = _look_up(loop, path, dir_fd)
+    if entry is None:
+        call()
+        return
+    loop.machine.crash_point(loop, f"removing {entry.name}")
+    _displace(loop, entry, dir_fd, call)
+    _record(loop, "removal", (entry, None))
+
+
+def _rename(loop: HostLoop, original: Any, src: Any, dst: Any, **options: Any) -> None:
+    call = partial(original, src, dst, **options)
+    source = _look_up(loop, src, options.get("src_dir_fd"))
+    target = _look_up(loop, dst, options.get("dst_dir_fd"))
+    if source is None or target is None or source.inode is target.inode:
+        call()
+        return
+    loop.machine.crash_point(loop, f"renaming {source.name} to {target.name}")
+    _displace(loop, target, options.get("dst_dir_fd"), call)
+    _record(loop, "rename", (source, None), (target, source.inode))
+
+
+def _create(loop: HostLoop, entry: _Entry | None, dir_fd: int | None, call: Callable[[], Any]) -> Any:
+    if entry is None:
+        return call()
+    machine = loop.machine
+    machine.crash_point(loop, f"creating {entry.name}")
+    result = call()
+    status = os.lstat(entry.path, dir_fd=dir_fd)
+    is_hard_link = status.st_nlink > 1 and not S_ISDIR(status.st_mode)
+    register = machine.storage.adopt if is_hard_link else machine.storage.add
+    _record(loop, "creation", (entry, register(status, machine.timestamp())))
+    return result
+
+
+def _link(loop: HostLoop, original: Any, src: Any, dst: Any, *args: Any, **options: Any) -> None:
+    dir_fd = options.get("dst_dir_fd", options.get("dir_fd"))
+    _create(loop, _look_up(loop, dst, dir_fd), dir_fd, partial(original, src, dst, *args, **options))
+
+
+def _mkdir(loop: HostLoop, original: Any, path: Any, mode: int = 0o777, *, dir_fd: int | None = None) -> None:
+    exists = dir_fd is None and os.path.exists(path)  # noqa: PTH110  # it may be bytes
+    entry = None if exists else _look_up(loop, path, dir_fd, is_directory=True)
+    _create(loop, entry, dir_fd, partial(original, path, mode, dir_fd=dir_fd))
+
+
+@as_kernel
+def _open_to_write(
+    loop: HostLoop, file: Any, dir_fd: int | None, call: Callable[[], Any], *, truncates: bool
+) -> Any:
+    entry = _look_up(loop, file, dir_fd)
+    if entry is not None and entry.inode is not None and S_ISLNK(entry.inode.mode):
+        entry = _look_up(loop, os.path.realpath(file), None) if dir_fd is None else None
+    if entry is None or entry.inode is None:
+        return _create(loop, entry, dir_fd, call)
+    if not truncates:
+        return call()
+    loop.machine.crash_point(loop, f"truncating {entry.name}")
+    result = call()
+    record_write(loop, entry.inode, Write(0))
+    return result
 
 
 def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
+    call = partial(original, file, mode, *args, **options)
     if set(mode) - set("rbt") and options.get("opener") is None:  # an opener calls os.open
-        _check_write(loop, file)
-    return original(file, mode, *args, **options)
+        return _open_to_write(loop, file, None, call, truncates="w" in mode)
+    return call()
 
 
 def _os_open(loop: HostLoop, original: Any, path: object, flags: int, *args: Any, **options: Any) -> Any:
-    if flags & _WRITING and options.get("dir_fd") is None:
+    call = partial(original, path, flags, *args, **options)
+    if flags & _WRITING:
+        return _open_to_write(loop, path, options.get("dir_fd"), call, truncates=bool(flags & os.O_TRUNC))
+    return call()
+
+
+def _truncate(loop: HostLoop, original: Any, path: Any, length: int) -> None:
+    _check_write(loop, path)
+    resize(loop, original, path, length)
+
+
+def _rmtree(loop: HostLoop, original: Any, path: Any, *args: Any, **options: Any) -> None:
+    if options.get("dir_fd") is None:
         _check_write(loop, path)
-    return original(path, flags, *args, **options)
+    original(path, *args, **options)
 
 
 def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options: Any) -> Any:
     name = os.fsdecode(database)
     if name and ":memory:" not in name and "mode=memory" not in name and "mode=ro" not in name:
-        _check_write(loop, urlsplit(name).path if name.startswith("file:") else name)
+        entry = as_kernel(_look_up)(loop, urlsplit(name).path if name.startswith("file:") else name, None)
+        if entry is not None and entry.inode is not None:
+            entry.inode.is_native = S_ISREG(entry.inode.mode)
     return original(database, *args, **options)
+
+
+def _call_database(loop: HostLoop, original: Any, *args: Any, **options: Any) -> Any:
+    if loop.is_alive:  # a dead program may roll back, which releases its locks
+        loop.machine.crash_point(loop, "a call of sqlite3")
+    return original(*args, **options)
 
 
 def _chdir(start: Path, loop: HostLoop, original: Callable[[Any], None], path: Any) -> None:
@@ -86,20 +230,31 @@ def _chdir(start: Path, loop: HostLoop, original: Callable[[Any], None], path: A
 
 
 def guard_files(patches: Patches) -> None:
-    """Refuse to change a file outside the run's directory, and skip the waits for real disks."""
-    # A patched function has another hash.
-    capable = [
-        function for function in os.supports_dir_fd if function.__name__ in {*_CHANGED, "open", "mkdir"}
-    ]
+    """Observe the changes to files in the run's directory, and refuse those outside."""
     patches.function(builtins, "open", _open)
     patches.function(os, "open", _os_open)
-    patches.function(os, "mkdir", _mkdir)
     patches.function(os, "chdir", partial(_chdir, Path.cwd()))
-    patches.function(shutil, "rmtree", partial(_change, ("path",)))
-    for name, parameters in _CHANGED.items():
-        patches.function(os, name, partial(_change, parameters))
-    patches.set(os, "supports_dir_fd", {*capable, *iter(os.supports_dir_fd)})
+    patches.function(shutil, "rmtree", _rmtree)
+    replacements: dict[str, Callable[..., None]] = {
+        "mkdir": _mkdir,
+        "link": _link,
+        "symlink": _link,
+        "rename": _rename,
+        "replace": _rename,
+        "unlink": _remove,
+        "remove": _remove,
+        "rmdir": _remove,
+        "truncate": _truncate,
+    }
+    for name, replacement in replacements.items():
+        patches.function(os, name, as_kernel(replacement))
+    watch_writes(patches)
+    patch_timestamps(patches)
+    for name in ("supports_dir_fd", "supports_fd", "supports_follow_symlinks"):
+        patches.set(os, name, {*iter(getattr(os, name))})  # a patched function has another hash
     with suppress(ImportError):
-        patches.function(import_module("sqlite3"), "connect", _connect)
-    for name in ("fsync", "fdatasync"):  # every write survives a crash anyway
-        patches.function(os, name, lambda *_: None)
+        sqlite = import_module("sqlite3")
+        patches.function(sqlite, "connect", _connect)
+        for name in ("execute", "executemany", "executescript", "commit", "__exit__"):
+            patches.method(sqlite.Connection, name, _call_database)
+            patches.method(sqlite.Cursor, name, _call_database)

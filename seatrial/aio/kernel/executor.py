@@ -7,12 +7,10 @@ from contextvars import Context
 from typing import TYPE_CHECKING, Any, cast
 
 from seatrial.aio.kernel.current import Frames, current, locate, refuse
+from seatrial.aio.plan import JOB_SECONDS
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.loop import HostLoop
-
-MAX_WAIT = 2e-3
-"""The most seconds until a job has its effects, and from then until its result arrives."""
 
 LATE_RESULTS = 0.25
 """The share of jobs after whose effects the loop runs for a while before it gets the result."""
@@ -60,6 +58,10 @@ def submit(
     """Start a job of ``run_in_executor``. Jobs overtake each other, except in a pool with one worker."""
     future, world, queues = _Future(loop=loop), loop.world, loop.process.pools
     job, queue = (future, function, arguments), None
+    if loop.machine.job_seconds > JOB_SECONDS and not loop.process.has_waited_for_disk:
+        loop.process.has_waited_for_disk = True
+        text = f"slow disk: a job of an executor waits up to {loop.machine.job_seconds:g} s"
+        world.note("fault", loop.machine.name, text)
     if executor is not None:
         if executor not in queues:
             queues[executor] = deque() if getattr(executor, "_max_workers", None) == 1 else None
@@ -67,7 +69,9 @@ def submit(
         if (queue := queues[executor]) is not None:
             queue.append(job)
     if queue is None or len(queue) == 1:
-        world.at(world.now + MAX_WAIT * loop.process.scheduling.random(), _work, loop, job, queue)
+        world.at(
+            world.now + loop.machine.job_seconds * loop.process.scheduling.random(), _work, loop, job, queue
+        )
     return future
 
 
@@ -91,9 +95,12 @@ def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
             if world.refusal is not None and world.refusal.startswith(f"{loop.machine.name} "):
                 place = locate(_awaiting(loop, future))  # the job has no line of the program
                 world.refusal = f"{place or 'in an executor'}: {world.refusal}"
+        if process.is_interrupted and world.after_iteration is not None:
+            world.after_iteration()
         current.loop = None
     if (draw := process.scheduling.random()) < LATE_RESULTS:
-        world.at(world.now + MAX_WAIT * draw / LATE_RESULTS, _finish, loop, future, result, error, queue)
+        delay = loop.machine.job_seconds * draw / LATE_RESULTS
+        world.at(world.now + delay, _finish, loop, future, result, error, queue)
     else:
         _finish(loop, future, result, error, queue)
 

@@ -1,11 +1,17 @@
 """A machine: the address, clock, ports and disk that outlive the program that runs on it."""
 
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
-from shutil import copytree
+from random import Random
 from typing import TYPE_CHECKING
 
 from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.durability import Change, Inode, lose_unsynced
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.storage import Storage
+from seatrial.aio.plan import JOB_SECONDS
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.network import Network
@@ -13,6 +19,9 @@ if TYPE_CHECKING:
 
 UPTIME = 100_000.0
 """The monotonic clock at the start of a run. Programs often use 0 to mean "long ago"."""
+
+EPOCH = datetime(2026, 1, 1, tzinfo=UTC).timestamp() - UPTIME
+"""The wall clock minus the monotonic clock. Every run starts at the same moment."""
 
 EPHEMERAL_PORTS = range(32768, 61000)
 
@@ -26,6 +35,10 @@ class Machine:
         earlier: The loops of crashed programs. Releasing one would run its ``finally`` blocks.
         ports: The sockets that are bound to each socket type and port.
         is_silent: Whether it is switched off, so that it does not even refuse connections.
+        storage: The files of the run, which all its machines share.
+        changes: Its changes to directories since it started, if it `can_lose_power`.
+        job_seconds: The most seconds until a job of an executor has its effects, and then its result.
+        on_write: Called before its program changes a file or sends, if a crash is waiting for that.
     """
 
     def __init__(self, network: "Network", name: str, address: str, directory: Path) -> None:
@@ -36,6 +49,12 @@ class Machine:
         self.earlier: list[HostLoop] = []
         self.ports: dict[tuple[int, int], list[Socket]] = {}
         self._next_port, self._has_disk = 0, False
+        self._surviving: Inode | None = None
+        self.storage = Storage()
+        self.changes: list[Change] = []
+        self.can_lose_power = False
+        self.job_seconds = JOB_SECONDS
+        self.on_write: Callable[[str], None] | None = None
 
     @property
     def is_up(self) -> bool:
@@ -46,8 +65,35 @@ class Machine:
         """Return the directory for its files. It is created on first use, which few programs need."""
         if not self._has_disk:
             self._has_disk = True
-            self.directory.mkdir(parents=True)
+            with _as_no_host():
+                self.directory.mkdir(parents=True)
+                self.storage.add(self.directory.stat(), self.timestamp())
         return self.directory
+
+    def timestamp(self) -> int:
+        """Return its wall clock in nanoseconds, without counting as a reading by the program."""
+        now = self.world.now * self.rate + self.offset
+        if self.loop is not None:
+            now = max(now, self.loop.process.last_reading)
+        return round((EPOCH + self.skew + now) * 1e6) * 1000
+
+    def crash_point(self, loop: HostLoop, action: str) -> None:
+        """Let a waiting crash strike before an action. Raises SystemExit if the program is dead."""
+        if self.on_write is not None:
+            self.on_write(action)
+        loop.require_alive()
+
+    def require_alive(self, loop: HostLoop) -> None:
+        """Raise SystemExit if the program is dead, however often it has caught that."""
+        if not loop.is_alive:
+            self.crash_point(loop, "a system call")
+
+    def sync(self) -> None:
+        """Make everything on its disk durable."""
+        self.changes.clear()
+        if self._has_disk and self.can_lose_power:
+            for _, inode in self.storage.read_tree(self.directory, self.timestamp()).walk():
+                inode.sync_content()
 
     def start(self) -> HostLoop:
         """Give the machine a new event loop."""
@@ -57,19 +103,44 @@ class Machine:
         self.loop = HostLoop(self, f"{self.name}/{len(self.earlier)}")
         return self.loop
 
-    def crash(self, *, is_silent: bool) -> None:
-        """Kill the program. Unless the machine goes silent, it closes the program's connections."""
+    def crash(self, *, is_silent: bool, is_running: bool = False, power: Random | None = None) -> None:
+        """Kill the program.
+
+        Args:
+            is_silent: Whether the machine stops too. Otherwise, it closes the program's connections.
+            is_running: Whether it is inside a callback. What it has sent still arrives. Call `restore_disk`
+                once its stack has unwound, since native code can change files until then.
+            power: For a power failure, the generator that chooses which unsynced changes are lost.
+        """
         assert self.loop is not None
         self.is_silent = is_silent
+        self.on_write = None
         self.loop.abandon()
         for sock in [*self.loop.process.sockets.values()]:
-            sock.vanish() if is_silent else sock.close()
+            if not is_silent:
+                sock.close()
+            elif is_running:
+                sock.release()
+            else:
+                sock.vanish()
         if self._has_disk:
-            # The dead program still has files open. It must not flush into them later, or keep its locks.
-            program, current.loop = current.loop, None
-            old = self.directory.rename(self.directory.with_name(f"{self.name}~{len(self.earlier)}"))
-            copytree(old, self.directory, symlinks=True)
-            current.loop = program
+            with _as_no_host():
+                root = self.storage.read_tree(self.directory, self.timestamp())
+                if power is not None:
+                    for loss in dict.fromkeys(lose_unsynced(root, self.changes, power)):
+                        self.world.note("fault", self.name, f"not synced, and lost: the {loss}")
+            self._surviving = root
+        self.changes.clear()
+        if not is_running:
+            self.restore_disk()
+
+    def restore_disk(self) -> None:
+        """Replace its files by those that survived the crash."""
+        if self._surviving is not None:
+            old = self.directory.with_name(f"{self.name}~{len(self.earlier)}")
+            with _as_no_host():
+                self.storage.replace_tree(self.directory, self._surviving, old)
+            self._surviving = None
 
     def set_clock_rate(self, rate: float) -> None:
         """Change the speed of the clocks, without a jump."""
@@ -85,3 +156,13 @@ class Machine:
             self._next_port += 1
             if (kind, port) not in self.ports:
                 return port
+
+
+@contextmanager
+def _as_no_host() -> Iterator[None]:
+    program = current.loop
+    current.loop = None
+    try:
+        yield
+    finally:
+        current.loop = program

@@ -28,6 +28,8 @@ class Process:
         last_reading: The last time that the program read from a clock.
         main: The task that boots the program, and may go on to run it.
         app: What the test has stored in ``host.app``.
+        is_interrupted: Whether it has crashed inside a callback or job.
+        has_waited_for_disk: Whether the timeline already says that its disk is slow.
         cwd: The working directory, if the program has changed it.
         pools: The thread pools that it has used, with the queue of jobs of each that has one worker.
         remains: Objects to keep after a crash, because releasing them could run the program's finalizers.
@@ -45,6 +47,8 @@ class Process:
         self.main: Task[None] | None = None
         self.app: Any = None
         self.is_booted = False
+        self.is_interrupted = False
+        self.has_waited_for_disk = False
         self.cwd: str | None = None
         self.pools: dict[object, deque[Any] | None] = {}
         self.remains: list[object] = []

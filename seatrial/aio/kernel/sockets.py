@@ -9,7 +9,7 @@ from collections.abc import Callable
 from operator import index
 from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
 
-from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.current import current, refuse
 
 if TYPE_CHECKING:
     from seatrial.aio.kernel.loop import HostLoop
@@ -176,9 +176,18 @@ class Socket:
         self.local, self.is_bound = (host, port), True
 
     def close(self) -> None:
-        self.vanish()
+        self.release()
 
     def vanish(self) -> None:
+        """Release the socket, and drop the data that has not reached its peer."""
+        self.release()
+
+    def crash_point(self) -> None:
+        """Let a waiting crash strike before the socket's own program sends."""
+        if current.loop is self.loop:
+            self.machine.crash_point(self.loop, "writing to a socket")
+
+    def release(self) -> None:
         """Release the socket's port and descriptor, without telling a peer."""
         if self.is_closed:
             return

@@ -2,9 +2,11 @@
 
 import errno
 import socket
+import sys
 from collections import deque
 from collections.abc import Iterable
 from enum import Enum
+from operator import index
 from typing import TYPE_CHECKING, Any
 
 from seatrial.aio.kernel.network import MAX_LATENCY, MIN_LATENCY, Link
@@ -18,6 +20,14 @@ FIRST_RETRY, LAST_RETRY = 0.2, 1.0
 
 CONNECT_TIMEOUT = 127.0
 """Linux's default."""
+
+_KEEP_ALIVE = socket.SOL_SOCKET, socket.SO_KEEPALIVE
+_IDLE = socket.IPPROTO_TCP, getattr(socket, "TCP_KEEPIDLE", getattr(socket, "TCP_KEEPALIVE", -1))
+_INTERVAL = socket.IPPROTO_TCP, socket.TCP_KEEPINTVL
+_PROBES = socket.IPPROTO_TCP, socket.TCP_KEEPCNT
+
+_KEEP_ALIVE_DEFAULTS: dict[tuple[int, int], int] = {_KEEP_ALIVE: 0, _IDLE: 7200, _INTERVAL: 75, _PROBES: 9}
+"""Linux's defaults."""
 
 
 class Signal(Enum):
@@ -52,6 +62,8 @@ class TcpSocket(Socket):
         self.unread, self._inbox = 0, b""
         self._outbox: deque[tuple[float, float, Segment]] = deque()  # with the times of arrival and sending
         self.is_connected = self._is_reset = self._has_sent_end = self._has_received_end = False
+        self._last_heard = loop.world.now
+        self._keep_alive_timer = 0
 
     def is_readable(self) -> bool:
         return bool(self._inbox or self.backlog) or self._has_received_end or self._is_reset
@@ -122,6 +134,9 @@ class TcpSocket(Socket):
                 other.peer, other.link, other.local, other.remote = self, back, remote, self.local
                 other.is_connected = True
                 other.post(ACCEPTED)
+                for key, value in listener.options.items():
+                    if key in _KEEP_ALIVE_DEFAULTS:
+                        other.setsockopt(*key, value)
                 listener.backlog.append(other)
                 listener.notify()
                 return
@@ -133,6 +148,8 @@ class TcpSocket(Socket):
     # Sending
 
     def send(self, data: Any, _flags: int = 0) -> int:
+        if self.machine.on_write is not None:
+            self.crash_point()
         if self.is_closed or self.error:
             raise os_error(errno.EBADF) if self.is_closed else self.take_error()
         link = self.link
@@ -189,6 +206,7 @@ class TcpSocket(Socket):
 
     def receive(self, segment: Segment, link: Link, sent: float) -> None:
         """Take a segment from the network."""
+        self._last_heard = self.machine.world.now
         if self.is_closed or self._is_reset:
             if segment is not END and segment is not RESET and not self._outbox_has_reset():
                 self.post(RESET)
@@ -197,6 +215,8 @@ class TcpSocket(Socket):
             self.machine.network.note_arrival(link, segment, sent)
         elif segment is ACCEPTED:
             self.is_connected = True
+            if _KEEP_ALIVE in self.options:
+                self._restart_keep_alive()
         elif segment is END:
             self._has_received_end = True
         else:
@@ -230,6 +250,51 @@ class TcpSocket(Socket):
             self.loop.process.changed[self] = None
             self.loop.wake()
 
+    # Keep-alive
+
+    def setsockopt(self, level: int, option: int, value: Any, *_: object) -> None:
+        if (level, option) not in _KEEP_ALIVE_DEFAULTS:
+            super().setsockopt(level, option, value)
+            return
+        number = int.from_bytes(value, sys.byteorder) if isinstance(value, bytes) else index(value)
+        if number < 1 and (level, option) != _KEEP_ALIVE:
+            raise os_error(errno.EINVAL)
+        super().setsockopt(level, option, number)
+        self._restart_keep_alive()
+
+    def _setting(self, key: tuple[int, int]) -> int:
+        return int(self.options.get(key, _KEEP_ALIVE_DEFAULTS[key]))
+
+    def _restart_keep_alive(self) -> None:
+        self._keep_alive_timer += 1
+        if self.is_connected and self._setting(_KEEP_ALIVE):
+            world = self.machine.world
+            due = max(world.now, self._last_heard + self._setting(_IDLE))
+            world.at(due, self._probe, self._keep_alive_timer, self._last_heard, 0)
+
+    def _probe(self, timer: int, last_heard: float, unanswered: int) -> None:
+        """Ask the peer's machine whether it still has the connection, if nothing has arrived meanwhile."""
+        world = self.machine.world
+        peer = self.peer
+        if timer != self._keep_alive_timer or self.is_closed or self._is_reset or peer is None:
+            return
+        assert self.link is not None
+        assert peer.link is not None
+        if self._outbox:  # a connection with data to send is not idle
+            self._last_heard = world.now
+        if self._last_heard > last_heard:
+            self._restart_keep_alive()
+        elif unanswered >= self._setting(_PROBES):
+            world.note("lost", peer.machine.name, "(keep-alive timed out)", self.machine.name, world.now)
+            self._fail(errno.ETIMEDOUT)
+        elif self.link.drops() or peer.link.drops():
+            world.at(world.now + self._setting(_INTERVAL), self._probe, timer, last_heard, unanswered + 1)
+        else:
+            if peer.is_closed or peer._is_reset:  # noqa: SLF001
+                peer.post(RESET)
+            self._last_heard = world.now
+            self._restart_keep_alive()
+
     # Closing
 
     def shutdown(self, how: int) -> None:
@@ -244,7 +309,7 @@ class TcpSocket(Socket):
     def close(self) -> None:
         if self.is_closed:
             return
-        super().vanish()
+        self.release()
         for waiting in self.backlog or ():
             waiting.options[socket.SOL_SOCKET, socket.SO_LINGER] = b"\1"
             waiting.close()
@@ -263,7 +328,7 @@ class TcpSocket(Socket):
 
     def vanish(self) -> None:
         self._outbox.clear()
-        super().vanish()
+        self.release()
 
     def reset(self) -> None:
         """Break an established connection at both ends, as a firewall might. Data in flight is lost."""

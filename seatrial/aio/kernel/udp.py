@@ -67,6 +67,8 @@ class UdpSocket(Socket):
         return self.sendto(data, self.remote)
 
     def sendto(self, data: Any, *flags_and_address: Any) -> int:
+        if self.machine.on_write is not None:
+            self.crash_point()
         if self.is_closed or self.error:
             raise os_error(errno.EBADF) if self.is_closed else self.take_error()
         network, payload = self.machine.network, data if type(data) is bytes else bytes(memoryview(data))

@@ -7,6 +7,7 @@ Bar-Noy and Dolev: every value has a version, and any two majorities share a rep
 import asyncio
 import json
 import logging
+import os
 import uuid
 
 PORT = 7000
@@ -95,10 +96,23 @@ class Replica:
         return self.entries.get(key, EMPTY)
 
     def save(self):
-        """Write the entries. To survive a loss of power, a real store would also call fsync."""
+        """Replace the file in one step. To survive a loss of power, sync its data and then its name."""
         draft = self.file.with_suffix(".new")
-        draft.write_text(json.dumps(self.entries))
+        with draft.open("wb") as file:
+            file.write(json.dumps(self.entries).encode())
+            file.flush()
+            os.fsync(file.fileno())
         draft.replace(self.file)
+        sync_directory(self.file.parent)
+
+
+def sync_directory(path):
+    if hasattr(os, "O_DIRECTORY"):  # Windows cannot open a directory
+        descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
+        try:
+            os.fsync(descriptor)
+        finally:
+            os.close(descriptor)
 
 
 async def send(writer, message):

@@ -1,4 +1,4 @@
-"""Run the store on three simulated hosts, with crashes, pauses and network faults."""
+"""Run the store on three simulated hosts, with crashes, power failures, pauses and network faults."""
 
 from hypothesis.stateful import invariant
 
@@ -20,6 +20,7 @@ class Dictionary:
 
 class TestStore(FuzzAsyncio):
     hosts = 3
+    faults = [*FuzzAsyncio.faults, "power"]  # a power failure loses what has not been synced
     specification = Dictionary
 
     @staticmethod

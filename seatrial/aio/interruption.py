@@ -1,0 +1,121 @@
+"""Kill a program in the middle of a callback.
+
+Python can leave a callback only by unwinding its stack, which runs ``finally`` and ``except`` blocks that a
+killed process would never reach. By then the program has lost its disk and its sockets. The run ignores
+whatever else it does, and what it changes in the test's own records is put back.
+"""
+
+import sys
+from asyncio import Handle
+from collections import deque
+from collections.abc import Iterator
+from inspect import currentframe
+from traceback import walk_stack
+from types import FrameType, SimpleNamespace
+from typing import Any, NoReturn
+
+from seatrial.aio.kernel.current import is_own, program_frames
+from seatrial.aio.kernel.loop import HostLoop
+
+MAX_RETRIES = 20
+"""How often a dead program may catch its own death and try again, before its handler is interrupted too."""
+
+
+def can_interrupt() -> bool:
+    """Return whether the stack is only a host's: not in ``host.call``, nor in an import, which runs once."""
+    for frame, _ in walk_stack(currentframe()):
+        name = frame.f_code.co_name
+        if name == "<module>" or (is_own(frame) and name == "call_as_host"):
+            return False
+        if is_own(frame) and name == "run_until":
+            return True
+    return False
+
+
+class Interruption:
+    """Suspends the run from a crash inside a callback or job until that has returned."""
+
+    def __init__(self, loop: HostLoop, test: object) -> None:
+        self._loop = loop
+        self._records = [*_records(test)]
+        self._after_iteration = loop.world.after_iteration
+        self._tracer = sys.gettrace()
+        self._retries = 0
+
+    def start(self) -> NoReturn:
+        """Unwind the stack of the program, which has crashed."""
+        loop = self._loop
+        loop.process.is_interrupted = True
+        loop.world.is_stopped = True
+        loop.world.after_iteration = self._finish
+        loop.machine.on_write = self._unwind
+        ready = loop._ready  # noqa: SLF001  # the iteration goes on if the program catches the exception
+        loop.process.remains += ready
+        for index in range(len(ready)):
+            ready[index] = Handle(bool, (), loop)
+        raise SystemExit
+
+    def _unwind(self, _action: str) -> NoReturn:
+        self._retries += 1
+        if self._retries > MAX_RETRIES:
+            for frame, _ in program_frames(walk_stack(currentframe())):
+                frame.f_trace = _exit_at_next_line
+            sys.settrace(lambda *_: None)
+        raise SystemExit
+
+    def _finish(self) -> None:
+        loop = self._loop
+        if self._retries > MAX_RETRIES:
+            sys.settrace(self._tracer)
+        for collection, items in self._records:
+            _restore(collection, items)
+        loop.machine.on_write = None
+        loop.machine.restore_disk()
+        loop.world.is_stopped = False
+        loop.world.after_iteration = self._after_iteration
+        if self._after_iteration is not None:
+            self._after_iteration()
+
+
+def _exit_at_next_line(_frame: FrameType, event: str, _argument: object) -> Any:
+    if event == "line":
+        raise SystemExit
+    return _exit_at_next_line
+
+
+def _items(collection: Any) -> list[Any]:
+    return [*collection, *collection.values()] if isinstance(collection, dict) else [*collection]
+
+
+def _records(test: object) -> Iterator[tuple[Any, Any]]:
+    """Yield each collection of the test, of its module and of that module's objects, with a shallow copy."""
+    module = type(test).__module__
+    variables = getattr(sys.modules.get(module), "__dict__", {})
+    yield variables, variables.copy()
+    pending = [test, *(value for name, value in variables.items() if not name.startswith("__"))]
+    seen = set()
+    while pending:
+        value = pending.pop()
+        cls = type(value)
+        if id(value) in seen:
+            continue
+        seen.add(id(value))
+        if issubclass(cls, (dict, list, set, deque)) and cls.__module__ in {"builtins", "collections"}:
+            yield value, value.copy()
+            pending += _items(value)
+        elif cls is tuple:
+            pending += value
+        elif cls is SimpleNamespace or cls.__module__ == module:
+            pending.append(getattr(value, "__dict__", None))
+
+
+def _restore(collection: Any, saved: Any) -> None:
+    if isinstance(collection, set):
+        collection.difference_update(collection - saved)
+        collection.update(saved - collection)
+    elif [*map(id, _items(collection))] != [*map(id, _items(saved))]:
+        collection.clear()
+        if isinstance(collection, dict):
+            collection.update(saved)
+        else:
+            collection.extend(saved)
