@@ -34,6 +34,9 @@ class FailureModel(Protocol):
     budgets: ClassVar[tuple[str, ...]]
     """The parameters that the number of incidents replaces."""
 
+    limitations: ClassVar[tuple[str, ...]]
+    """Lines for the report that say what the search leaves out."""
+
     def __init__(self, script: Script, memo: set[Hashable]) -> None: ...
 
     @staticmethod

@@ -128,7 +128,7 @@ def test_splits(kind, members):
         assert holds(placement.split_keeps_quorum(members, side)) == has_leader[side]
         if has_leader[side] and kind == "external" and incident.verb == "isolate":
             # The API servers still reach the isolated member, and send it some of the writes.
-            assert state.outage.endswith(f"{incident.arguments[0]} fail")
+            assert state.outage.startswith("some writes time out")
         else:
             assert has_leader[side] == (state.outage is None)
     assert set(range(1, members // 2 + 1)) == has_leader.keys()

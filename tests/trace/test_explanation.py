@@ -148,7 +148,7 @@ def test_a_whole_cluster_fits_on_a_screen(scenario, host):
     text = render_trace(replayed.trace, replayed.scenario, narrative)
     assert len(narrative.chapters) <= 8
     assert len(text.splitlines()) <= 32
-    for event in (f"{host}1 dies", "kubelet-w1 is cut off", "evict p1 by force", "w1 had been cut off"):
+    for event in (f"{host}1 dies", "w1 loses its links", "evict p1 by force", "w1 had been cut off"):
         assert event in unwrapped(text)
     assert "AppendEntries" not in text
     verbose = render_trace(replayed.trace, replayed.scenario, narrative, verbose=True)

@@ -19,11 +19,8 @@ def survival_lines(report: Report, survival: Survival) -> Iterator[str]:
     yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
     if report.case.added:
         yield say("your properties of one state are checked only after the cluster has settled")
-    yield say("before the first event, leaders and pods are where settle() puts them")
-    yield say(
-        "not checked: failures during a recovery, and partitions other than cutting off a host, a zone or "
-        "up to half of etcd. Use Fuzz for those."
-    )
+    if model := scenario.failure_model():
+        yield from model.limitations
 
 
 def relevant_parameters(report: Report) -> Mapping[str, int | None]:

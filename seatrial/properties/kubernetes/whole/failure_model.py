@@ -24,6 +24,13 @@ class ClusterFailures(StagedVerbs):
     """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
 
     goals: ClassVar[Mapping[str, Property]] = GOALS
+    limitations: ClassVar[tuple[str, ...]] = (
+        say("before the first event, leaders and pods are where settle() puts them"),
+        say(
+            "not checked: failures during a recovery, and partitions other than cutting off a host, a zone "
+            "or up to half of etcd. Use Fuzz for those."
+        ),
+    )
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
         *("terms", "batches", "failures", "user-pods", "writes", "pods", "placements", "stops"),
