@@ -6,7 +6,7 @@ from itertools import islice
 from types import TracebackType
 from typing import NamedTuple
 
-from seatrial.aio.isolation.assertions import stored_assertions
+from seatrial.aio.isolation.assertions import MONITORING, stored_assertions
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
@@ -27,7 +27,7 @@ class _Created(NamedTuple):
 class Assertions:
     """The assertion errors of one run.
 
-    Each is judged after the iteration that created it. By then, one that nothing catches has usually failed
+    Each is judged after the iteration that reported it. By then, one that nothing catches has usually failed
     the run with a more specific title.
     """
 
@@ -39,8 +39,8 @@ class Assertions:
         self._undecided = [_Created(CLIENT, error, remark=_STORED) for error in stored_assertions.errors]
 
     def add(self, loop: HostLoop, error: BaseException, origin: TracebackType) -> None:
-        """Record an error that is being created. A subclass reports it several times."""
-        if not self._world.is_stopped:
+        """Record an error that is being created or raised. It may be reported several times."""
+        if loop.is_alive and not self._world.is_stopped:
             if not self._new:
                 self._world.at(self._world.now, self._judge_new)
             self._new.setdefault(id(error), _Created(loop.machine.name, error, IN_CHECK.get(), origin))
@@ -67,6 +67,8 @@ class Assertions:
 
 
 def _is_raise(origin: TracebackType) -> bool:
-    """Return whether the instruction that created an exception, or the next one, raises it."""
+    """Return whether the instruction that reported an exception, or the next one, raises it."""
+    if MONITORING is not None:
+        return True
     rest = (item.kind for item in instructions_of(origin.tb_frame.f_code) if item.offset >= origin.tb_lasti)
     return Op.RAISE in islice(rest, 2)

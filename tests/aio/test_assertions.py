@@ -1,9 +1,11 @@
 """An assertion fails a run, whatever the program does with it."""
 
 import asyncio
+import gc
 import logging
+import subprocess
 import sys
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import partial
@@ -11,11 +13,13 @@ from importlib.util import module_from_spec, spec_from_file_location
 from unittest.mock import Mock
 
 import pytest
+from console import ROOT
 from hypothesis.stateful import invariant
 from simulated import booting, on_one_host, passing, run, texts
 
-from seatrial import Rejected, after_recovery, operation
+from seatrial import Rejected, WrongUsage, after_recovery, operation
 from seatrial.aio.fuzz import define
+from seatrial.aio.isolation.assertions import MONITORING
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Plan
 from seatrial.aio.run import CAUGHT, run_plan
@@ -235,7 +239,47 @@ def test_a_stored_assertion_counts_only_in_a_run_that_raises_it(origin, program,
             run_plan(directory, test, Plan(1).with_steps(steps)) for steps in ([], [READ], [])
         )
     assert (None, CAUGHT, None) == (first.failure, raising.failure.title, last.failure)
-    assert raising.failure.message.endswith("the host that raised it are unknown.")
+    assert (MONITORING is None) == raising.failure.message.endswith("the host that raised it are unknown.")
+
+
+needs_monitoring = pytest.mark.skipif(MONITORING is None, reason="needs Python 3.12; see test_newest_python")
+
+
+@needs_monitoring
+@pytest.mark.parametrize("bases", [(AssertionError,), (OSError, AssertionError)])
+def test_monitoring_sees_an_assertion_whose_creation_is_hidden(bases):
+    cls = type("HiddenError", bases, {})
+    bug = Mock(side_effect=cls if OSError in bases else cls())
+    gc.freeze()
+    failure = run(reading(partial(discard, bug)), READ).failure
+    assert (CAUGHT, "n1") == (failure.title, failure.host)
+
+
+@needs_monitoring
+def test_monitoring_needs_one_free_tool_id_and_returns_it():
+    last, *others = (number for number in range(6) if MONITORING.get_tool(number) is None)
+    with ExitStack() as undo:
+        for number in others:
+            MONITORING.use_tool_id(number, "another tool")
+            undo.callback(MONITORING.free_tool_id, number)
+        assert CAUGHT == run(reading(partial(discard, own_assertion)), READ).failure.title
+        MONITORING.use_tool_id(last, "another tool")
+        undo.callback(MONITORING.free_tool_id, last)
+        assert 0 == MONITORING.get_events(last)
+        with pytest.raises(WrongUsage, match="all are in use"):
+            run(booting(idle))
+
+
+@pytest.mark.slow
+def test_newest_python():
+    python = ROOT / "build" / "newest" / "bin" / "python"
+    if not python.exists():
+        pytest.skip("build/newest is missing; .ci/run creates it if there is Python 3.15")
+    files = [f"tests/aio/test_{name}.py" for name in ("assertions", "hidden_exceptions", "sandbox")]
+    command = [python, "-m", "pytest", "-p", "no:cacheprovider", "-k", "not newest_python", *files]
+    child = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    assert 0 == child.returncode, child.stdout + child.stderr
+    assert "needs Python 3.12" not in child.stdout
 
 
 def test_formatting_a_log_line_for_the_timeline_does_not_change_the_verdict(program):

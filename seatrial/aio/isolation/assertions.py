@@ -1,4 +1,4 @@
-"""Report each assertion error when it is created, because a program has many ways to lose one."""
+"""Report each assertion error at once, because a program has many ways to lose one."""
 
 import gc
 import sys
@@ -10,8 +10,16 @@ from types import TracebackType
 from typing import Any
 from weakref import WeakSet
 
+from seatrial.aio.isolation.cpython import look_up_initializer
 from seatrial.aio.isolation.patches import Patches, instances_of, with_subclasses
 from seatrial.aio.kernel.current import current, is_own
+from seatrial.core.errors import WrongUsage
+
+MONITORING: Any = getattr(sys, "monitoring", None)
+"""From Python 3.12, errors are reported when they are raised. Before, only their creation can be observed."""
+
+_TOOL_IDS = (4, 3, 5, 2, 1, 0)
+"""The ids of `sys.monitoring`, beginning with those that are not meant for a certain kind of tool."""
 
 _OWN_ALLOCATION = (OSError, BaseExceptionGroup, MemoryError)
 """A subclass of one of these behaves differently once it has a ``__new__``."""
@@ -58,19 +66,45 @@ def _restore_constructors(classes: Iterable[Any]) -> None:
 
 
 def watch_assertions(patches: Patches) -> None:
+    """Pass the assertion errors of hosts to their world."""
+    if MONITORING is None:
+        _watch_creation(patches)
+    else:
+        _watch_raising(patches)
+
+
+def _watch_raising(patches: Patches) -> None:
+    classes = assertion_classes()
+
+    def on_raise(_code: object, _offset: int, error: BaseException) -> None:
+        if issubclass(type(error), classes) and (loop := current.loop) is not None and error.__traceback__:
+            loop.world.on_assertion(loop, error, error.__traceback__)
+
+    tool = next((number for number in _TOOL_IDS if MONITORING.get_tool(number) is None), None)
+    if tool is None:
+        users = ", ".join(map(MONITORING.get_tool, _TOOL_IDS))
+        raise WrongUsage(
+            f"FuzzAsyncio needs a tool id of sys.monitoring, but all are in use; turn off one of {users}"
+        )
+    MONITORING.use_tool_id(tool, "seatrial")
+    patches.callback(MONITORING.free_tool_id, tool)
+    MONITORING.register_callback(tool, MONITORING.events.RAISE, on_raise)
+    patches.callback(MONITORING.register_callback, tool, MONITORING.events.RAISE, None)
+    MONITORING.set_events(tool, MONITORING.events.RAISE)
+    patches.callback(MONITORING.set_events, tool, MONITORING.events.NO_EVENTS)
+
+
+def _watch_creation(patches: Patches) -> None:
     """Watch `AssertionError` itself through ``__init__``, and each subclass through ``__new__``.
 
     A subclass need not call the ``__init__`` of its base, and a dataclass does not.
     """
-    built_in: Callable[..., None] | None = vars(AssertionError).get("__init__")  # inherited since Python 3.14
+    built_in: Callable[..., None] = AssertionError.__init__
     watched = WeakSet[Any]()  # each boot may import new classes
 
     def initialize(error: AssertionError, /, *args: Any, **options: Any) -> None:
         _report(error)
-        if built_in is None:
-            super(AssertionError, error).__init__(*args, **options)
-        else:
-            built_in(error, *args, **options)
+        built_in(error, *args, **options)
 
     def watch(cls: Any) -> None:
         if not issubclass(cls, _OWN_ALLOCATION):
@@ -83,7 +117,8 @@ def watch_assertions(patches: Patches) -> None:
         watch(cls)
 
     patches.callback(_restore_constructors, watched)
-    patches.initializer(AssertionError, initialize)
+    patches.set(AssertionError, "__init__", initialize)
+    look_up_initializer(patches, AssertionError)
     patches.set(AssertionError, "__init_subclass__", classmethod(on_subclass))
     for root in assertion_classes():
         for known in with_subclasses(root):

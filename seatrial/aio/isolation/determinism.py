@@ -10,23 +10,22 @@ import uuid
 from collections.abc import Callable
 from datetime import UTC, date, datetime, tzinfo
 from functools import partial
+from types import BuiltinFunctionType, ModuleType
 from typing import Any
 
-from seatrial.aio.isolation.patches import Patches, Replacement, dispatcher
+from seatrial.aio.isolation.imports import imports, value_dispatcher
+from seatrial.aio.isolation.patches import Patches, Replacement
 from seatrial.aio.kernel.current import current, refuse
-from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.kernel.machine import UPTIME
-
-EPOCH = datetime(2026, 1, 1, tzinfo=UTC).timestamp() - UPTIME
-"""The wall clock minus the monotonic clock. Every run starts at the same moment."""
-
-TICK = 1e-6
-"""The least difference between two readings of a clock, so that no measured duration is zero."""
+from seatrial.aio.kernel.loop import TICK, HostLoop
+from seatrial.aio.kernel.machine import EPOCH
 
 MAX_SPIN = 1.0
 """How far the readings may run ahead of the loop's clock before the program is taken to be busy-waiting."""
 
 SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
+
+_UNMOCKED = {module: dict(vars(module)) for module in (time, os, random)}
+"""The functions of these modules before a fixture can replace them."""
 
 
 def monotonic(loop: HostLoop, _original: object = None) -> float:
@@ -69,7 +68,7 @@ def _virtual_now(original: Callable[..., datetime]) -> Callable[..., datetime]:
         loop = current.loop
         return (
             original(cls, tz)
-            if loop is None
+            if loop is None or (imports.running and imports.reads_real_value())
             else cls.fromtimestamp(EPOCH + loop.machine.skew + monotonic(loop), tz)
         )
 
@@ -99,15 +98,40 @@ def patch_clocks(patches: Patches) -> None:
     clocks: dict[str, Replacement] = {"time": _wall_clock, "clock_gettime": _by_clock_id}
     clocks |= dict.fromkeys(("monotonic", "perf_counter", "process_time", "thread_time"), monotonic)
     for name, read in clocks.items():
-        patches.function(time, name, read)
-        patches.function(time, f"{name}_ns", _in_nanoseconds(read))
+        _patch_value(patches, time, name, read)
+        _patch_value(patches, time, f"{name}_ns", _in_nanoseconds(read))
     for name in ("gmtime", "localtime", "ctime"):
-        patches.function(time, name, _defaults_to(_wall_clock))
-    patches.function(time, "asctime", _defaults_to(lambda _: time.localtime()))
-    patches.function(time, "strftime", _defaults_to(lambda _: time.localtime(), position=1))
-    patches.function(time, "sleep", _sleep)
-    patches.class_methods(datetime, {"now": _virtual_now, "utcnow": partial(dispatcher, replacement=_utcnow)})
-    patches.class_methods(date, {"today": partial(dispatcher, replacement=_today)})
+        _patch_value(patches, time, name, _defaults_to(_wall_clock))
+    _patch_value(patches, time, "asctime", _defaults_to(lambda _: time.localtime()))
+    _patch_value(patches, time, "strftime", _defaults_to(lambda _: time.localtime(), position=1))
+    is_mocked = time.sleep is not _UNMOCKED[time]["sleep"]
+    if is_mocked:  # the mock stays in effect, and a call that bypasses it is refused
+        _patch_unmocked(patches, time, "sleep", _sleep)
+    else:
+        patches.function(time, "sleep", _sleep)
+    _patch_class(
+        patches, datetime, {"now": _virtual_now, "utcnow": partial(value_dispatcher, replacement=_utcnow)}
+    )
+    _patch_class(patches, date, {"today": partial(value_dispatcher, replacement=_today)})
+
+
+def _patch_class(patches: Patches, cls: type, methods: dict[str, Callable[..., Any]]) -> None:
+    if cls.__module__ != "datetime":  # freezegun has put its subclass in every module, including this one
+        for name, make in methods.items():
+            patches.set(cls, name, classmethod(make(getattr(cls, name).__func__)))
+    patches.class_methods(next(base for base in cls.__mro__ if base.__module__ == "datetime"), methods)
+
+
+def _patch_value(patches: Patches, module: ModuleType, name: str, read: Replacement) -> None:
+    _patch_unmocked(patches, module, name, read)
+    patches.function(module, name, read, value_dispatcher)
+
+
+def _patch_unmocked(patches: Patches, module: ModuleType, name: str, replacement: Replacement) -> None:
+    """Replace a function that a mock hides, since the program may have imported it earlier."""
+    function = _UNMOCKED[module].get(name)
+    if isinstance(function, BuiltinFunctionType) and function is not getattr(module, name, None):
+        patches.builtin(function, replacement, value_dispatcher)
 
 
 def _generator(loop: HostLoop, generator: Any) -> Any:
@@ -133,17 +157,28 @@ def _as_completed(loop: HostLoop, original: Callable[..., Any], fs: Any, **optio
 
 def patch_randomness(patches: Patches) -> None:
     """Give each host its own state of the `random` module, and seeded entropy for everything else."""
-    patches.builtin(random.random, lambda loop, _: loop.process.random.random())  # type: ignore[arg-type]
-    patches.builtin(random.getrandbits, lambda loop, _, bits: loop.process.random.getrandbits(bits))  # type: ignore[arg-type]
+    patches.builtin(
+        _UNMOCKED[random]["random"], lambda loop, _: loop.process.random.random(), value_dispatcher
+    )
+    patches.builtin(
+        _UNMOCKED[random]["getrandbits"],
+        lambda loop, _, bits: loop.process.random.getrandbits(bits),
+        value_dispatcher,
+    )
     for name in ("random", "getrandbits"):  # the module's other functions are methods that call these
-        patches.set(SHARED_GENERATOR, name, getattr(random, name))
-    patches.method(_random.Random, "seed", _seed)
-    patches.method(_random.Random, "getstate", _on_own_generator)
-    patches.method(_random.Random, "setstate", _on_own_generator)
+        patches.set(SHARED_GENERATOR, name, _UNMOCKED[random][name])
+    patches.method(_random.Random, "seed", _seed, value_dispatcher)
+    patches.method(_random.Random, "getstate", _on_own_generator, value_dispatcher)
+    patches.method(_random.Random, "setstate", _on_own_generator, value_dispatcher)
     for name in ("urandom", "getrandom"):
-        patches.function(os, name, lambda loop, _, size, flags=0: loop.process.entropy.randbytes(size))  # noqa: ARG005
-    patches.function(os, "getpid", lambda loop, _: loop.process.pid)
-    patches.function(uuid, "getnode", lambda loop, _: int.from_bytes(loop.machine.address.encode()[-6:]))
+        _patch_value(patches, os, name, lambda loop, _, size, flags=0: loop.process.entropy.randbytes(size))  # noqa: ARG005
+    _patch_value(patches, os, "getpid", lambda loop, _: loop.process.pid)
+    patches.function(
+        uuid, "getnode", lambda loop, _: int.from_bytes(loop.machine.address.encode()[-6:]), value_dispatcher
+    )
+    patches.function(
+        tempfile, "gettempdir", lambda _, original: original(), value_dispatcher
+    )  # it is the run's
     patches.function(asyncio, "as_completed", _as_completed)
 
 

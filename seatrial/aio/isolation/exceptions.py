@@ -20,8 +20,8 @@ def keep_exceptions(patches: Patches) -> None:
         patches.method(cls, "cancel", _cancel)
 
 
-def unretrieved_exceptions(world: World) -> Iterator[tuple[HostLoop, BaseException]]:
-    """Yield the exceptions that nobody has taken from a future. asyncio reports one only on its release.
+def unretrieved_exceptions(world: World) -> Iterator[tuple[HostLoop, asyncio.Future[Any]]]:
+    """Yield the futures whose exception nobody has taken. asyncio reports one only on its release.
 
     A program that has crashed is left out, since it might have gone on to handle them.
     """
@@ -29,4 +29,4 @@ def unretrieved_exceptions(world: World) -> Iterator[tuple[HostLoop, BaseExcepti
     for future in instances_of([asyncio.Future], objects):
         loop = future.get_loop() if getattr(future, "_log_traceback", False) else None
         if isinstance(loop, HostLoop) and loop.world is world and loop.is_alive:
-            yield loop, future.exception()
+            yield loop, future

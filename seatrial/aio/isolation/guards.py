@@ -4,14 +4,14 @@ import asyncio
 import gc
 import os
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from contextlib import suppress
-from functools import reduce
+from functools import partial, reduce
 from importlib import import_module
-from importlib.machinery import ModuleSpec, PathFinder
 from types import ModuleType
 from typing import Any, NamedTuple, NoReturn
 
+from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches, Replacement
 from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import TLS, HostLoop
@@ -37,6 +37,11 @@ GUARDS = (
         "waits for another thread, which would stop every host",
         f"use asyncio's locks, events and queues. A job of an executor cannot wait at all: {FAKE}",
         ("threading:Condition.wait",),
+    ),
+    Guard(
+        "waits for a coroutine in a worker thread, whose job runs in one piece",
+        "make the calling function async, and await the coroutine",
+        ("anyio.from_thread:run",),
     ),
     Guard(
         "starts a subprocess or sends a signal",
@@ -113,26 +118,6 @@ def _guard_module(patches: Patches, module: ModuleType, name: str) -> None:
                     patch(reduce(getattr, classes, module), attribute, _refusing(guard))
 
 
-class _LateImports:
-    """An import hook that guards a library which a host is the first to import."""
-
-    def __init__(self, patches: Patches, names: set[str]) -> None:
-        self._patches, self._names = patches, names
-
-    def find_spec(self, name: str, path: Sequence[str] | None, _target: object = None) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name in self._names else None
-        if spec is not None and spec.loader is not None:
-            loader, execute = spec.loader, spec.loader.exec_module
-
-            def execute_and_guard(module: ModuleType) -> None:
-                del loader.exec_module
-                execute(module)
-                _guard_module(self._patches, module, name)
-
-            loader.exec_module = execute_and_guard  # type: ignore[method-assign]
-        return spec
-
-
 def _exit(loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
     """Kill the program first, so that nothing that runs while its stack unwinds has an effect."""
     try:
@@ -158,11 +143,7 @@ def install_guards(patches: Patches) -> None:
         if name.partition(".")[0] in sys.stdlib_module_names:
             with suppress(ImportError):
                 import_module(name)
-        if module := sys.modules.get(name):
-            _guard_module(patches, module, name)
-    hook = _LateImports(patches, names)
-    sys.meta_path.insert(0, hook)
-    patches.callback(sys.meta_path.remove, hook)
+        imports.when_imported(name, partial(_guard_module, patches, name=name))
     patches.function(asyncio, "set_event_loop", lambda *_: None)
     patches.function(gc, "collect", _collect)
     for name in ("enable", "freeze"):

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any
 
+from seatrial.aio.isolation.imports import value_dispatcher
 from seatrial.aio.isolation.patches import Patches, dispatcher
 from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import HostLoop
@@ -89,8 +90,8 @@ def patch_sockets(patches: Patches) -> None:
     patches.set(socket.socket, "__new__", staticmethod(dispatcher(socket.socket.__new__, _new_socket)))
     patches.function(_socket, "getaddrinfo", _getaddrinfo)
     patches.function(_socket, "getnameinfo", _getnameinfo)
-    patches.function(_socket, "gethostname", lambda loop, _: loop.machine.name)
-    patches.function(import_module("platform"), "node", lambda loop, _: loop.machine.name)
+    patches.function(_socket, "gethostname", lambda loop, _: loop.machine.name, value_dispatcher)
+    patches.function(import_module("platform"), "node", lambda loop, _: loop.machine.name, value_dispatcher)
     patches.function(_socket, "gethostbyname", lambda loop, _, name: resolve(loop.machine, name))
     patches.function(_socket, "gethostbyname_ex", _host_entry)
     patches.function(_socket, "gethostbyaddr", _host_entry)

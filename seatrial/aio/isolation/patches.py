@@ -6,58 +6,25 @@ real clock never expires in a simulation, so its bugs would go unnoticed. Functi
 place, as the time-machine package does, and all references follow.
 """
 
-import ctypes
 import gc
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
 from functools import wraps
+from inspect import iscoroutinefunction
 from itertools import compress
-from types import BuiltinFunctionType, FunctionType, ModuleType
+from types import BuiltinFunctionType, FunctionType
 from typing import Any
 
+from seatrial.aio.isolation.cpython import is_immutable_type, redirect_builtin, writable_members
 from seatrial.aio.kernel.current import current
-from seatrial.core.errors import WrongUsage
 
 Replacement = Callable[..., Any]
 """Takes the running host's loop, the original function, and that function's arguments."""
 
-_VARARGS_AND_KEYWORDS, _IMMUTABLE_TYPE = 0x0003, 1 << 8
-"""CPython's flags of a built-in function, and of a type."""
+Dispatcher = Callable[[Callable[..., Any], Replacement], Callable[..., Any]]
 
 _MISSING = object()
-
-
-class _Definition(ctypes.Structure):
-    """CPython's ``PyMethodDef``."""
-
-    _fields_ = (
-        ("name", ctypes.c_char_p),
-        ("function", ctypes.c_void_p),
-        ("flags", ctypes.c_int),
-        ("doc", ctypes.c_char_p),
-    )
-
-
-_Fields = ctypes.c_void_p * 5
-"""CPython's ``PyCFunctionObject`` after the header: definition, self, module, weak references, vectorcall."""
-
-_Slots = ctypes.c_void_p * 49
-"""CPython's ``PyTypeObject`` after the header."""
-
-_BASE, _INIT, _VECTORCALL = 30, 35, 48
-"""The indices of ``tp_base``, ``tp_init`` and ``tp_vectorcall`` in it."""
-
-_UNSUPPORTED = "this Python cannot simulate asyncio programs; use CPython 3.11 to 3.15"
-
-
-def _api(name: str, result: Any, *arguments: Any) -> Any:
-    return ctypes.PYFUNCTYPE(result, *arguments)((name, ctypes.pythonapi))
-
-
-_new_builtin = _api("PyCMethod_New", ctypes.py_object, *[ctypes.c_void_p] * 4)
-_increment, _decrement = (_api(name, None, ctypes.py_object) for name in ("Py_IncRef", "Py_DecRef"))
-_type_modified = _api("PyType_Modified", None, ctypes.py_object)
-_CALL = ctypes.cast(ctypes.pythonapi.PyObject_Call, ctypes.c_void_p)
 
 
 def dispatcher(original: Callable[..., Any], replacement: Replacement) -> Callable[..., Any]:
@@ -90,8 +57,16 @@ def _trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) -> Any:
     return _seatrial_target(*args, **kwargs)
 
 
+async def _async_trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) -> Any:
+    return await _seatrial_target(*args, **kwargs)
+
+
 class Patches(ExitStack):
     """A context manager that undoes its changes in reverse order."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._builtins: dict[int, object] = {}
 
     def set(self, owner: Any, name: str, value: object) -> None:
         """Set an attribute of a module, an object or a class, even a built-in one."""
@@ -99,50 +74,37 @@ class Patches(ExitStack):
         _assign(owner, name, value)
         self.callback(_assign, owner, name, previous)
 
-    def method(self, cls: Any, name: str, replacement: Replacement) -> None:
+    def method(self, cls: Any, name: str, replacement: Replacement, choose: Dispatcher = dispatcher) -> None:
         """Replace a method of a class, if it has one of that name."""
         if original := getattr(cls, name, None):
-            self.set(cls, name, wraps(original)(dispatcher(original, replacement)))
+            self.set(cls, name, wraps(original)(choose(original, replacement)))
 
-    def initializer(self, cls: type, function: Callable[..., None]) -> None:
-        """Replace ``__init__`` of a built-in type, and the slots that would bypass it."""
-        slots, python_slot = _slots(cls), _slots(Patches)[_INIT]  # that of a Python class looks up __init__
-        self.set(cls, "__init__", function)
-        for index, address in ((_INIT, python_slot), (_VECTORCALL, None)):
-            self.callback(slots.__setitem__, index, slots[index])
-            slots[index] = address
-
-    def function(self, module: Any, name: str, replacement: Replacement) -> None:
+    def function(
+        self, module: Any, name: str, replacement: Replacement, choose: Dispatcher = dispatcher
+    ) -> None:
         """Replace a function under all its names, if this platform has it."""
         function = getattr(module, name, None)
         if isinstance(function, BuiltinFunctionType):
-            self.builtin(function, replacement)
+            self.callback(setattr, module, name, function)  # hosts may undo their mocks in the wrong order
+            self.builtin(function, replacement, choose)
         elif isinstance(function, FunctionType) and function.__closure__ is None:
-            self._python_function(function, replacement)
+            self._python_function(function, replacement, choose)
         elif function is not None:  # for example, a mock
-            self.set(module, name, dispatcher(function, replacement))
+            self.set(module, name, choose(function, replacement))
 
-    def builtin(self, function: BuiltinFunctionType, replacement: Replacement) -> None:
-        """Make a built-in function into ``PyObject_Call`` with the replacement as its ``self``."""
-        fields: Any = _Fields.from_address(id(function) + object.__basicsize__)
-        definition, owner, module, _, vectorcall = fields[:]
-        if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
-            raise WrongUsage(_UNSUPPORTED)
-        target = dispatcher(_new_builtin(definition, owner, module, None), replacement)
-        if isinstance(function.__self__, ModuleType):  # pickle refers to it by name only if that stays so
-            target = type("Redirection", (ModuleType,), {"__call__": staticmethod(target)})(
-                function.__self__.__name__
-            )
-        known = _Definition.from_address(definition)
-        redirected = _Definition(known.name, _CALL, _VARARGS_AND_KEYWORDS, known.doc)
+    def builtin(self, function: Any, replacement: Replacement, choose: Dispatcher = dispatcher) -> None:
+        """Replace a built-in function in place. That changes its hash: see `rehash`."""
+        self._builtins[id(function)] = function
+        redirect_builtin(self, function, lambda original: choose(original, replacement))
 
-        def restore(*_keep_alive: object) -> None:
-            fields[:] = definition, owner, module, fields[3], vectorcall
-            _decrement(target)
-
-        _increment(target)
-        self.callback(restore, function, redirected)
-        fields[:] = ctypes.addressof(redirected), id(target), module, fields[3], None
+    def rehash(self) -> None:
+        """Repair the dicts and sets in which a replaced or restored built-in function is a key."""
+        objects = gc.get_objects()
+        for table in compress(objects, map({dict, defaultdict, set}.__contains__, map(type, objects))):
+            if not self._builtins.keys().isdisjoint(map(id, [*table])):
+                entries = [*table.items()] if isinstance(table, dict) else [*table]
+                table.clear()
+                table.update(entries)
 
     def class_methods(self, cls: type, replacements: dict[str, Callable[..., Any]]) -> None:
         """Replace class methods of a built-in type. Each item makes the new function from the original."""
@@ -158,33 +120,27 @@ class Patches(ExitStack):
         for name, function in functions.items():
             self.set(cls, name, classmethod(function))
 
-    def _python_function(self, function: FunctionType, replacement: Replacement) -> None:
+    def _python_function(self, function: FunctionType, replacement: Replacement, choose: Dispatcher) -> None:
         original = FunctionType(function.__code__, function.__globals__, None, function.__defaults__)
         original.__kwdefaults__ = function.__kwdefaults__
         self.callback(setattr, function, "__kwdefaults__", function.__kwdefaults__)
         self.callback(setattr, function, "__code__", function.__code__)
-        keywords = {**(function.__kwdefaults__ or {}), "_seatrial_target": dispatcher(original, replacement)}
-        function.__kwdefaults__, function.__code__ = keywords, _trampoline.__code__
-
-
-def _slots(cls: type) -> Any:
-    slots = _Slots.from_address(id(cls) + object.__basicsize__)
-    if slots[_BASE] != id(cls.__base__):
-        raise WrongUsage(_UNSUPPORTED)
-    return slots
+        target = choose(original, replacement)
+        function.__kwdefaults__ = {**(function.__kwdefaults__ or {}), "_seatrial_target": target}
+        function.__code__ = (_async_trampoline if iscoroutinefunction(original) else _trampoline).__code__
 
 
 def _assign(owner: Any, name: str, value: object) -> None:
-    if isinstance(owner, type) and owner.__flags__ & _IMMUTABLE_TYPE:
-        (members,) = gc.get_referents(vars(owner))
-        previous = members.pop(name, None)  # caches refer to it until the type is marked as modified
-        members.update({} if value is _MISSING else {name: value})
-        _type_modified(owner)
-        del previous
-    elif value is _MISSING:
-        delattr(owner, name)
-    else:
+    if is_immutable_type(owner):
+        with writable_members(owner) as members:
+            if value is _MISSING:
+                del members[name]
+            else:
+                members[name] = value
+    elif value is not _MISSING:
         setattr(owner, name, value)
+    elif name in vars(owner):
+        delattr(owner, name)
 
 
 def _bound_to(cls: object, function: Callable[..., Any]) -> Replacement:

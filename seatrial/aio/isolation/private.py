@@ -4,6 +4,7 @@ import sys
 from importlib import import_module
 from types import ModuleType
 
+from seatrial.aio.isolation.imports import imports
 from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import HostLoop
 
@@ -41,6 +42,7 @@ class PrivateImports:
         top = name.partition(".")[0]
         if top == "seatrial" or top in sys.stdlib_module_names:
             refuse(f"asks for a private copy of {top}", "name the package of the program under test")
+        imports.private.add(top)
         self._packages.setdefault(top, _Package(top)).copies.setdefault(loop, {})
         if self.switch not in loop.world.on_switch:
             loop.world.on_switch.append(self.switch)

@@ -14,16 +14,21 @@ from tempfile import TemporaryDirectory
 from threading import RLock
 from typing import Any
 
+from seatrial.aio.isolation.anyio_threads import patch_anyio
 from seatrial.aio.isolation.assertions import stored_assertions, watch_assertions
+from seatrial.aio.isolation.cpython import require_tested_python
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
 from seatrial.aio.isolation.exceptions import keep_exceptions
 from seatrial.aio.isolation.files import guard_files
 from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
+from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.names import patch_sockets
 from seatrial.aio.isolation.output import capture_output
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.isolation.polling import patch_polling
+from seatrial.aio.isolation.signals import outside_signals, raise_if_interrupted
+from seatrial.aio.isolation.time_travel import guard_time_travel
 from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
@@ -47,8 +52,19 @@ def sandbox() -> Iterator[Path]:
     """Install the patches, and undo all of them afterwards. Yield a directory for the hosts' disks."""
     if current.loop is not None:
         refuse("starts another simulation", "give it a test of its own")
-    with _lock, TemporaryDirectory(prefix="seatrial-", dir=memory_directory()) as root, Patches() as patches:
+    require_tested_python()
+    with _lock, outside_signals(_patched, isolated_run), _patched() as directory:
+        yield directory
+
+
+@contextmanager
+def _patched() -> Iterator[Path]:
+    with TemporaryDirectory(prefix="seatrial-", dir=memory_directory()) as root, Patches() as patches:
+        patches.callback(patches.rehash)
         for install in (
+            imports.watch,
+            guard_time_travel,
+            patch_anyio,
             patch_clocks,
             patch_randomness,
             install_guards,
@@ -60,6 +76,7 @@ def sandbox() -> Iterator[Path]:
             watch_assertions,
         ):
             install(patches)
+        patches.rehash()
         outside_generators.forget()
         patches.callback(stored_assertions.forget)
         yield Path(root).resolve()
@@ -94,7 +111,9 @@ def isolated_run(directory: Path, seed: int) -> Iterator[None]:
         patches.callback(setattr, current, "loop", None)
         patches.callback(_collect_garbage, directory)
         stored_assertions.clear_tracebacks(patches)
+        raise_if_interrupted()
         yield
+    raise_if_interrupted()
 
 
 def dispose(loops: list[HostLoop]) -> None:

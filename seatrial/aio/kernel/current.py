@@ -3,6 +3,7 @@
 import sys
 import threading
 from collections.abc import Iterable
+from contextvars import ContextVar
 from inspect import currentframe
 from traceback import walk_stack
 from types import FrameType
@@ -23,10 +24,20 @@ _PACKAGE = __file__.rpartition("kernel")[0]
 
 class _Current(threading.local):
     loop: "HostLoop | None" = None
+    job_origin = ""
 
 
 current = _Current()
 """``current.loop`` is the event loop of the host that this thread is running, or None."""
+
+ORIGIN = ContextVar("origin", default="")
+"""The user's line that started the running task or callback. It is set only while a refusal is traced."""
+
+
+class WithoutUserLine(str):
+    """The message of a refusal that names no line of the user's own code."""
+
+    __slots__ = ()
 
 
 def is_own(frame: FrameType) -> bool:
@@ -54,19 +65,40 @@ def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
 def locate(frames: Frames) -> str:
     """Name the innermost line of the program and, if that is in a library, the user's line that led there."""
     lines = [(frame.f_code.co_filename, line) for frame, line in program_frames(frames)]
-    own = [(file, line) for file, line in lines if not is_installed(file)]
+    own = [(file, line) for file, line in lines if _is_users(file)]
     return ", called from ".join(f"{file}:{line}" for file, line in dict.fromkeys([*lines[:1], *own[:1]]))
+
+
+def user_line() -> str:
+    """Return the user's innermost line on the stack, or else the one that started this task, if known."""
+    for frame, line in program_frames(walk_stack(currentframe())):
+        if _is_users(frame.f_code.co_filename):
+            return f"{frame.f_code.co_filename}:{line}"
+    return current.job_origin or ORIGIN.get()
+
+
+def _is_users(file: str) -> bool:
+    return not is_installed(file) and not file.startswith("<")  # generated code, as in a dataclass
+
+
+def describe_refusal(action: str, remedy: str) -> str:
+    """Return the message for something that the running code must not do."""
+    loop = current.loop
+    frames = program_frames(walk_stack(currentframe()))
+    place = locate(frames)
+    origin = user_line()
+    if origin not in place:
+        place = f"{place}, started from {origin}" if place else origin
+    subject = "a host that has stopped" if loop is None else loop.machine.name
+    message = f"{place}{': ' if place else ''}{subject} {action}; {remedy}"
+    if imports := [frame.f_globals["__name__"] for frame, _ in frames if frame.f_code.co_name == "<module>"]:
+        message += f". If only the import of {imports[-1]} does that, import it at the top of the test module"
+    return message if origin else WithoutUserLine(message)
 
 
 def refuse(action: str, remedy: str) -> NoReturn:
     """End the run with a usage error, even if the program catches the exception that this raises."""
-    loop = current.loop
-    place = locate(walk_stack(currentframe()))
-    subject = "a host that has stopped" if loop is None else loop.machine.name
-    message = f"{place}{': ' if place else ''}{subject} {action}; {remedy}"
-    frames = program_frames(walk_stack(currentframe()))
-    if imports := [frame.f_globals["__name__"] for frame, _ in frames if frame.f_code.co_name == "<module>"]:
-        message += f". If only the import of {imports[-1]} does that, import it at the top of the test module"
-    if loop is not None:
-        loop.world.refuse(message)
+    message = describe_refusal(action, remedy)
+    if current.loop is not None:
+        current.loop.world.refuse(message)
     raise ModelError(message)

@@ -31,6 +31,9 @@ T = TypeVar("T")
 ITERATION, MAX_ITERATION = 5e-6, 1e-3
 """The virtual seconds that an iteration takes. They grow while a loop stays busy, to make polling cheap."""
 
+TICK = 1e-6
+"""The least difference between two readings of a clock, so that no measured duration is zero."""
+
 _IPV4 = frozenset({AF_UNSPEC, AF_INET})
 
 TLS = "uses TLS, which is not simulated", "configure plain TCP for the test"
@@ -77,9 +80,11 @@ class HostLoop(BaseSelectorEventLoop):
     # Running
 
     def time(self) -> float:
-        """Return the machine's monotonic clock."""
+        """Return the machine's monotonic clock, which each reading through `time` has advanced by a tick."""
         machine = self.machine
-        return self.world.now * machine.rate + machine.offset
+        now = self.world.now * machine.rate + machine.offset
+        earliest = self.process.last_reading + TICK
+        return earliest if earliest > now and machine.has_exact_timers else now
 
     def enter(self, *, has_loop: bool = True) -> None:
         """Attribute the code that runs next to this program: to its loop's thread, or to a worker."""
@@ -115,6 +120,10 @@ class HostLoop(BaseSelectorEventLoop):
         timer._scheduled = True
         heappush(self._scheduled, timer)
         return timer  # type: ignore[no-any-return]
+
+    def timer_delays(self) -> list[float]:
+        """Return the seconds until each pending timer is due."""
+        return [timer.when() - self.time() for timer in self._scheduled if not timer.cancelled()]
 
     def wake(self) -> None:
         """Run as soon as the current event has been handled."""
@@ -296,9 +305,12 @@ class HostLoop(BaseSelectorEventLoop):
 
     def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":
         """Create a task with a seeded hash."""
-        if self._task_factory is not None:
-            return super().create_task(coro, **options)
-        return self._new_task(coro, options)
+        if self._task_factory is None:
+            task = self._new_task(coro, options)
+        else:
+            task = super().create_task(coro, **options)
+        self.world.on_task(self, task)
+        return task
 
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         """Start a task from outside. It bypasses the program's task factory, which may run it at once."""

@@ -1,0 +1,127 @@
+"""Every write to CPython's own structures. Their layout is not a stable interface."""
+
+import ctypes
+import gc
+import os
+import sys
+import sysconfig
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from types import BuiltinFunctionType, ModuleType
+from typing import Any
+
+from seatrial.core.errors import WrongUsage
+
+NEWEST_TESTED = (3, 15)
+
+OVERRIDE = "SEATRIAL_ALLOW_UNTESTED_PYTHON"
+
+_REMEDY = "use a standard build of CPython 3.11 to {}.{}".format(*NEWEST_TESTED)
+
+_UNKNOWN_LAYOUT = f"this Python cannot simulate asyncio programs; {_REMEDY}"
+
+_METH_VARARGS_AND_KEYWORDS = 0x0003
+_TPFLAGS_IMMUTABLETYPE = 1 << 8
+
+
+class _Definition(ctypes.Structure):
+    """``PyMethodDef``."""
+
+    _fields_ = (
+        ("name", ctypes.c_char_p),
+        ("function", ctypes.c_void_p),
+        ("flags", ctypes.c_int),
+        ("doc", ctypes.c_char_p),
+    )
+
+
+_Fields = ctypes.c_void_p * 5
+"""``PyCFunctionObject`` after the header: definition, self, module, weak references, vectorcall."""
+
+_Slots = ctypes.c_void_p * 49
+"""Python 3.11's ``PyTypeObject`` after the header."""
+
+_TP_BASE = 30
+_TP_INIT = 35
+_TP_VECTORCALL = 48
+
+
+def _api(name: str, result: Any, *arguments: Any) -> Any:
+    return ctypes.PYFUNCTYPE(result, *arguments)((name, ctypes.pythonapi))
+
+
+_new_builtin = _api("PyCMethod_New", ctypes.py_object, *[ctypes.c_void_p] * 4)
+_increment = _api("Py_IncRef", None, ctypes.py_object)
+_decrement = _api("Py_DecRef", None, ctypes.py_object)
+_type_modified = _api("PyType_Modified", None, ctypes.py_object)
+_CALL = ctypes.cast(ctypes.pythonapi.PyObject_Call, ctypes.c_void_p)
+
+
+def require_tested_python() -> None:
+    """Raise WrongUsage on an interpreter that this module has not been tested with, unless overridden."""
+    override = os.environ.get(OVERRIDE, "")
+    if override not in {"", "0", "1"}:
+        raise WrongUsage(f"{OVERRIDE} is {override!r}; set it to 1 or 0")
+    name = sys.implementation.name
+    if sysconfig.get_config_var("Py_GIL_DISABLED"):
+        name = f"free-threaded {name}"
+    major, minor = sys.version_info[:2]
+    if override != "1" and (name != "cpython" or (major, minor) > NEWEST_TESTED):
+        raise WrongUsage(
+            f"FuzzAsyncio changes the interpreter's internals, and is untested on {name} {major}.{minor}; "
+            f"{_REMEDY}, or set {OVERRIDE}=1 at the risk of a crash"
+        )
+
+
+def redirect_builtin(undo: ExitStack, function: BuiltinFunctionType, wrap: Callable[[Any], Any]) -> None:
+    """Make a built-in function into ``PyObject_Call`` with ``wrap(original)`` as its ``self``."""
+    fields: Any = _Fields.from_address(id(function) + object.__basicsize__)
+    definition, owner, module, _, vectorcall = fields[:]
+    if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
+        raise WrongUsage(_UNKNOWN_LAYOUT)
+    target = wrap(_new_builtin(definition, owner, module, None))
+    if isinstance(function.__self__, ModuleType):  # pickle refers to it by name only if that stays so
+        callable_module = type("Redirection", (ModuleType,), {"__call__": staticmethod(target)})
+        target = callable_module(function.__self__.__name__)
+    known = _Definition.from_address(definition)
+    redirected = _Definition(known.name, _CALL, _METH_VARARGS_AND_KEYWORDS, known.doc)
+
+    def restore(*_keep_alive: object) -> None:
+        fields[:] = definition, owner, module, fields[3], vectorcall
+        _decrement(target)
+
+    _increment(target)
+    undo.callback(restore, function, redirected)
+    fields[:] = ctypes.addressof(redirected), id(target), module, fields[3], None
+
+
+def is_immutable_type(owner: object) -> bool:
+    """Return whether an object is a class that rejects `setattr`."""
+    return isinstance(owner, type) and bool(owner.__flags__ & _TPFLAGS_IMMUTABLETYPE)
+
+
+@contextmanager
+def writable_members(cls: type) -> Iterator[dict[str, object]]:
+    """Yield the dictionary of an immutable type."""
+    (members,) = gc.get_referents(vars(cls))
+    previous = [*members.values()]  # caches refer to them until the type is marked as modified
+    try:
+        yield members
+    finally:
+        _type_modified(cls)
+        del previous
+
+
+def look_up_initializer(undo: ExitStack, cls: type) -> None:
+    """Make a built-in type call the ``__init__`` in its dictionary, as a Python class does. Only for 3.11."""
+    slots = _slots(cls)
+    for index, address in ((_TP_INIT, _slots(ExitStack)[_TP_INIT]), (_TP_VECTORCALL, None)):
+        undo.callback(slots.__setitem__, index, slots[index])
+        slots[index] = address
+
+
+def _slots(cls: type) -> Any:
+    slots = _Slots.from_address(id(cls) + object.__basicsize__)
+    if slots[_TP_BASE] != id(cls.__base__):
+        raise WrongUsage(_UNKNOWN_LAYOUT)
+    return slots

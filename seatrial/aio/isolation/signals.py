@@ -1,0 +1,65 @@
+"""Keep the signal handlers of the test process, such as pytest-timeout's, out of the simulation."""
+
+import signal
+import threading
+from collections.abc import Callable, Collection, Iterator
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from inspect import unwrap
+from traceback import walk_stack
+from types import CodeType, FrameType
+from typing import Any
+
+from seatrial.aio.kernel.current import current
+
+_raised: list[BaseException] = []
+"""The exceptions of signal handlers during the current test."""
+
+
+class _Interrupt(KeyboardInterrupt):
+    """Stands in for a handler's exception, which asyncio and Hypothesis would blame on the program."""
+
+
+def raise_if_interrupted() -> None:
+    """Continue an interruption that was postponed, or that the program has caught."""
+    if _raised:
+        raise _Interrupt
+
+
+def _handle(
+    handler: Callable[..., object], critical: Collection[CodeType], number: int, frame: FrameType | None
+) -> None:
+    loop = current.loop
+    current.loop = None
+    try:
+        handler(number, frame)
+    except BaseException as error:  # noqa: BLE001  # raised again when the patches are undone
+        _raised.append(error)
+        if loop is not None:
+            loop.world.is_stopped = True
+        if len(_raised) > 1 or not any(caller.f_code in critical for caller, _ in walk_stack(frame)):
+            raise _Interrupt from None
+    finally:
+        current.loop = loop
+
+
+@contextmanager
+def outside_signals(*critical: Callable[..., Any]) -> Iterator[None]:
+    """End the block with the exception of any signal handler, but let a `critical` function finish first."""
+    codes = [unwrap(function).__code__ for function in critical]
+    is_main = threading.current_thread() is threading.main_thread()
+    try:
+        with ExitStack() as undo:
+            for number in signal.Signals if is_main else ():
+                handler = signal.getsignal(number)
+                if callable(handler) and number.name != "SIGURG":  # the watchdog's
+                    undo.callback(signal.signal, number, handler)
+                    signal.signal(number, partial(_handle, handler, codes))
+            yield
+    except _Interrupt as interrupt:
+        _raised[0].with_traceback(interrupt.__traceback__)
+    finally:
+        if _raised:
+            error = _raised[0]
+            _raised.clear()
+            raise error from None
