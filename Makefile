@@ -42,10 +42,10 @@ trial: $(MINIMAL)
 test: $(READY)
 	$(PYTEST) $(ARGS)
 
-test-slow: browser drivers
+test-slow: browser drivers .venv/extra-interop
 	$(PYTEST) -m slow $(ARGS)
 
-test-all: browser drivers
+test-all: browser drivers .venv/extra-interop
 	$(PYTEST) -m "not deep" $(ARGS)
 
 # Without Go or a network, the tests of real implementations are skipped, unless SEATRIAL_REQUIRE_TOOLS is set.

@@ -7,7 +7,6 @@ elsewhere.
 import gc
 import os
 import signal
-import time
 from collections.abc import Iterator
 from typing import Any
 
@@ -64,9 +63,10 @@ def no_default_deadlines() -> Iterator[None]:
     Shorter limits are left alone, and so are all limits in a test that injects its own clock.
     """
     earliest = budget._earliest
+    real_clock = clock.monotonic
 
     def postponed(seconds):
-        if seconds is None or seconds < 5 or clock.monotonic is not time.monotonic:
+        if seconds is None or seconds < 5 or clock.monotonic is not real_clock:
             return earliest(seconds)
         return min(earliest(None), budget._Deadline(budget.clock.now() + seconds + 3600, seconds))
 

@@ -49,7 +49,11 @@ class Host:
     def app(self) -> Any:
         """The object that `boot` has stored here or returned. None while the host is down."""
         loop = self._machine.loop
-        return loop.process.app if loop is not None and loop.is_alive else None
+        if loop is None or not loop.is_alive:
+            return None
+        if loop.world.on_inspect is not None:
+            loop.world.on_inspect(loop)
+        return loop.process.app
 
     @app.setter
     def app(self, value: Any) -> None:
@@ -115,8 +119,8 @@ def operation(**values: Any) -> Callable[[F], F]: ...
 def operation(function: Any = None, /, **values: Any) -> Any:
     """Mark ``async def name(self, host, …)`` as an operation that runs on a host, at random times.
 
-    It succeeds if it returns. If it raises a network error or an exception in ``tolerates``, or never ends,
-    it may or may not have taken effect. See also `Rejected`.
+    It succeeds if it returns. If it raises a network error or an exception in ``tolerates``, or its reply is
+    lost, it may or may not have taken effect. See also `Rejected`.
 
     Args:
         function: The method, if the decorator has no parentheses.

@@ -2,11 +2,12 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from warnings import warn
 
 from seatrial.aio.definition import MESSAGE, Definition
-from seatrial.aio.plan import Plan
+from seatrial.aio.plan import OPTIONAL_FAULTS, Plan
 from seatrial.aio.run import Result
-from seatrial.core.errors import CheckFailed
+from seatrial.core.errors import CheckFailed, ModelWarning
 from seatrial.support.text import plural
 
 MAX_UNDECIDED = 0.1
@@ -14,13 +15,19 @@ MAX_UNDECIDED = 0.1
 
 
 class Coverage:
-    """Adds up the runs of a test."""
+    """Adds up the runs of a test.
+
+    Attributes:
+        shared: The part of the summary that is about shared global variables.
+    """
 
     def __init__(self, definition: Definition) -> None:
         self._definition = definition
         self.runs, self.seconds = 0, 0.0
         self._counts, self._faults = Counter[tuple[str, str]](), Counter[str]()
         self._errors: dict[str, str] = {}
+        self._warnings: dict[str, str] = {}
+        self.shared = ""
 
     def add(self, plan: Plan, result: Result) -> None:
         """Count a run."""
@@ -28,6 +35,12 @@ class Coverage:
         self._counts += result.counts
         self._faults.update(fault.kind for fault in plan.faults)
         self._errors = result.errors | self._errors  # the first run has no faults, so its errors tell most
+        self._warnings = result.warnings | self._warnings
+
+    def warn(self) -> None:
+        """Issue a warning for each sign of a bug that does not fail a run."""
+        for message in self._warnings.values():
+            warn(f"{self._definition.name}: {message}", ModelWarning, stacklevel=1)
 
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the runs may have passed only because nothing happened."""
@@ -37,10 +50,16 @@ class Coverage:
 
     def _problems(self) -> Iterator[str]:
         definition, counts = self._definition, self._counts
-        if not definition.operations:
-            yield "no operation succeeded, because there is none; add a method with @operation"
+        is_checked = any(counts[check.name, "evaluated"] for check in definition.invariants)
+        if not definition.operations and not definition.recovery_checks and not is_checked:
+            yield (
+                "no operation succeeded, because there is none, and no check was evaluated; add a method "
+                "with @operation, @invariant() or @after_recovery"
+            )
+        if not definition.operations and definition.specification is not None:
+            yield "the specification has no history to check; add a method with @operation"
         idle = [name for name in definition.operations if not counts[name, "succeeded"]]
-        if len(idle) == len(definition.operations):
+        if idle and len(idle) == len(definition.operations):
             yield f"no operation succeeded in {plural(self.runs, 'run')}; {self._why(idle[0])}"
         for name in idle:
             if name not in definition.never and definition.weight(name):
@@ -76,6 +95,7 @@ class Coverage:
             for name in definition.operations
         )
         untried = [kind for kind in definition.faults if not self._faults[kind]]
+        off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
         waiting = counts["", "unfinished"]
         parts = [
             f"{definition.name}: {plural(self.runs, 'run')}, {self.seconds:,.0f} simulated seconds",
@@ -83,6 +103,8 @@ class Coverage:
             f"succeeded: {', '.join(operations)}" if definition.operations else "",
             f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
             f"never injected: {', '.join(untried)}" if untried else "",
+            f"faults that are off: {', '.join(off)}" if off else "",
+            self.shared,
         ]
         if definition.specification is not None:
             undecided = counts["history", "incomplete"]
@@ -90,4 +112,7 @@ class Coverage:
             parts.append(f"linearizable histories: {counts['history', 'holds']:,}{note}")
         if counts["", "tolerated"]:
             parts.append(f"uncaught but tolerated: {counts['', 'tolerated']:,}, such as {self._errors['']}")
+        if self._warnings:
+            first = next(iter(self._warnings))
+            parts.append(f"{plural(len(self._warnings), 'warning')}, such as {first}")
         return "; ".join(filter(None, parts))

@@ -136,6 +136,8 @@ class Definition:
             raise WrongUsage(f"one host cannot have a {chosen[0]}; add hosts, or choose other faults")
         checks = [check.name for check in self.invariants]
         self.never = self._names("never", "operation or invariant", [*self.operations, *checks, MESSAGE])
+        self.may_hang = self._names("may_hang", "operation", [*self.operations])
+        self.shared_globals = self._read_shared_globals(test.shared_globals)
         self.tolerates = self._read_tolerated(test.tolerates)
         self.log_level = self._read_log_level(test.log_level)
         self.specification, self.history_key = (
@@ -157,7 +159,7 @@ class Definition:
         own = vars(type(self.test))  # a base class may have them for its other subclasses
         for kind in ALL_FAULTS:
             if kind not in self.faults and self.weight(kind):
-                if kind in own.get("faults", ()) and own["faults"] is not FAULTS:
+                if kind in own.get("faults", ()) and not {*FAULTS} <= {*own["faults"]}:
                     yield f"the fault {kind}", "there is only one host"
                 elif kind in own.get("weights", ()):
                     yield f"weights[{kind!r}]", f"{kind} is not among the faults"
@@ -179,7 +181,7 @@ class Definition:
     def _names(self, setting: str, noun: str, known: Sequence[str]) -> tuple[str, ...]:
         names = getattr(self.test, setting)
         if isinstance(names, str) or not isinstance(names, Collection):
-            raise self._invalid(setting, f"use a list of names, such as [{known[0]!r}]")
+            raise self._invalid(setting, f"use a list of names, such as {[*known[:1]]!r}")
         for name in names:
             if name not in known:
                 raise unknown_name(noun, str(name), known, "docs/guides/asyncio.md", owner=self.name)
@@ -212,6 +214,11 @@ class Definition:
             raise self._invalid("tolerates", "use a list of exception classes")
         return found
 
+    def _read_shared_globals(self, paths: object) -> tuple[str, ...]:
+        if not isinstance(paths, list | tuple | set) or not all(isinstance(path, str) for path in paths):
+            raise self._invalid("shared_globals", "use a list of modules or variables, such as ['fakes.DB']")
+        return tuple(paths)
+
     def _read_log_level(self, level: object) -> int:
         number = logging.getLevelNamesMapping().get(level.upper()) if isinstance(level, str) else level
         if type(number) is not int:
@@ -241,7 +248,7 @@ class Definition:
         if not iscoroutinefunction(getattr(test, "boot", None)):
             raise WrongUsage(f"{self.name} must say how a host starts; define async def boot(self, host)")
         self._require_parameters("boot", type(test).boot, ["host"])
-        used = ["boot", "before_run", "history_key"]
+        used = ["boot", "before_run", "history_key", "describe_message"]
         if iscoroutinefunction(test.before_run):
             raise WrongUsage(f"{self.name}.before_run runs before there is an event loop; remove async")
         for name, member in _members(test):
@@ -288,7 +295,7 @@ class Definition:
             similar = (
                 [_SYNONYMS[name]]
                 if name in _SYNONYMS
-                else get_close_matches(name, [*settings, "before_run"], 1, 0.8)
+                else get_close_matches(name, [*settings, "before_run", "describe_message"], 1, 0.8)
             )
             if not similar or name in settings or self._is_used(name, used):
                 continue

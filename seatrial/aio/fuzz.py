@@ -18,7 +18,8 @@ from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.kernel.current import current
 from seatrial.aio.plan import FAULTS, Plan, Values, draw_plan
 from seatrial.aio.report import report_failure
-from seatrial.aio.run import Result, run_plan
+from seatrial.aio.run import Result
+from seatrial.aio.sharing.verdict import SharedGlobals
 from seatrial.checker.hypothesis_internals import DIGEST, check_internals, hypothesis_test, parameter_key
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
@@ -46,7 +47,7 @@ class FuzzAsyncio(FuzzTest):
         seconds: The simulated time in which faults and operations start.
         recovery_seconds: The time that the program gets after the last fault, and then for each check.
         max_fault_seconds: The longest that a fault lasts.
-        faults: The names of the faults to inject. Defaults to all.
+        faults: The names of the faults to inject. Defaults to all but ``power``.
         weights: Per operation or fault, a factor for how likely it is.
         operations_per_second: The average rate of operations.
         max_drift: By what fraction a clock runs fast or slow during a ``drift`` fault.
@@ -57,6 +58,8 @@ class FuzzAsyncio(FuzzTest):
         tolerates: The exception classes, besides network errors, that operations and hosts may raise.
         never: The operations that need not succeed, the invariants that need not be evaluated, and
             ``"message"`` if the hosts need not communicate.
+        may_hang: The operations that may wait forever.
+        shared_globals: The modules, or variables as in ``"fakes.DB"``, that the hosts share on purpose.
         log_level: The lowest level of the log lines in a timeline.
         stall_seconds: The CPU time after which a callback is taken to be an endless loop.
         traces: The directory in which failures are saved.
@@ -93,6 +96,8 @@ class FuzzAsyncio(FuzzTest):
     history_key: ClassVar[Callable[..., Any] | None] = None
     tolerates: ClassVar[Collection[type[BaseException]]] = ()
     never: ClassVar[Collection[str]] = ()
+    may_hang: ClassVar[Collection[str]] = ()
+    shared_globals: ClassVar[Collection[str]] = ()
     log_level: ClassVar[int | str] = "INFO"
     stall_seconds: ClassVar[float] = 5
     traces: ClassVar[Path | str] = TRACES
@@ -116,6 +121,12 @@ class FuzzAsyncio(FuzzTest):
 
     def before_run(self) -> None:
         """Override this to reset global state, or to set attributes, before the hosts of each run boot."""
+
+    def describe_message(self, data: bytes) -> object:
+        """Override this to decode a datagram, or a write to a connection, for the timeline of a failure.
+
+        The result is shown with ``str``. If it is None, or the method raises, the bytes are shown.
+        """
 
     @hypothesis_test
     def test_keeps_its_properties(self) -> None:
@@ -164,6 +175,7 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
                 raise CheckFailed(report_failure(directory, definition, *found))
     finally:
         type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
+    coverage.warn()
     coverage.assert_not_vacuous()
 
 
@@ -172,6 +184,7 @@ def search(
 ) -> tuple[Plan, Result] | None:
     """Run the plans whose seeds Hypothesis chooses, and return the first that fails."""
     cls, deadline = type(definition.test), inf if seconds is None else clock.now() + seconds
+    sharing = SharedGlobals(directory, definition)
     endings: list[tuple[Plan, Result] | WrongUsage] = []
 
     def run_example(number: int, drawn: dict[tuple[str, str], list[Any]]) -> None:
@@ -180,7 +193,7 @@ def search(
             try:
                 values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
                 plan = draw_plan(definition, _plan_seed(number, values), {**definition.values, **values})
-                result = run_plan(directory, definition, plan)
+                result = sharing.run(plan)
             except WrongUsage as error:
                 endings.append(error)
             else:
@@ -206,6 +219,9 @@ def search(
     test = with_decorators(definition.test, test)
     with suppress(OutOfTime, _RunFailed):
         test()
+    coverage.shared = sharing.note()
+    if not endings:
+        sharing.require_independence()
     if endings and isinstance(endings[0], WrongUsage):
         raise endings[0]
     return next((ending for ending in endings if not isinstance(ending, WrongUsage)), None)

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable
 from contextvars import ContextVar
 from inspect import signature
-from typing import Any
+from typing import Any, NamedTuple
 
 from seatrial.aio.api import Host, Rejected
 from seatrial.aio.definition import Definition, Operation
@@ -32,6 +32,20 @@ Ending = tuple[Any, BaseException | None]
 """The result of an operation, or its exception."""
 
 
+class Pending(NamedTuple):
+    """An operation that has started."""
+
+    name: str
+    arguments: dict[str, Any]
+    started: float
+    loop: HostLoop
+    task: asyncio.Task[Ending]
+
+    def has_ended(self) -> bool:
+        """Return whether it has finished, or its program has crashed."""
+        return self.task.done() or not self.loop.is_alive
+
+
 class Operations:
     """The operations of one run.
 
@@ -50,7 +64,7 @@ class Operations:
         self._definition, self._test, self._network, self._on_error = definition, test, network, on_error
         self._tolerance = Tolerance(definition)
         self._history = None if definition.specification is None else RecordedHistory()
-        self._tasks: set[asyncio.Task[Ending]] = set()
+        self._tasks: dict[asyncio.Task[Ending], Pending] = {}
         self._calls = 0
         self._moments: list[tuple[float, int]] = []  # for each event of the history
         self.counts = Counter[tuple[str, str]]()
@@ -64,8 +78,8 @@ class Operations:
         if loop is None or not (operation.is_remote or host.is_up):
             return None
         task = loop.spawn(self._perform(loop, operation, host, arguments))
-        self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
+        self._tasks[task] = Pending(operation.name, arguments, loop.world.now, loop, task)
+        task.add_done_callback(self._tasks.pop)
         return task
 
     async def call(self, operation: Operation, host: Host, /, *args: Any, **kwargs: Any) -> Any:
@@ -108,8 +122,10 @@ class Operations:
         except (GeneratorExit, KeyboardInterrupt, SystemExit):
             raise
         except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
+            loop.require_alive()
             self._on_exception(machine, client, name, error)
             return None, error
+        loop.require_alive()  # it may have caught the exception that ends a crashed program
         if asyncio.iscoroutine(result):
             result.close()
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
@@ -138,10 +154,9 @@ class Operations:
             self._on_error(f"the operation {name}", unexpected)
         self.errors[name] = text
 
-    def count_unfinished(self) -> None:
-        """Count the operations that still wait, although their program is running."""
-        loops = (task.get_loop() for task in self._tasks if not task.done())
-        self.counts["", "unfinished"] += sum(loop in self._network.world.loops for loop in loops)
+    def unfinished(self) -> list[Pending]:
+        """Return the operations that still wait, although their program is running."""
+        return [pending for pending in self._tasks.values() if not pending.has_ended()]
 
     def _note_moment(self) -> None:
         world = self._network.world

@@ -3,8 +3,10 @@
 import re
 import sys
 from ast import literal_eval, parse
+from asyncio import Task
 from collections import Counter, deque
 from collections.abc import Callable
+from contextlib import ExitStack
 from contextvars import copy_context
 from copy import copy, deepcopy
 from functools import lru_cache, partial
@@ -13,17 +15,20 @@ from pathlib import Path
 from threading import get_ident
 from time import process_time
 from traceback import walk_stack, walk_tb
-from typing import Any
+from typing import Any, Protocol
 
 from attrs import Factory, define, evolve
 
 from seatrial.aio.api import Host
 from seatrial.aio.assertions import Assertions
+from seatrial.aio.background import BackgroundTasks
 from seatrial.aio.definition import Check, Definition
 from seatrial.aio.explanation import explain_assertion
 from seatrial.aio.failure import Failure, failure_at, failure_from, is_bare_assertion
 from seatrial.aio.faults import FaultInjector
+from seatrial.aio.hangs import hanging
 from seatrial.aio.isolation.exceptions import unretrieved_exceptions
+from seatrial.aio.isolation.origins import with_user_line
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
@@ -32,8 +37,12 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import Event, World
+from seatrial.aio.logged import LoggedExceptions
+from seatrial.aio.messages import decoded_text
 from seatrial.aio.operations import Operations
+from seatrial.aio.overtime import Overtime, Suspect
 from seatrial.aio.plan import CLIENT, Call, Plan
+from seatrial.aio.stacks import describe_tasks
 from seatrial.aio.tolerance import IN_CHECK, Tolerance, remedy_for_skip
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import ModelError, WrongUsage
@@ -64,6 +73,7 @@ class Result:
         events: The timeline, if it was recorded.
         counts: How often each thing happened, by subject and outcome.
         errors: The last expected exception of each operation, and under ``""`` of the hosts.
+        warnings: Signs of a bug that do not fail the run, each under a short description.
     """
 
     failure: Failure | None = None
@@ -72,18 +82,38 @@ class Result:
     iterations: int = 0
     counts: Counter[tuple[str, str]] = Factory(Counter)
     errors: dict[str, str] = Factory(dict)
+    warnings: dict[str, str] = Factory(dict)
 
 
-def run_plan(directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool = False) -> Result:
+class Monitor(Protocol):
+    """Accompanies a run, from just after ``before_run`` until its verdict."""
+
+    def start(self, world: World) -> None: ...
+
+    def stop(self, world: World) -> None: ...
+
+
+def run_plan(
+    directory: Path,
+    definition: Definition,
+    plan: Plan,
+    *,
+    is_recorded: bool = False,
+    monitor: Monitor | None = None,
+) -> Result:
     """Execute a plan.
 
     Raises:
         WrongUsage: The program does something that is not simulated, or the test is invalid.
     """
-    with isolated_run(directory, plan.seed):
-        result, refusal = _Run(directory, definition, plan, is_recorded=is_recorded).execute()
+
+    def execute() -> tuple[Result, str | None]:
+        with isolated_run(directory, plan.seed):
+            return _Run(directory, definition, plan, is_recorded=is_recorded).execute(monitor)
+
+    result, refusal = execute()
     if refusal is not None:
-        raise WrongUsage(refusal)
+        raise WrongUsage(with_user_line(refusal, lambda: execute()[1], definition.test.boot))
     return result
 
 
@@ -101,17 +131,22 @@ class _Run:
         for host in self._hosts.values():
             host.peers = tuple(other for other in self._hosts.values() if other is not host)
         self._test = _fresh_copy(definition.test)
+        self._faults.test = self._test
         self._operations = Operations(definition, self._test, network, self._fail_with)
         self._test.cluster = tuple(self._hosts.values())
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
         self._observer = network.machines[CLIENT].start()
         self._assertions = Assertions(world, self._tolerance, self._on_assertion)
-        world.on_error, world.on_exit, world.on_assertion = (
-            self._on_error,
-            self._on_exit,
-            self._assertions.add,
-        )
+        self._background = BackgroundTasks()
+        self._logged = LoggedExceptions(plan, self._tolerance)
+        self._is_overtime = False
+        network.describe = partial(decoded_text, self._test.describe_message)
+        world.on_error = self._on_error
+        world.on_exit = self._on_exit
+        world.on_assertion = self._assertions.add
+        world.on_task = self._background.on_start
+        world.on_logged = self._on_logged
         self._context = copy_context()  # of before_run and the invariants
         if definition.invariants:
             world.after_iteration = partial(self._context.run, self._check_invariants)
@@ -119,14 +154,19 @@ class _Run:
         self._boot_errors: dict[str, str] = {}
         self._thread, self._progress = get_ident(), (-1, process_time())
 
-    def execute(self) -> tuple[Result, str | None]:
+    def execute(self, monitor: Monitor | None) -> tuple[Result, str | None]:
         try:
-            self._watched(self._simulate)
-            current.loop, self._result.seconds = None, self._world.now
-            if not self._world.is_stopped:
-                self._operations.count_unfinished()
-                self._check_history()
-            self._summarize()
+            with ExitStack() as cleanup:
+                self._watched(partial(self._simulate, monitor, cleanup))
+                current.loop = None
+                self._result.seconds = self._world.now
+                if not self._world.is_stopped:
+                    self._result.counts["", "unfinished"] = len(self._operations.unfinished())
+                    self._check_history()
+                self._summarize()
+                if not self._world.is_stopped:
+                    self._check_progress()
+            self._record_events()
         finally:
             self._world.is_stopped = True
             try:
@@ -135,10 +175,13 @@ class _Run:
                 self._imports.close()
         return self._result, self._world.refusal
 
-    def _simulate(self) -> None:
+    def _simulate(self, monitor: Monitor | None, cleanup: ExitStack) -> None:
         world, random = self._world, self._world.random("boot")
         self._context.run(self._observer.call_as_host, self._test.before_run)
         self._context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
+        if monitor is not None:
+            monitor.start(world)
+            cleanup.callback(monitor.stop, world)
         for name in self._hosts:
             self._boot(self._network.machines[name], delay=BOOT_SPREAD * random.random())
         for step in self._plan.steps:
@@ -193,6 +236,8 @@ class _Run:
                 raise
             except BaseException as error:  # noqa: BLE001  # also pytest.fail
                 self._fail_from(loop.machine.name, f"the invariant {check.name} is violated", error)
+        if self._world.on_inspect is not None:
+            self._world.on_inspect(loop)
         current.loop = loop
 
     def _check_recovery(self, check: Check, name: str) -> None:
@@ -218,7 +263,8 @@ class _Run:
             world.run_until(min(deadline, world.now + stride))
             stride *= 2
         if not task.done():
-            self._fail(Failure(round(world.now, 6), name, title, f"it has not finished after {seconds:g} s"))
+            message = f"it has not finished after {seconds:g} s\n{describe_tasks(world.loops)}"
+            self._fail(Failure(round(world.now, 6), name, title, message))
 
     def _judge(self, check: Check, verdict: object) -> None:
         if verdict is False:
@@ -237,11 +283,47 @@ class _Run:
                     Failure(round(self._world.now, 6), CLIENT, "the history is not linearizable", message)
                 )
 
+    def _check_progress(self) -> None:
+        """Fail if a task is dead or an operation is stuck. Nothing else that happens in overtime counts."""
+        world = self._world
+        operations = self._operations.unfinished()
+        suspects = [*self._background.suspects(), *hanging(self._definition, world, operations)]
+        if not suspects:
+            return
+        end = world.now
+        timeline = world.timeline
+        world.timeline = None
+        world.after_iteration = None
+        self._is_overtime = True
+        overtime = Overtime(self._definition, self._plan, world, self._start_call)
+        confirmed: list[Suspect] = []
+        self._watched(lambda: confirmed.extend(overtime.confirm(suspects)))
+        current.loop = None
+        world.now = end
+        world.timeline = timeline
+        for suspect in confirmed:
+            failure = suspect.failure
+            if suspect.is_certain:
+                self._fail(failure)
+            else:
+                self._result.warnings[failure.title] = (
+                    f"{failure.title} at {failure.place}: {failure.message}"
+                )
+
     # Exceptions
+
+    def _on_logged(self, loop: HostLoop, error: BaseException) -> None:
+        if not self._world.is_stopped and not self._is_overtime and not IN_CHECK.get():
+            self._logged.add(loop, error)
+            self._background.on_logged(loop, error)
 
     def _on_error(self, loop: HostLoop, context: dict[str, Any]) -> None:
         error = context.get("exception")
-        if self._world.is_stopped or (isinstance(error, SystemExit) and not loop.is_alive):
+        if (
+            self._world.is_stopped
+            or self._is_overtime
+            or (isinstance(error, SystemExit) and not loop.is_alive)
+        ):
             return
         if "dropped by" in context:
             if context["dropped by"] in self._definition.codes:
@@ -252,6 +334,8 @@ class _Run:
             self._result.counts["", "tolerated"] += 1
             self._result.errors[""] = text = brief(describe_exception(error))
             self._world.note("log", loop.machine.name, f"ERROR uncaught {text}")
+            if isinstance(task := context.get("future"), Task):
+                self._background.on_uncaught(loop, task, error)
         else:
             title = f"a task or callback raises {type(unexpected).__name__}"
             self._fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
@@ -278,8 +362,14 @@ class _Run:
             return
         current.loop = None
         self._assertions.judge_all()
-        for loop, error in unretrieved_exceptions(self._world):
-            self._on_error(loop, {"exception": error, "future": None})
+        for loop, future in unretrieved_exceptions(self._world):
+            self._on_error(
+                loop,
+                {
+                    "exception": future.exception(),
+                    "future": future,
+                },
+            )
 
     def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
@@ -294,7 +384,7 @@ class _Run:
         elif remedy := remedy_for_skip(error):
             place = locate([*walk_tb(error.__traceback__)][::-1])
             self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
-        if self._world.is_stopped:
+        if self._world.is_stopped or self._is_overtime:
             return
         self._fail(failure := failure_from(self._world.now, host, title, error))
         loop, current.loop = current.loop, current.loop or self._observer
@@ -336,9 +426,12 @@ class _Run:
         result.counts.update((name, "evaluated") for name in self._evaluated)
         result.counts["", "messages"] += self._network.messages
         result.errors |= self._operations.errors
-        for event in world.timeline or ():
+        result.warnings |= self._logged.warnings
+
+    def _record_events(self) -> None:
+        for event in self._world.timeline or ():
             text = event.text.replace(str(self._directory), "<disks>")
-            result.events.append(
+            self._result.events.append(
                 event._replace(text=text if event.kind == "message" else _VARIABLE.sub("…", text))
             )
 

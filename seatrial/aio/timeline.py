@@ -26,6 +26,9 @@ MARKS = {"fault": "!", "down": "!", "failure": "✗", "call": ">", "outcome": "<
 _ESCAPE, _WORD = re.compile(r"\\x[0-9a-f]{2}|\\[nrt\\]"), re.compile(r"[a-z]{4}|[\d.]{7}")
 """Of a binary message, an abridged timeline shows only the parts that contain words."""
 
+_SIZE = re.compile(r"\([\d,]+ bytes\)")
+"""The beginning of a binary message that the test has not decoded."""
+
 Rows = list[tuple[int, Event]]
 """Events with their numbers, from 1."""
 
@@ -57,7 +60,7 @@ def select_events(
 def event_text(event: Event, width: int | None = None) -> str:
     """Return what happened, on one line."""
     text = printable(event.text).replace("\n", r"\n")
-    if width is not None and event.source is not None and text.count(r"\x") > 2:
+    if width is not None and event.source is not None and _SIZE.match(text) and text.count(r"\x") > 2:
         words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
         text = f"{' '.join(words)} …"
     if width is not None and len(text) > width:

@@ -1,9 +1,13 @@
 """The clock that time limits are measured with."""
 
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from threading import Lock
-from time import monotonic
+
+monotonic = partial(time.monotonic)
+"""Wrapped, because freezegun replaces the function itself in every module."""
 
 
 class _Clock:

@@ -126,7 +126,7 @@ def test_operations_that_hang_are_counted_unless_their_host_has_crashed():
         await asyncio.Event().wait()
 
     steps = WRITE, Fault(2, "crash", ("n1",), 0.5), READ, Call(4, "write", "n1", {"value": "8"})
-    assert 1 == passing(variant(write=write), *steps).counts["", "unfinished"]
+    assert 1 == passing(variant(write=write, may_hang=["write"]), *steps).counts["", "unfinished"]
     assert "still waiting after recovery: " in fuzz(variant(write=write, never=["write"]))
 
 
@@ -202,7 +202,7 @@ def test_checks_after_recovery():
     pause = Fault(1.5, "pause", ("n1",), 0.5)
     assert 1 == passing(variant(reads=reads), WRITE, pause).counts["read", "succeeded"]
     assert "reads fails after recovery" == run(variant(reads=reads), pause).failure.title
-    assert "it has not finished after 5 s" == run(variant(hangs=hangs)).failure.message
+    assert run(variant(hangs=hangs)).failure.message.startswith("it has not finished after 5 s\n")
 
 
 @pytest.mark.slow

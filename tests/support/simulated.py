@@ -1,5 +1,7 @@
 """Run chosen plans on simulated hosts."""
 
+from hypothesis import settings as Settings  # noqa: N812
+
 from seatrial import FuzzAsyncio
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
@@ -11,6 +13,15 @@ def run(cls, *steps, seed=1):
     """Return the recorded result of a plan with these steps."""
     with sandbox() as directory:
         return run_plan(directory, define(cls()), Plan(seed).with_steps(steps), is_recorded=True)
+
+
+def fuzzed(cls, runs=5, **settings):
+    """Run a test as pytest does, with seeded plans, and return its summary."""
+    options = Settings(max_examples=runs, derandomize=True, database=None)
+    test = type(cls.__name__, (cls,), {"settings": options, "__module__": cls.__module__, **settings})
+    test.__qualname__ = f"<locals>.{cls.__name__}"  # so that no new process tries to replay a failure
+    test().test_keeps_its_properties()
+    return test.fuzzed
 
 
 def booting(boot, **settings):

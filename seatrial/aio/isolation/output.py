@@ -14,6 +14,9 @@ from seatrial.aio.isolation.patches import Patches, dispatcher
 from seatrial.aio.kernel.current import current, program_frames
 from seatrial.aio.kernel.loop import HostLoop
 
+_NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
+"""Exceptions that point to a mistake in the code, or that may end a task, at any level of logging."""
+
 
 def describe_exception(error: BaseException) -> str:
     """Return the type and the message of an exception."""
@@ -24,8 +27,17 @@ def describe_exception(error: BaseException) -> str:
     return f"{type(error).__name__}: {message}" if message else type(error).__name__
 
 
+def _report(loop: HostLoop, error: BaseException | None, *, is_serious: bool) -> None:
+    """Tell the test about a logged exception. Programs mention some that they expect at a low level."""
+    if isinstance(error, Exception if is_serious else _NOTABLE) and loop.is_alive:
+        loop.world.on_logged(loop, error)
+
+
 def _is_enabled(loop: HostLoop, _original: object, _logger: object, level: int) -> bool:
-    return level >= loop.world.log_level or level >= logging.ERROR
+    if level >= loop.world.log_level or level >= logging.ERROR:
+        return True
+    _report(loop, sys.exception(), is_serious=False)
+    return False
 
 
 def _log(  # the signature of Logger._log
@@ -38,6 +50,10 @@ def _log(  # the signature of Logger._log
     exc_info: Any = None,
     **__: Any,
 ) -> None:
+    error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
+    error = exc_info[1] if isinstance(exc_info, tuple) else error
+    mentioned = (item for item in (error, msg, *args) if isinstance(item, BaseException))
+    _report(loop, next(mentioned, sys.exception()), is_serious=level >= logging.WARNING)
     if loop.world.timeline is None or level < loop.world.log_level or not loop.is_alive:
         return
     # Formatting may read a clock or fail an assertion, but a run that is not recorded skips it.
@@ -51,8 +67,6 @@ def _log(  # the signature of Logger._log
         text = f"{msg} (with arguments that do not fit)"
     finally:
         loop.process.last_reading, loop.world.on_assertion = saved
-    error = exc_info if isinstance(exc_info, BaseException) else sys.exception() if exc_info else None
-    error = exc_info[1] if isinstance(exc_info, tuple) else error
     cause = "" if error is None else f" ({describe_exception(error)})"
     loop.world.note("log", loop.machine.name, f"{logging.getLevelName(level)} {text}{cause}")
 
@@ -72,6 +86,8 @@ def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> i
     if not isinstance(text, str):
         return original(text)  # a TypeError, by which libraries recognize a text stream
     if loop.is_alive and text.strip():
+        error = sys.exception()
+        _report(loop, error, is_serious=type(error).__name__ in text)
         loop.world.note("log", loop.machine.name, text.rstrip("\n"))
     return original(text) if sys.stdout is sys.__stdout__ else len(text)  # pytest -s, or a debugger
 

@@ -1,6 +1,8 @@
 """The machines' names and addresses, and the links between them."""
 
 import os
+from collections.abc import Callable
+from contextvars import ContextVar
 from pathlib import Path
 from random import Random
 from zlib import crc32
@@ -16,6 +18,9 @@ MIN_LATENCY, MAX_LATENCY, LOCAL_LATENCY = 2e-4, 3e-3, 5e-5
 
 PREVIEW = 200
 """The bytes of a message that a timeline keeps."""
+
+IS_SERVING = ContextVar("serving a connection", default=False)
+"""Whether the running code descends from the acceptance of a connection."""
 
 
 class Link:
@@ -58,10 +63,12 @@ class Network:
     Attributes:
         messages: How many messages have passed from one machine to another.
         root: The beginning of the path of every file on a disk.
+        describe: Returns the text of a message for the timeline.
     """
 
     def __init__(self, world: World, names: list[str], directory: Path) -> None:
         self.world, self.messages, self.root = world, 0, f"{directory}{os.sep}"
+        self.describe: Callable[[bytes], str] = preview
         self.machines = {
             name: Machine(self, name, f"{SUBNET}{number}", directory / name)
             for number, name in enumerate(names, start=1)
@@ -93,7 +100,7 @@ class Network:
         """Count a message, and add it to the timeline."""
         self.messages += link.source is not link.destination
         if self.world.timeline is not None:
-            self.world.note("message", link.destination.name, preview(data), link.source.name, sent)
+            self.world.note("message", link.destination.name, self.describe(data), link.source.name, sent)
 
 
 def preview(data: bytes) -> str:

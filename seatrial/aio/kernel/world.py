@@ -1,7 +1,9 @@
 """Virtual time: a queue of future events, and the record of those that have happened."""
 
+from asyncio import Task
 from collections.abc import Callable
 from heapq import heappop, heappush
+from math import inf
 from random import Random
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
@@ -41,12 +43,19 @@ class World:
         on_error: Called with a loop and the context that asyncio gives to exception handlers.
         on_assertion: Called with a loop, an assertion error that its program is creating, and the place.
         on_exit: Called if a program ends its own process.
+        on_task: Called with a loop and a task that its program has created.
+        on_logged: Called with a loop and an exception that its program logs.
+        on_inspect: Called with a loop whose program the test is about to access.
+        last_silent_loss: The last time at which a fault lost a message without any program being told.
         running: The name of the machine that ran last.
         refusal: Why the program cannot be simulated.
     """
 
     def __init__(self, seed: int, log_level: int, *, is_recorded: bool) -> None:
-        self.seed, self.log_level, self.now, self.iterations = seed, log_level, 0.0, 0
+        self.seed = seed
+        self.log_level = log_level
+        self.now = 0.0
+        self.iterations = 0
         self.events: list[tuple[float, int, Callable[..., object], tuple[Any, ...]]] = []
         self.loops: list[HostLoop] = []
         self.timeline: list[Event] | None = [] if is_recorded else None
@@ -55,7 +64,12 @@ class World:
         self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
         self.on_assertion: Callable[[HostLoop, BaseException, TracebackType], object] = _ignore
         self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
-        self.running, self.is_stopped = "", False
+        self.on_task: Callable[[HostLoop, Task[Any]], object] = _ignore
+        self.on_logged: Callable[[HostLoop, BaseException], object] = _ignore
+        self.on_inspect: Callable[[HostLoop], object] | None = None
+        self.last_silent_loss = -inf
+        self.running = ""
+        self.is_stopped = False
         self.refusal: str | None = None
         self._serial = 0
 

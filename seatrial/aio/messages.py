@@ -1,0 +1,29 @@
+"""Show messages in a timeline as the test decodes them."""
+
+import re
+from collections.abc import Callable
+from zlib import crc32
+
+from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.network import PREVIEW, preview
+from seatrial.checker.recorded.report import brief
+
+_ADDRESS = re.compile(r"(?<= at 0x)[0-9a-fA-F]+")
+
+
+def decoded_text(decode: Callable[[bytes], object], data: bytes) -> str:
+    """Return the text of a message. One that cannot be decoded, such as a piece of a write, stays raw."""
+    loop = current.loop
+    current.loop = None  # only recorded runs decode, so it must not affect a host
+    try:
+        value = decode(data)
+        text = "" if value is None else _ADDRESS.sub("…", str(value))
+    except Exception as error:  # noqa: BLE001  # the test's own function
+        reason = _ADDRESS.sub("…", brief(describe_exception(error)))
+        return f"{preview(data)} (describe_message raises {reason})"
+    finally:
+        current.loop = loop
+    if len(text) > PREVIEW:
+        return f"{text[:PREVIEW]}… CRC {crc32(data):08x}"
+    return text or preview(data)

@@ -1,0 +1,121 @@
+"""Observe which programs of a run change global variables, or give each program its own values."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection
+
+from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.world import World
+from seatrial.aio.plan import CLIENT
+from seatrial.aio.sharing.cells import Cell, Content, attributes
+
+SCAN_SPACING = 20
+"""The switches between two comparisons of all cells, for each cell."""
+
+
+class Observer:
+    """Notes the changes of one run. `suspected` has the paths of cells that earlier runs have changed.
+
+    Attributes:
+        changed: The paths of the cells that have changed, with those of their variables.
+        writers: For each variable, the programs that were seen to change it.
+        aliases: The changed variables that are a ``host.app``, or an attribute of one, by that name.
+    """
+
+    def __init__(self, find_cells: Callable[[], list[Cell]], suspected: Collection[str]) -> None:
+        self._find_cells = find_cells
+        self._suspected = suspected
+        self._cells: list[Cell] = []
+        self._watched: dict[Cell, Content] = {}
+        self._running: HostLoop | None = None
+        self._countdown = 0
+        self.changed = defaultdict[str, set[str]](set)
+        self.writers = defaultdict[str, set[int]](set)
+        self.aliases: dict[str, str] = {}
+
+    def start(self, world: World) -> None:
+        """Take the state before the hosts boot."""
+        self._cells = self._find_cells()
+        self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
+        self._countdown = SCAN_SPACING * len(self._cells)
+        world.on_switch.append(self._on_switch)
+
+    def stop(self, world: World) -> None:
+        """Note the last changes, and release the objects of the run."""
+        world.on_switch.remove(self._on_switch)
+        self._on_switch(None)
+        self._scan()
+        paths = {id(cell.owner): cell.path for cell in self._watched if cell.path in self.changed}
+        holders = defaultdict[tuple[str, str], int](int)
+        for loop in world.loops:
+            app = loop.process.app
+            members = {
+                name: value for cls in reversed(type(app).__mro__) for name, value in vars(cls).items()
+            }
+            for name, value in {**members, **attributes(app), "app": app}.items():
+                if id(value) in paths:
+                    holders[name, paths[id(value)]] += 1
+        self.aliases = {name: path for (name, path), hosts in holders.items() if hosts > 1}
+        self._cells = []
+        self._watched = {}
+
+    def _on_switch(self, loop: HostLoop | None) -> None:
+        previous = self._running
+        if loop is previous:
+            return
+        self._running = loop
+        for cell, content in self._watched.items():
+            if variables := cell.changes_since(content):
+                self._watched[cell] = cell.read()
+                self.changed[cell.path].update(variables)
+                if previous is not None and previous.machine.name != CLIENT:
+                    for variable in variables:
+                        self.writers[variable].add(id(previous))
+        self._countdown -= 1
+        if self._countdown < 0:
+            self._scan()
+
+    def _scan(self) -> None:
+        self._countdown = SCAN_SPACING * len(self._cells)
+        for cell in self._cells:
+            if cell not in self._watched and (variables := cell.changes_since(cell.initial)):
+                self._watched[cell] = cell.read()
+                self.changed[cell.path].update(variables)
+
+
+class Separator:
+    """Swaps the content of some cells at each switch, as if every program had a process of its own."""
+
+    def __init__(self, find_cells: Callable[[], list[Cell]], paths: Collection[str]) -> None:
+        self._find_cells = find_cells
+        self._paths = paths
+        self._cells: list[Cell] = []
+        self._contents: dict[HostLoop | None, list[Content]] = {}
+        self._owner: HostLoop | None = None
+
+    def start(self, world: World) -> None:
+        """Take the state with which every program starts."""
+        self._cells = [cell for cell in self._find_cells() if cell.path in self._paths]
+        world.on_switch.append(self._switch)
+        world.on_inspect = self._on_inspect
+
+    def stop(self, world: World) -> None:
+        """Restore that state."""
+        world.on_switch.remove(self._switch)
+        world.on_inspect = None
+        self._switch(None)
+        self._contents.clear()
+
+    def _on_inspect(self, loop: HostLoop) -> None:
+        if current.loop is not None and current.loop.machine.name == CLIENT:
+            self._switch(loop)
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if loop is self._owner:
+            return
+        self._contents[self._owner] = [cell.read() for cell in self._cells]
+        contents = self._contents.get(loop) or [cell.initial for cell in self._cells]
+        for cell, content in zip(self._cells, contents, strict=True):
+            if cell.changes_since(content):
+                cell.write(content)
+        self._owner = loop

@@ -1,0 +1,74 @@
+"""Tell from its source whether a loop is meant to go on for as long as the program."""
+
+import ast
+from collections.abc import Iterator
+from functools import lru_cache
+from linecache import getlines
+from typing import NamedTuple
+
+_FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
+_LOOPS = (ast.While, ast.For, ast.AsyncFor)
+_ORDERINGS = (ast.Lt, ast.LtE, ast.Gt, ast.GtE)
+
+
+class ServiceLoop(NamedTuple):
+    """A loop that neither counts up to a limit nor ends at its first success.
+
+    Attributes:
+        is_endless: Whether only an exception can end it.
+        sleeps: Whether it is periodic.
+    """
+
+    is_endless: bool
+    sleeps: bool
+
+
+@lru_cache(maxsize=1024)
+def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
+    """Return the outermost such loop around a line, within the line's function."""
+    try:
+        tree = ast.parse("".join(getlines(filename)))
+    except SyntaxError:  # the file has changed since it was imported
+        return None
+    found = None
+    for node in ast.walk(tree):  # from the outside in
+        if isinstance(node, _FUNCTIONS + _LOOPS) and node.lineno <= line <= (node.end_lineno or 0):
+            if isinstance(node, _LOOPS):
+                found = found or _classify(node)
+            elif not isinstance(node, ast.Lambda):
+                found = None
+    return found
+
+
+def _classify(loop: ast.While | ast.For | ast.AsyncFor) -> ServiceLoop | None:
+    if isinstance(loop, ast.While):
+        is_unconditional = isinstance(loop.test, ast.Constant)
+        is_counted = any(isinstance(node, _ORDERINGS) for node in ast.walk(loop.test))
+    else:
+        is_unconditional = _called_name(loop.iter) in {"count", "cycle"}
+        is_counted = isinstance(loop, ast.For) and not is_unconditional
+    exits = [*_exits(loop, is_conditional=False, is_nested=False)]
+    if is_counted or not all(exits):
+        return None
+    sleeps = any(_called_name(node) == "sleep" for node in ast.walk(loop))
+    return ServiceLoop(is_unconditional and not exits, sleeps)
+
+
+def _exits(parent: ast.AST, *, is_conditional: bool, is_nested: bool) -> Iterator[bool]:
+    """Yield for each exit from a loop, outside its exception handlers, whether it has a condition."""
+    for node in ast.iter_child_nodes(parent):
+        if isinstance(node, ast.Return) or (isinstance(node, ast.Break) and not is_nested):
+            yield is_conditional
+        elif not isinstance(node, (*_FUNCTIONS, ast.ExceptHandler)):
+            yield from _exits(
+                node,
+                is_conditional=is_conditional or isinstance(node, ast.If | ast.Match),
+                is_nested=is_nested or isinstance(node, _LOOPS),
+            )
+
+
+def _called_name(node: ast.AST) -> str | None:
+    match node:
+        case ast.Call(func=ast.Name(id=name) | ast.Attribute(attr=name)):
+            return name
+    return None

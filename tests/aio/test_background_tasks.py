@@ -1,0 +1,241 @@
+"""A background task that dies for good fails a run, and a logged exception is a warning."""
+
+import asyncio
+import logging
+import traceback
+from contextlib import suppress
+
+import pytest
+from hypothesis.stateful import invariant
+from simulated import booting, fuzzed, passing, run, texts
+
+from seatrial import CheckFailed, ModelWarning, after_recovery, operation
+from seatrial.aio.plan import Call, Fault
+
+LOG = logging.getLogger(__name__)
+
+CRASH = Fault(0.5, "crash", ("n2",), 1)
+
+
+async def beat(host, port=80):
+    await asyncio.sleep(1)
+    _, writer = await asyncio.open_connection(host.peers[0].name, port)
+    writer.write(b"\0\1\2alive\n")
+    writer.close()
+
+
+async def serve(reader, writer):
+    while True:
+        await reader.readuntil()
+
+
+@operation
+async def status(self, host):
+    pass
+
+
+def program(start, **settings):
+    """Return a test whose hosts keep what ``start(host)`` returns. A coroutine becomes a task."""
+
+    async def boot(self, host):
+        await asyncio.start_server(serve, host.address, 80)
+        started = start(host)
+        return asyncio.create_task(started) if asyncio.iscoroutine(started) else started
+
+    return booting(boot, **{"hosts": 2, "seconds": 3, "status": status, **settings})
+
+
+async def heartbeat(host):
+    while True:
+        await beat(host)
+
+
+async def with_a_flag(host):
+    while host.peers:
+        await beat(host)
+
+
+async def with_the_handler_outside(host):
+    try:
+        while True:
+            await beat(host)
+    except OSError:
+        LOG.exception("heartbeat failed")
+
+
+async def gathering(host):
+    await asyncio.gather(heartbeat(host), asyncio.sleep(1000))
+
+
+def swallowed(host):
+    return asyncio.gather(heartbeat(host), return_exceptions=True)
+
+
+def forgotten(host):
+    asyncio.create_task(heartbeat(host))  # noqa: RUF006
+
+
+def logged_by_a_callback(host):
+    task = asyncio.create_task(heartbeat(host))
+    task.add_done_callback(lambda done: LOG.error("failed: %s", done.exception()))
+
+
+def from_a_timer(host):
+    asyncio.get_running_loop().call_later(0.2, forgotten, host)
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        heartbeat,
+        with_a_flag,
+        with_the_handler_outside,
+        gathering,
+        swallowed,
+        forgotten,
+        logged_by_a_callback,
+        from_a_timer,
+    ],
+)
+def test_a_task_that_dies_for_good_fails(start):
+    failure = run(program(start), CRASH).failure
+    assert failure.title.startswith("the background task")
+    assert ("n1", True) == (failure.host, "ConnectionRefusedError" in failure.message)
+    passing(program(start))
+
+
+@pytest.mark.slow
+def test_the_default_faults_find_a_dead_task(tmp_path):
+    with pytest.raises(CheckFailed, match="The background task heartbeat dies"):
+        fuzzed(program(heartbeat), 100, traces=tmp_path)
+
+
+async def catching(host):
+    while True:
+        try:
+            await beat(host)
+        except OSError:
+            LOG.exception("heartbeat failed")
+
+
+async def supervised(host):
+    while True:
+        await asyncio.wait([asyncio.create_task(heartbeat(host))])
+        await asyncio.sleep(30)
+
+
+async def a_task_for_each_beat(host):
+    while True:
+        asyncio.create_task(beat(host))  # noqa: RUF006
+        await asyncio.sleep(1)
+
+
+async def a_few_times(host):
+    sent = 0
+    while sent < 3:
+        await beat(host)
+        sent += 1
+
+
+async def until_it_succeeds(host):
+    while True:
+        with suppress(TimeoutError):
+            return await beat(host)
+
+
+async def awaited_and_handled(host):
+    task = asyncio.create_task(heartbeat(host))
+    with suppress(OSError):
+        await task
+    await asyncio.Future()
+
+
+@pytest.mark.parametrize(
+    "start",
+    [beat, catching, supervised, a_task_for_each_beat, a_few_times, until_it_succeeds, awaited_and_handled],
+)
+def test_other_tasks_may_end_with_a_network_error(start):
+    assert {} == passing(program(start), CRASH).warnings
+
+
+def test_the_next_operation_may_restart_a_task():
+    @operation
+    async def restart(self, host):
+        if host.app.done():
+            host.app = asyncio.create_task(heartbeat(host))
+
+    assert 0 < passing(program(heartbeat, restart=restart), CRASH).counts["", "tolerated"]
+
+
+def test_a_later_task_whose_loop_has_a_condition_gets_a_warning():
+    async def lead(host):
+        while host.peers:
+            await beat(host)
+            await asyncio.sleep(0.1)
+
+    @operation
+    async def elect(self, host):
+        host.app = host.app or asyncio.create_task(lead(host))
+
+    result = passing(program(lambda host: None, elect=elect), Call(0.1, "elect", "n1", {}), CRASH)
+    assert ["the background task lead dies"] == [*result.warnings]
+
+
+def logging_with(report, error=AttributeError, **settings):
+    async def loop(host):
+        while True:
+            try:
+                await beat(host)
+                raise error("typo")  # noqa: TRY301
+            except Exception as caught:  # noqa: BLE001
+                report(caught)
+
+    return program(loop, **settings)
+
+
+@pytest.mark.parametrize(
+    "report",
+    [LOG.exception, LOG.debug, print, traceback.print_exception, lambda error: LOG.warning("failed")],
+)
+def test_a_logged_exception_is_a_warning(report):
+    with pytest.warns(
+        ModelWarning, match=r"logs AttributeError: typo, raised at .*test_background_tasks.py:"
+    ):
+        summary = fuzzed(logging_with(report), 2)
+    assert "1 warning, such as a logged AttributeError" in summary
+
+
+def test_expected_exceptions_may_be_logged():
+    assert {} == passing(logging_with(LOG.info, KeyError)).warnings
+    assert {} == passing(logging_with(LOG.exception, KeyError, tolerates=[KeyError])).warnings
+
+
+def test_a_connection_that_is_always_refused_is_a_warning():
+    async def to_the_wrong_port(host):
+        while True:
+            try:
+                await beat(host, 81)
+            except OSError as error:
+                LOG.warning("no answer: %s", error)
+
+    (warning,) = passing(program(to_the_wrong_port)).warnings.values()
+    assert "again and again in a run without faults" in warning
+
+
+@pytest.mark.parametrize("mark", [after_recovery, invariant()])
+def test_a_test_with_only_checks_is_not_vacuous(mark):
+    check = mark(lambda self: all(not host.app.done() for host in self.live))
+    assert "faults that are off: power" in fuzzed(program(catching, status=None, runs=check), 2)
+
+
+@pytest.mark.parametrize(
+    ("decode", "text"),
+    [
+        (lambda self, data: {"kind": data[1]}, "{'kind': 1}"),
+        (lambda self, data: object(), "<object object at 0x…>"),
+        (lambda self, data: None, r"(9 bytes) \x00\x01\x02alive\n"),
+        (lambda self, data: {}[1], r"(9 bytes) \x00\x01\x02alive\n (describe_message raises KeyError: 1)"),
+    ],
+)
+def test_a_test_decodes_its_messages(decode, text):
+    assert [text, text] == texts(passing(program(beat, describe_message=decode)), "message")

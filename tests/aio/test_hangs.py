@@ -1,0 +1,190 @@
+"""An operation that can never finish fails a run. One that only waits does not."""
+
+import asyncio
+from collections import defaultdict
+from contextlib import closing, suppress
+
+import pytest
+from hypothesis import strategies as st
+from simulated import fuzzed, passing, run
+
+from seatrial import CheckFailed, FuzzAsyncio, WrongUsage, after_recovery, client_operation, operation
+from seatrial.aio.plan import Call, Fault
+
+
+class Transfers(FuzzAsyncio):
+    hosts = 1
+    faults = ()
+
+    async def boot(self, host):
+        return [asyncio.Lock(), asyncio.Lock()]
+
+    @operation(source=[0, 1])
+    async def transfer(self, host, source):
+        async with host.app[source]:
+            await asyncio.sleep(0.01)
+            async with host.app[1 - source]:
+                pass
+
+
+CROSSING = Call(1, "transfer", "n1", {"source": "0"}), Call(1.001, "transfer", "n1", {"source": "1"})
+
+
+def test_a_deadlock_fails_and_shows_where_each_task_waits(tmp_path):
+    with pytest.raises(CheckFailed, match="The operation transfer never finishes") as failed:
+        fuzzed(Transfers, 100, traces=tmp_path)
+    assert "0 faults and 2 operations" in str(failed.value)
+    assert failed.match(r"n1: 2 tasks in transfer, test_hangs.py:\d+: async with host.app\[1 - source\]:")
+
+
+def test_a_heartbeat_does_not_hide_a_deadlock():
+    class Busy(Transfers):
+        async def boot(self, host):
+            host.app = await super().boot(host)
+            while True:  # noqa: ASYNC110
+                await asyncio.sleep(0.1)
+
+    assert "the operation transfer never finishes" == run(Busy, *CROSSING).failure.title
+
+
+def test_a_check_that_hangs_shows_where_the_tasks_wait():
+    class Checked(Transfers):
+        @after_recovery
+        async def works(self, host):
+            await self.transfer(host, 0)
+
+    assert "n1: 2 tasks in transfer" in run(Checked, *CROSSING).failure.message
+
+
+def test_may_hang_names_operations():
+    assert (
+        2 == passing(type("T", (Transfers,), {"may_hang": ["transfer"]}), *CROSSING).counts["", "unfinished"]
+    )
+    with pytest.raises(WrongUsage, match="did you mean"):
+        run(type("T", (Transfers,), {"may_hang": ["transfers"]}))
+
+
+async def ask(name, line):
+    reader, writer = await asyncio.open_connection(name, 80)
+    with closing(writer):
+        writer.write(line)
+        return await reader.readuntil()
+
+
+class Forwarding(FuzzAsyncio):
+    """Each server holds its lock while it asks the other."""
+
+    hosts = 2
+    patience = None
+
+    async def boot(self, host):
+        lock = asyncio.Lock()
+
+        async def serve(reader, writer):
+            line = await reader.readuntil()
+            async with lock:
+                await asyncio.sleep(0.1)
+                if line == b"write\n":
+                    await ask(host.peers[0].name, b"copy\n")
+            writer.write(b"ok\n")
+
+        return await asyncio.start_server(serve, host.address, 80)
+
+    @client_operation
+    async def write(self, host):
+        async with asyncio.timeout(self.patience):
+            await ask(host.name, b"write\n")
+
+
+WRITES = Call(1, "write", "n1", {}), Call(1, "write", "n2", {})
+
+
+@pytest.mark.parametrize(
+    ("patience", "title"),
+    [(None, "the operation write never finishes"), (1, "a task waits forever for a lock")],
+)
+def test_a_deadlock_between_servers_fails_even_if_clients_time_out(patience, title):
+    failure = run(type("T", (Forwarding,), {"patience": patience}), *WRITES).failure
+    assert title == failure.title
+    assert 2 == failure.message.count("async with lock:")
+
+
+def test_a_client_may_wait_for_a_reply_that_a_reboot_has_lost():
+    result = passing(Forwarding, WRITES[0], Fault(1.05, "reboot", ("n1",), 0.5))
+    assert 1 == result.counts["", "unfinished"]
+
+
+@pytest.mark.parametrize("fault", [Fault(1.05, "reset", ("n1",)), Fault(1.05, "crash", ("n1",), 0.5)])
+def test_a_request_must_end_when_its_connection_breaks(fault):
+    class Forgetful(Forwarding):
+        @client_operation
+        async def write(self, host):
+            reply = asyncio.Future()
+            with suppress(ConnectionError, asyncio.IncompleteReadError):
+                reply.set_result(await ask(host.name, b"copy\n"))
+            await reply
+
+    assert "await reply" in run(Forgetful, WRITES[0], fault).failure.traceback
+
+
+def test_a_client_may_wait_for_a_lost_datagram():
+    class Signal(FuzzAsyncio):
+        hosts = 2
+
+        async def boot(self, host):
+            received = asyncio.Event()
+            loop = asyncio.get_running_loop()
+            transport, _ = await loop.create_datagram_endpoint(asyncio.DatagramProtocol, (host.address, 53))
+            return transport, received
+
+        @operation
+        async def write(self, host):
+            host.app[0].sendto(b"?", (host.peers[0].address, 53))
+            await host.app[1].wait()
+
+    assert 1 == passing(Signal, Fault(0.5, "cut", ("n1", "n2"), 1), WRITES[0]).counts["", "unfinished"]
+    assert "never finishes" in run(Signal, WRITES[0]).failure.title
+
+
+@pytest.mark.parametrize("keys", [range(1000), st.text()], ids=["list", "strategy"])
+def test_an_operation_may_wait_for_another(keys):
+    class Queues(FuzzAsyncio):
+        hosts = 1
+        faults = ()
+        never = ("put",)
+
+        async def boot(self, host):
+            return defaultdict(asyncio.Queue)
+
+        @operation(key=keys)
+        async def get(self, host, key):
+            return await host.app[key].get()
+
+        @operation(key=keys)
+        async def put(self, host, key, value):
+            host.app[key].put_nowait(value)
+
+    gets = [Call(1, "get", "n1", {"key": str(key)}) for key in (500, 500, 501, 502, 503, 504, 505, 506)]
+    result = passing(Queues, Call(0.5, "put", "n1", {"key": "3", "value": "1"}), *gets)
+    assert (8, 1) == (result.counts["", "unfinished"], result.counts["put", "started"])
+
+
+@pytest.mark.parametrize("pauses", [[30], [7200], [1] * 40])
+def test_an_operation_may_be_slow(pauses):
+    class Slow(Transfers):
+        @operation
+        async def write(self, host):
+            for seconds in pauses:
+                await asyncio.sleep(seconds)
+
+    assert 1 == passing(Slow, WRITES[0]).counts["", "unfinished"]
+
+
+def test_an_operation_must_not_poll_forever():
+    class Polling(Transfers):
+        @operation
+        async def write(self, host):
+            while host.app:  # noqa: ASYNC110
+                await asyncio.sleep(1)
+
+    assert "the operation write never finishes" == run(Polling, WRITES[0]).failure.title
