@@ -38,6 +38,7 @@ class FaultInjector:
         for machine in network.machines.values():
             machine.storage = storage
             machine.can_lose_power = machine.name in powerless
+            machine.has_exact_timers = plan.has_exact_timers
             self._waiting[machine] = {}
         if plan.job_seconds != JOB_SECONDS:
             self._set_job_seconds(plan.job_seconds)

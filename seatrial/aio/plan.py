@@ -82,12 +82,18 @@ class Call:
 
 @frozen
 class Plan:
-    """The steps of a run, the longest wait for a job of an executor, and the seed of everything else."""
+    """The steps of a run, the longest wait for a job of an executor, and the seed of everything else.
+
+    Attributes:
+        has_exact_timers: Whether timers count from a host's last reading of its clock. In the plans of
+            format 1 they do not, so a sleep can seem microseconds too short.
+    """
 
     seed: int
     faults: tuple[Fault, ...] = ()
     calls: tuple[Call, ...] = ()
     job_seconds: float = JOB_SECONDS
+    has_exact_timers: bool = False
 
     @property
     def steps(self) -> list[Fault | Call]:
@@ -121,7 +127,9 @@ def draw_plan(definition: "Definition", seed: int, values: Values) -> Plan:
     if faults and calls:
         faults += planner.last_crash(calls)
     faults.sort(key=lambda fault: fault.at)
-    return Plan(seed, tuple(faults), calls, planner.job_seconds() if seed else JOB_SECONDS)
+    return Plan(
+        seed, tuple(faults), calls, planner.job_seconds() if seed else JOB_SECONDS, has_exact_timers=True
+    )
 
 
 Slot = tuple[float, str]

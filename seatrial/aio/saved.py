@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 FORMAT_VERSION = 2
 
-_SINCE_VERSION_2 = {"before_write": 0, "job_seconds": JOB_SECONDS}
+_SINCE_VERSION_2 = {"before_write": 0, "job_seconds": JOB_SECONDS, "has_exact_timers": False}
 """Fields of a plan that files and ids leave out while they have these values."""
 
 MAX_EVENTS = 20_000
@@ -63,7 +63,7 @@ class SavedFailure:
     def format_version(self) -> int:
         """The oldest format that can hold the plan."""
         has_new_fault = any(fault.before_write or fault.kind == "power" for fault in self.plan.faults)
-        return 2 if has_new_fault or self.plan.job_seconds != JOB_SECONDS else 1
+        return 2 if has_new_fault or self.plan.has_exact_timers or self.plan.job_seconds != JOB_SECONDS else 1
 
     def with_events(self, events: Sequence[Event]) -> "SavedFailure":
         """Return a copy with as much of a timeline as a file holds."""

@@ -38,4 +38,12 @@ def shrink(directory: Path, definition: Definition, plan: Plan, failure: Failure
             rest = [*steps[:start], *steps[start + size :]]
             if fails(plan.with_steps(rest)):
                 steps = rest
-    return plan.with_steps(steps)
+    plan = plan.with_steps(steps)
+    return plan if stalls or failure.title == STALLED else _in_oldest_format(directory, definition, plan)
+
+
+def _in_oldest_format(directory: Path, definition: Definition, plan: Plan) -> Plan:
+    """Turn off exact timers, which format 1 cannot store, if that changes no event."""
+    older = evolve(plan, has_exact_timers=False)
+    expected = run_plan(directory, definition, plan, is_recorded=True).events
+    return older if run_plan(directory, definition, older, is_recorded=True).events == expected else plan

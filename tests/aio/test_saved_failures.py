@@ -263,6 +263,7 @@ def test_a_damaged_file_is_refused(capsys, message):
         ({"faults": (Fault(1.0, "crash", ("n1",), 1.0, before_write=2),)}, 2),
         ({"faults": (Fault(1.0, "power", ("n1",), 1.0),)}, 2),
         ({"job_seconds": 0.02}, 2),
+        ({"has_exact_timers": True}, 2),
     ],
 )
 def test_a_file_has_the_oldest_format_that_holds_its_plan(change, version):

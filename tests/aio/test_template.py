@@ -71,7 +71,8 @@ def test_a_planted_bug_is_found_and_shrunk(bug):
         plan, failure = next(
             (plan, failure) for plan in plans if (failure := run_plan(directory, definition, plan).failure)
         )
-        steps = shrink(directory, definition, plan, failure).steps
+        plan = shrink(directory, definition, plan, failure)
+        steps = plan.steps
         assert failure.is_like(run_plan(directory, definition, plan.with_steps(steps)).failure)
         for index in range(len(steps)):
             shorter = plan.with_steps(steps[:index] + steps[index + 1 :])

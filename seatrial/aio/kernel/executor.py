@@ -6,7 +6,7 @@ from collections.abc import Callable
 from contextvars import Context
 from typing import TYPE_CHECKING, Any, cast
 
-from seatrial.aio.kernel.current import Frames, current, locate, refuse
+from seatrial.aio.kernel.current import current, refuse
 from seatrial.aio.plan import JOB_SECONDS
 
 if TYPE_CHECKING:
@@ -39,17 +39,6 @@ def _initialize(executor: Any) -> None:
         executor._create_worker_context().initialize()  # noqa: SLF001
     elif initializer := getattr(executor, "_initializer", None):
         initializer(*executor._initargs)  # noqa: SLF001
-
-
-def _awaiting(loop: "HostLoop", future: object) -> Frames:
-    """Return the frames of the task that waits for a future."""
-    frames = []
-    for task in asyncio.all_tasks(loop):
-        coroutine: Any = task.get_coro() if getattr(task, "_fut_waiter", None) is future else None
-        while frame := getattr(coroutine, "cr_frame", None):
-            frames.append((frame, frame.f_lineno))
-            coroutine = coroutine.cr_await
-    return frames[::-1]
 
 
 def submit(
@@ -92,9 +81,6 @@ def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
             raise
         except BaseException as raised:  # noqa: BLE001  # the future raises it
             error = raised
-            if world.refusal is not None and world.refusal.startswith(f"{loop.machine.name} "):
-                place = locate(_awaiting(loop, future))  # the job has no line of the program
-                world.refusal = f"{place or 'in an executor'}: {world.refusal}"
         if process.is_interrupted and world.after_iteration is not None:
             world.after_iteration()
         current.loop = None

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 from random import Random
+from socket import SOCK_STREAM
 from typing import TYPE_CHECKING
 
 from seatrial.aio.kernel.current import current
@@ -54,12 +55,18 @@ class Machine:
         self.changes: list[Change] = []
         self.can_lose_power = False
         self.job_seconds = JOB_SECONDS
+        self.has_exact_timers = False
         self.on_write: Callable[[str], None] | None = None
 
     @property
     def is_up(self) -> bool:
         """Whether a program is running."""
         return self.loop is not None and self.loop.is_alive
+
+    @property
+    def is_booted(self) -> bool:
+        """Whether a program is running, and has finished starting."""
+        return self.loop is not None and self.loop.is_alive and self.loop.process.is_booted
 
     def disk(self) -> Path:
         """Return the directory for its files. It is created on first use, which few programs need."""
@@ -116,6 +123,9 @@ class Machine:
         self.is_silent = is_silent
         self.on_write = None
         self.loop.abandon()
+        sockets = self.loop.process.sockets.values()
+        if is_silent or not any(sock.type == SOCK_STREAM and sock.remote for sock in sockets):
+            self.world.last_silent_loss = self.world.now
         for sock in [*self.loop.process.sockets.values()]:
             if not is_silent:
                 sock.close()

@@ -9,7 +9,7 @@ from enum import Enum
 from operator import index
 from typing import TYPE_CHECKING, Any
 
-from seatrial.aio.kernel.network import MAX_LATENCY, MIN_LATENCY, Link
+from seatrial.aio.kernel.network import IS_SERVING, MAX_LATENCY, MIN_LATENCY, Link
 from seatrial.aio.kernel.sockets import ANY, BUFFER, LOCALHOST, Address, Socket, os_error
 
 if TYPE_CHECKING:
@@ -90,6 +90,7 @@ class TcpSocket(Socket):
         if not self.backlog:
             raise self.would_block()
         connection = self.backlog.popleft()
+        IS_SERVING.set(True)
         return connection, connection.remote
 
     def connect(self, address: Any) -> None:

@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from seatrial.aio.kernel.network import SUBNET, Link, preview
+from seatrial.aio.kernel.network import SUBNET, Link
 from seatrial.aio.kernel.sockets import ANY, LOCALHOST, Address, Socket, os_error
 
 if TYPE_CHECKING:
@@ -85,8 +85,9 @@ class UdpSocket(Socket):
         for target in targets:
             link = network.links[self.machine, target]
             if link.drops():
+                world.last_silent_loss = world.now
                 if world.timeline is not None:
-                    world.note("lost", target.name, preview(payload), self.machine.name, world.now)
+                    world.note("lost", target.name, network.describe(payload), self.machine.name, world.now)
                 continue
             for _ in range(2 if link.duplicate and link.random.random() < link.duplicate else 1):
                 world.at(
@@ -124,6 +125,8 @@ class UdpSocket(Socket):
         if len(self._inbox) < MAX_QUEUED:
             self._inbox.append((data, source))
             self.notify()
+        else:
+            self.machine.world.last_silent_loss = self.machine.world.now
 
     def accepts(self, host: str, source: Address) -> bool:
         """Return whether a datagram for an address of this machine goes to this socket."""
@@ -140,13 +143,15 @@ class UdpSocket(Socket):
         bound: list[Any] = machine.ports.get((self.type, port), [])
         receivers = [sock for sock in bound if sock.accepts(host, source)]
         is_unicast = self.machine_at(host) is not None
+        if not receivers and not machine.is_booted:
+            machine.world.last_silent_loss = machine.world.now
         if receivers:
             machine.network.note_arrival(link, data, sent)
             for receiver in receivers[-1:] if is_unicast else receivers:
                 receiver.deliver(data, source)
         elif is_unicast:
             if machine.world.timeline is not None:
-                text = f"{preview(data)} (nothing listens on UDP port {port})"
+                text = f"{machine.network.describe(data)} (nothing listens on UDP port {port})"
                 machine.world.note("lost", machine.name, text, self.machine.name, sent)
             back = machine.network.links[machine, self.machine]
             if self.remote == destination and not machine.is_silent and not back.drops():
