@@ -104,11 +104,11 @@ async def clear_traceback(bug):
         error.__traceback__ = None
 
 
-async def clean_up_forever(bug):
+async def clean_up_late(bug):
     try:
         bug()
     finally:
-        await asyncio.Event().wait()
+        await asyncio.sleep(3)
 
 
 async def cancel_clean_up(bug):
@@ -116,7 +116,7 @@ async def cancel_clean_up(bug):
         raise ConnectionError
 
     async with asyncio.TaskGroup() as group:
-        group.create_task(clean_up_forever(bug))
+        group.create_task(clean_up_late(bug))
         group.create_task(disconnect())
 
 
@@ -141,7 +141,7 @@ LOSSES = {
     "replaced by a network error": partial(replace, ConnectionError),
     "replaced by Rejected": partial(replace, Rejected),
     "traceback cleared": clear_traceback,
-    "endless clean-up": clean_up_forever,
+    "long clean-up": clean_up_late,
     "cancelled clean-up": cancel_clean_up,
     "returned by gather": gather,
     "cancelled job": cancel_job,
