@@ -80,17 +80,28 @@ def test_an_operation_that_catches_its_death_has_no_outcome(rejects):
     assert [1, 0, 0] == [result.counts["work", outcome] for outcome in ("started", "succeeded", "rejected")]
 
 
-def test_a_dead_program_cannot_retry_forever():
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda host: (host.disk / "data").touch(),
+        lambda host: (host.disk / "data").write_bytes(b""),
+        lambda host: socket.socket(type=socket.SOCK_DGRAM).sendto(b"", (host.address, 9)),
+    ],
+)
+def test_a_dead_program_cannot_retry_forever(write):
+    attempts = iter(range(100))
+
     def work(test, host):
-        while True:
+        for _ in attempts:
             try:
-                return (host.disk / "data").touch()
+                write(host)
             except BaseException:  # noqa: BLE001
                 test.records.append("retry")
 
     tracer = sys.gettrace()
     files, records, _ = killed(work, 1)
     assert ({}, [], tracer) == (files, records, sys.gettrace())
+    assert [*attempts]
 
 
 def test_native_cleanup_has_no_effect():
