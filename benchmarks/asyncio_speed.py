@@ -1,15 +1,13 @@
 """Measure how fast `FuzzAsyncio` simulates, and how its cost grows with the length of a run.
 
-    build/libraries/bin/python benchmarks/asyncio_speed.py [--prototype DIRECTORY]
+    build/libraries/bin/python benchmarks/asyncio_speed.py
 
-`make libraries` creates that Python. With `--prototype`, the simulator that preceded `seatrial.aio` runs the
-same faults and operations, in turns with seatrial. It has its own harnesses, and simplified transports.
+`make libraries` creates that Python. Release 0.3.0 runs the same plans, in turns with this checkout.
 """
 
-import argparse
 import gc
-import logging
 import os
+import subprocess
 import sys
 import tracemalloc
 from collections.abc import Callable, Iterable
@@ -21,9 +19,12 @@ from itertools import product
 from multiprocessing import get_context
 from pathlib import Path
 from statistics import median
+from tempfile import TemporaryDirectory
 from time import process_time
+from unittest.mock import patch
 
-from attrs import evolve
+from attrs import asdict, evolve
+from hypothesis import settings
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import define
@@ -32,17 +33,30 @@ from seatrial.aio.plan import Call, Fault, Plan, draw_plan
 from seatrial.aio.run import run_plan
 from seatrial.examples.replicated_store.test_store import TestStore
 
-sys.path.append(str(Path(__file__).parents[1] / "tests" / "aio" / "libraries"))
+ROOT = Path(__file__).parents[1]
+
+BASELINE = "c1399734"
+
+sys.path.append(str(ROOT / "tests" / "aio" / "libraries"))
 
 PROGRAMS = {
-    "swim-protocol": ("fuzz_swim:TestConvergence", "test_swim:Swim"),
-    "aiocluster": ("fuzz_aiocluster:TestSmallValues", "test_aiocluster:Aiocluster"),
-    "aiocluster, 25 kB values": ("fuzz_aiocluster:TestLargeValues", "test_aiocluster:LargeValues"),
-    "the template": ("seatrial.examples.replicated_store.test_store:TestStore", None),
-    "the template without history_key": (f"{__name__}:WithoutKey", None),
+    "swim-protocol": "fuzz_swim:TestConvergence",
+    "aiocluster": "fuzz_aiocluster:TestSmallValues",
+    "aiocluster, 25 kB values": "fuzz_aiocluster:TestLargeValues",
+    "the template": "seatrial.examples.replicated_store.test_store:TestStore",
+    "the template without history_key": f"{__name__}:WithoutKey",
 }
 
-PLANS, ROUNDS = 15, 7
+OLD_TEMPLATE = "old_template.test_store:TestStore"
+
+COMPARED = {
+    **{name: reference for name, reference in PROGRAMS.items() if reference.startswith("fuzz_")},
+    "the template of 0.3": OLD_TEMPLATE,
+}
+
+PLANS = 15
+
+ROUNDS = 5
 
 STACK = ExitStack()
 
@@ -59,32 +73,6 @@ def load(reference: str) -> type:
     return getattr(import_module(module), name)
 
 
-def convert(plan) -> Plan:  # noqa: ANN001  # the prototype's plan
-    """Return the same steps as a plan of seatrial."""
-    steps: list[Fault | Call] = []
-    for step in plan.steps:
-        at, host, other, seconds = (
-            step.at / 1000,
-            f"n{step.host + 1}",
-            f"n{step.other + 1}",
-            step.length / 1000,
-        )
-        key, number = {"key": repr("abc"[step.other])}, str(step.at)
-        calls = {"announce": {"version": number}, "put": {**key, "value": number}, "delete": key}
-        faults = {
-            "isolate": ("partition", (host,), 0),
-            "partition": ("partition", tuple(dict.fromkeys((host, other))), 0),
-            "cut": ("cut", (host, other), 0),
-            "lossy": ("loss", (host,), 0.3),
-            "slow": ("delay", (host,), 0.4),
-        }
-        kind, hosts, amount = faults.get(step.kind, (step.kind, (host,), 0))
-        steps.append(
-            Call(at, kind, host, calls[kind]) if kind in calls else Fault(at, kind, hosts, seconds, amount)
-        )
-    return Plan(plan.seed).with_steps(steps)
-
-
 @cache
 def disks() -> Path:
     """Install the patches once for the process, as a test does for all its runs."""
@@ -92,8 +80,8 @@ def disks() -> Path:
 
 
 @cache
-def definition_of(name: str) -> Definition:
-    return define(load(PROGRAMS[name][0])())
+def definition_of(reference: str) -> Definition:
+    return define(load(reference)())
 
 
 def timed(run: Callable[[], float]) -> Timing:
@@ -103,16 +91,31 @@ def timed(run: Callable[[], float]) -> Timing:
     return seconds, process_time() - start
 
 
-def time_own(name: str, plan: Plan) -> Timing:
-    directory, definition = disks(), definition_of(name)
+def time_plan(reference: str, plan: Plan) -> Timing:
+    directory = disks()
+    definition = definition_of(reference)
     return timed(lambda: run_plan(directory, definition, plan).seconds)
 
 
-def time_prototype(name: str, seed: int) -> Timing:
-    logging.disable(logging.CRITICAL)
-    cls = load(PROGRAMS[name][1])
-    simulation = cls(cls.random_plan(seed))
-    return timed(lambda: simulation.run().now)
+def draw_steps(reference: str, seed: int) -> tuple[list[dict], list[dict]]:
+    """Return the faults and the calls of a plan, in a form that both releases read."""
+    definition = definition_of(reference)
+    plan = draw_plan(definition, seed, definition.values)
+    return [asdict(fault, recurse=False) for fault in plan.faults], [*map(asdict, plan.calls)]
+
+
+def time_steps(reference: str, seed: int, faults: list[dict], calls: list[dict]) -> Timing:
+    steps = [*(Fault(**fault) for fault in faults), *(Call(**call) for call in calls)]
+    return time_plan(reference, Plan(seed).with_steps(steps))
+
+
+def time_test() -> float:
+    """Return the CPU seconds of a whole test with 100 runs, which draws its own plans."""
+    test = load(OLD_TEMPLATE)
+    test.settings = settings(derandomize=True, database=None)
+    start = process_time()
+    test().test_keeps_its_properties()
+    return process_time() - start
 
 
 def speed(timings: Iterable[Timing]) -> float:
@@ -120,20 +123,38 @@ def speed(timings: Iterable[Timing]) -> float:
     return simulated / used
 
 
-def race(name: str) -> tuple[float, float]:
-    """Return the speeds of seatrial and the prototype. They take turns, each in a new process."""
-    cls, context = load(PROGRAMS[name][1]), get_context("spawn")
-    with ProcessPoolExecutor(1, context) as own, ProcessPoolExecutor(1, context) as other:
-        pairs = [
-            (
-                own.submit(time_own, name, convert(cls.random_plan(seed))).result(),
-                other.submit(time_prototype, name, seed).result(),
-            )
-            for seed in (0, *range(PLANS))
-        ]
-        own.submit(restore).result()
+def worker(checkout: Path, baseline: Path) -> ProcessPoolExecutor:
+    """Return a new process that imports seatrial from a checkout."""
+    pool = ProcessPoolExecutor(1, get_context("spawn"))
+    with patch.object(sys, "path", [str(checkout), str(baseline), *sys.path]):
+        assert pool.submit(location).result().is_relative_to(checkout)
+    return pool
+
+
+def location() -> Path:
+    return Path(run_plan.__code__.co_filename)
+
+
+def race(reference: str, baseline: Path) -> tuple[float, float]:
+    """Return the speeds of this checkout and of the baseline, which take turns."""
+    pairs = []
+    with worker(ROOT, baseline) as new, worker(baseline, baseline) as old:
+        for seed in (0, *range(PLANS)):
+            steps = old.submit(draw_steps, reference, seed).result()
+            pairs.append([pool.submit(time_steps, reference, seed, *steps).result() for pool in (new, old)])
+        for pool in (new, old):
+            pool.submit(restore).result()
     ours, theirs = zip(*pairs[1:], strict=True)  # the first pair warms up
     return speed(ours), speed(theirs)
+
+
+def extract_baseline(directory: Path) -> None:
+    archive = subprocess.check_output(["git", "archive", BASELINE, "seatrial"], cwd=ROOT)  # noqa: S607
+    subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607
+    (directory / "old_template").mkdir()
+    for file in (directory / "seatrial" / "examples" / "replicated_store").glob("*.py"):
+        source = file.read_text().replace("seatrial.examples.replicated_store", "old_template")
+        (directory / "old_template" / file.name).write_text(source)
 
 
 def restore() -> None:
@@ -141,14 +162,19 @@ def restore() -> None:
     STACK.close()
 
 
-def compare() -> None:
-    print("| Simulated seconds per CPU second | seatrial | prototype | ratio (range) |\n|---|---|---|---|")
-    for name in (name for name, (_, other) in PROGRAMS.items() if other):
-        rounds = [race(name) for _ in range(ROUNDS)]
+def compare(baseline: Path) -> None:
+    print("| Simulated seconds per CPU second | now | 0.3 | ratio (range) |\n|---|---|---|---|")
+    for name, reference in COMPARED.items():
+        rounds = [race(reference, baseline) for _ in range(ROUNDS)]
         ratios = sorted(ours / theirs for ours, theirs in rounds)
         ours, theirs = map(median, zip(*rounds, strict=True))
         spread = f"{median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f})"
         print(f"| {name} | {ours:.0f} | {theirs:.0f} | {spread} |", flush=True)
+    ratios = []
+    for _ in range(3):
+        with worker(ROOT, baseline) as new, worker(baseline, baseline) as old:
+            ratios.append(new.submit(time_test).result() / old.submit(time_test).result())
+    print(f"\nThe whole test of that template takes {median(ratios):.2f} times the CPU time.\n", flush=True)
 
 
 def repeat(plan: Plan, period: float) -> Plan:
@@ -165,9 +191,9 @@ def repeat(plan: Plan, period: float) -> Plan:
     return plan.with_steps(steps)
 
 
-def peak_memory(name: str, plan: Plan) -> int:
+def peak_memory(reference: str, plan: Plan) -> int:
     tracemalloc.start()
-    time_own(name, plan)
+    time_plan(reference, plan)
     peak = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
     return peak
@@ -178,14 +204,16 @@ def growth() -> None:
         "| Each plan ten times in a row | Simulated seconds per CPU second | Simulated time | CPU time "
         "| Peak memory | MiB |\n|---|---|---|---|---|---|"
     )
-    for name in PROGRAMS:
-        definition = definition_of(name)
-        time_own(name, Plan(0))
+    for name, reference in PROGRAMS.items():
+        definition = definition_of(reference)
+        time_plan(reference, Plan(0))
         rows = []
         for seed in range(1, 1 + ROUNDS):
             short = draw_plan(definition, seed, definition.values)
             long = repeat(short, short.end + definition.recovery_seconds)
-            rows.append([(*time_own(name, plan), peak_memory(name, plan)) for plan in (short, long)])
+            rows.append(
+                [(*time_plan(reference, plan), peak_memory(reference, plan)) for plan in (short, long)]
+            )
         before, after = ([*map(sum, zip(*costs, strict=True))] for costs in zip(*rows, strict=True))
         ratios = " | ".join(
             f"{second / first:.1f} times" for first, second in zip(before, after, strict=True)
@@ -197,13 +225,10 @@ def growth() -> None:
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
-    parser.add_argument("--prototype", metavar="DIRECTORY")
     if hasattr(os, "sched_setaffinity"):  # the cores of a shared machine differ in speed
         os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
-    if prototype := parser.parse_args().prototype:
-        sys.path.append(prototype)
-        compare()
-        print()
+    with TemporaryDirectory() as directory:
+        extract_baseline(Path(directory))
+        compare(Path(directory))
     with STACK:
         growth()

@@ -5,10 +5,12 @@ background task if the exception leaves a loop that was meant to go on.
 """
 
 import asyncio
+import gc
 from collections.abc import Iterator
 from functools import partial
 from inspect import currentframe
 from traceback import walk_stack, walk_tb
+from types import CodeType, CoroutineType
 from typing import Any, NamedTuple
 from weakref import ref
 
@@ -20,6 +22,8 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.overtime import Suspect
 from seatrial.aio.source_loops import service_loop_at
+from seatrial.aio.stacks import waiting_frames
+from seatrial.aio.tolerance import IN_CHECK, leaves
 
 REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
 
@@ -44,7 +48,11 @@ class _Start(NamedTuple):
 
 
 class _Death(NamedTuple):
+    """The end of a task. `function` is the one whose loop the exception has left."""
+
+    key: Key
     start: _Start
+    function: CodeType
     failure: Failure
     is_certain: bool
 
@@ -55,20 +63,42 @@ class BackgroundTasks:
     def __init__(self) -> None:
         self._latest: dict[Key, _Start] = {}
         self._from_boot: dict[ref[Task], tuple[Key, _Start]] = {}
-        self._deaths: dict[ref[Task], tuple[Key, _Death]] = {}
+        self._deaths: dict[ref[Task], _Death] = {}
+        self._may_go_on: list[ref[Task]] = []
+        self._plain_names: set[str] = set()
+        self._wrapped_names: dict[ref[Task], str] = {}
+
+    def is_from_boot(self, task: Task) -> bool:
+        """Return whether a task was created while its program started."""
+        return ref(task) in self._from_boot
 
     def on_start(self, loop: HostLoop, task: Task) -> None:
         """Note that a program has created a task."""
-        key = loop, _name_of(task)
+        name = _name_of(task)
+        if name not in self._plain_names:
+            name = self._unwrap(task, name)
+        key = loop, name
         start = self._latest.get(key)
-        if start is None or start.time < loop.world.now:
+        if start is None or (start.time < loop.world.now and not _is_sibling(loop, start)):
             is_serving = IS_SERVING.get()
             is_from_boot = not is_serving and self._is_booting(loop, is_first=start is None)
             start = _Start(loop.world.now, [], is_from_boot, is_serving)
             self._latest[key] = start
-        start.tasks.append(ref(task))
-        if start.is_from_boot:
-            self._from_boot[ref(task)] = key, start
+        elif start.is_from_boot and not self._is_booting(loop, is_first=True):
+            return  # it is neither one of them nor a replacement
+        if not IN_CHECK.get():
+            start.tasks.append(ref(task))
+            if start.is_from_boot:
+                self._from_boot[ref(task)] = key, start
+
+    def _unwrap(self, task: Task, name: str) -> str:
+        """Return the name of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
+        for item in gc.get_referents(task.get_coro()):
+            if type(item) is CoroutineType:
+                self._wrapped_names[ref(task)] = item.cr_code.co_qualname
+                return item.cr_code.co_qualname
+        self._plain_names.add(name)
+        return name
 
     def _is_booting(self, loop: HostLoop, *, is_first: bool) -> bool:
         """Return whether boot is running, or a task that it started is still starting others."""
@@ -82,10 +112,11 @@ class BackgroundTasks:
 
     def on_uncaught(self, loop: HostLoop, task: Task, error: BaseException) -> None:
         """Note that an exception has ended a task, and nothing has retrieved it."""
-        key = loop, _name_of(task)
+        key = loop, self._wrapped_names.get(ref(task), _name_of(task))
         start = self._latest.get(key)
         if start is not None and ref(task) in start.tasks:
-            self._record(key, start, ref(task), error)
+            for part in leaves(error):
+                self._record(key, start, ref(task), part)
 
     def on_logged(self, loop: HostLoop, error: BaseException) -> None:
         """Note an exception that may end a task from boot, whether the task or a callback logs it."""
@@ -95,8 +126,19 @@ class BackgroundTasks:
             task = reference()
             if task is None or key[0] is not loop or key[1] not in names:
                 continue
-            if (task is running and _is_outside_loops()) or (running is None and task.done()):
-                self._record(key, start, reference, error)
+            if task is running or (running is None and task.done()):
+                self._record(key, start, reference, error, is_caught=task is running)
+            if task is running and not _is_outside_loops():
+                self._may_go_on.append(reference)
+                if self._forget_survivors not in loop.world.on_switch:
+                    loop.world.on_switch.append(self._forget_survivors)
+
+    def _forget_survivors(self, _loop: HostLoop) -> None:
+        """Keep only those tasks as dead that have ended right after logging an exception in their loop."""
+        while self._may_go_on:
+            reference = self._may_go_on.pop()
+            if _is_running(reference):
+                self._deaths.pop(reference, None)
 
     def suspects(self) -> Iterator[Suspect]:
         """Yield the dead tasks. Call it after the exceptions that nothing retrieves have been reported."""
@@ -104,33 +146,55 @@ class BackgroundTasks:
             task = reference()
             if task is not None and task.done() and not task.cancelled():
                 error = task.exception()
-                if error is not None and _outermost_name(error) == key[1]:  # else another has awaited it
+                if error is not None and _outermost_name(error) == _name_of(task):  # nothing has awaited it
                     self._record(key, start, reference, error)
-        for reference, (key, death) in self._deaths.items():
-            task = reference()
-            is_cleared = partial(self._is_replaced, key, death.start)
-            if not is_cleared() and (task is None or (task.done() and not task.cancelled())):
-                failure = evolve(death.failure, time=round(key[0].world.now, 6))
-                yield Suspect(failure, is_cleared, is_certain=death.is_certain)
+        for reference, death in self._deaths.items():
+            if not _is_running(reference) and not self._is_replaced(death):
+                failure = evolve(death.failure, time=round(death.key[0].world.now, 6))
+                yield Suspect(failure, partial(self._is_replaced, death), is_certain=death.is_certain)
 
-    def _is_replaced(self, key: Key, start: _Start) -> bool:
-        return self._latest[key] is not start or not key[0].is_alive
+    def _is_replaced(self, death: _Death) -> bool:
+        loop, _ = death.key
+        if self._latest[death.key] is not death.start or not loop.is_alive:
+            return True
+        others = [task for task in asyncio.all_tasks(loop) if ref(task) not in death.start.tasks]
+        return any(frame.f_code is death.function for task in others for frame, _ in waiting_frames(task))
 
-    def _record(self, key: Key, start: _Start, task: ref[Task], error: BaseException) -> None:
+    def _record(
+        self, key: Key, start: _Start, task: ref[Task], error: BaseException, *, is_caught: bool = False
+    ) -> None:
+        program, name = key
         frames = program_frames(reversed([*walk_tb(error.__traceback__)]))
-        found = (service_loop_at(frame.f_code.co_filename, line) for frame, line in reversed(frames))
-        depth, loop = next(((depth, loop) for depth, loop in enumerate(found) if loop), (0, None))
-        if loop is None:
+        for frame, line in reversed(frames):
+            if loop := service_loop_at(frame.f_code.co_filename, line):
+                break
+        else:
             return
         if start.is_serving and not (loop.sleeps and isinstance(error, ConnectionRefusedError)):
             return  # it ends with its connection
-        is_certain = loop.is_endless or (start.is_from_boot and (loop.sleeps or depth == 0))
-        if is_certain or loop.sleeps:
-            program, name = key
+        is_main_loop = start.is_from_boot and (loop.sleeps or frame.f_code.co_qualname == name)
+        if is_caught:
+            is_certain = loop.is_endless and (loop.sleeps or not isinstance(error, EOFError))
+        else:
+            is_certain = loop.is_endless or is_main_loop
+        if is_certain or is_main_loop or loop.sleeps:
             title = f"the background task {name.rpartition('<locals>.')[2]} dies"
             failure = failure_from(0, program.machine.name, title, error)
             failure = evolve(failure, message=f"{failure.message}\n{REMEDY}")
-            self._deaths[task] = key, _Death(start, failure, is_certain)
+            self._deaths[task] = _Death(key, start, frame.f_code, failure, is_certain)
+
+
+def _is_running(reference: ref[Task]) -> bool:
+    task = reference()
+    return task is not None and not task.done()
+
+
+def _is_sibling(loop: HostLoop, start: _Start) -> bool:
+    """Return whether a new task joins those from boot, as for another peer, instead of replacing one."""
+    if not start.is_from_boot:
+        return False
+    running = asyncio.current_task(loop)
+    return all(_is_running(task) and task() is not running for task in start.tasks)
 
 
 def _is_outside_loops() -> bool:

@@ -36,6 +36,7 @@ class Pending(NamedTuple):
     """An operation that has started."""
 
     name: str
+    host: str
     arguments: dict[str, Any]
     started: float
     loop: HostLoop
@@ -78,7 +79,7 @@ class Operations:
         if loop is None or not (operation.is_remote or host.is_up):
             return None
         task = loop.spawn(self._perform(loop, operation, host, arguments))
-        self._tasks[task] = Pending(operation.name, arguments, loop.world.now, loop, task)
+        self._tasks[task] = Pending(operation.name, host.name, arguments, loop.world.now, loop, task)
         task.add_done_callback(self._tasks.pop)
         return task
 

@@ -13,8 +13,8 @@ from seatrial.aio.failure import Failure
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import Call, Plan
 
-ROUNDS = 4
-"""How often every operation is tried on every host without effect."""
+BURST = 40
+"""How often an operation is repeated on the host of a suspect, which may wait for a whole batch."""
 
 MAX_COMBINATIONS = 8
 """The argument lists with which one round tries an operation on a host."""
@@ -40,13 +40,13 @@ class Suspect(NamedTuple):
     Attributes:
         failure: How the run fails if it is.
         is_cleared: Returns whether it has turned out not to be.
-        arguments: The literal arguments of an operation, which others may need in order to wake it.
+        call: The call of an operation. Others may need the same arguments in order to wake it.
         is_certain: Whether it is a bug if it stays stuck. Otherwise, it gets a warning.
     """
 
     failure: Failure
     is_cleared: Callable[[], bool]
-    arguments: Mapping[str, str] | None = None
+    call: Call | None = None
     is_certain: bool = True
 
 
@@ -71,13 +71,9 @@ class Overtime:
         if any(self._definition.weight(name) and not items for (name, _), items in self._values.items()):
             return []  # this plan has no arguments for an operation that might clear them
         self._suspects = [*suspects]
-        idle_rounds = 0
         while self._is_undecided():
-            if self._try_operations():
-                idle_rounds = 0
-            elif idle_rounds < ROUNDS:
-                idle_rounds += 1
-            elif not self._wait() and not self._try_operations():
+            oldest = next((suspect for suspect in self._suspects if suspect.call), self._suspects[0])
+            if not any(map(self._advance, self._attempts(oldest))):
                 break
         return self._suspects
 
@@ -91,22 +87,35 @@ class Overtime:
         self._suspects = [suspect for suspect in self._suspects if not suspect.is_cleared()]
         return len(self._suspects) < before
 
-    def _try_operations(self) -> bool:
-        definition = self._definition
-        has_cleared = self._advance(CALL_SECONDS)
-        for operation, host in product(definition.operations.values(), definition.hosts):
-            if not definition.weight(operation.name):
-                continue
-            for arguments in self._argument_lists(operation):
-                if not self._is_undecided():
-                    return has_cleared
-                self._start(Call(self._world.now, operation.name, host, arguments))
-                has_cleared |= self._advance(CALL_SECONDS)
-        return has_cleared
+    def _attempts(self, suspect: Suspect) -> Iterator[float]:
+        """Start operations, and yield the seconds that should pass after each.
 
-    def _argument_lists(self, operation: Operation) -> Iterator[dict[str, str]]:
-        """Yield arguments for an operation, beginning with those that the oldest suspect has."""
-        awaited = next((suspect.arguments for suspect in self._suspects if suspect.arguments), {})
+        Operations of a kind that is waiting come last, since they compete for whatever it waits for.
+        """
+        definition = self._definition
+        waiting = {other.call.operation for other in self._suspects if other.call}
+        operations = [item for item in definition.operations.values() if definition.weight(item.name)]
+        yield CALL_SECONDS
+        yield from self._calls([item for item in operations if item.name not in waiting], suspect.call)
+        yield from self._calls([item for item in operations if item.name in waiting], suspect.call)
+        yield from self._pauses()
+        yield from self._calls(operations, None)
+
+    def _calls(self, operations: Sequence[Operation], waiting: Call | None) -> Iterator[float]:
+        awaited = {} if waiting is None else waiting.arguments
+        for operation, host in product(operations, self._definition.hosts):
+            for arguments in self._argument_lists(operation, awaited):
+                self._start(Call(self._world.now, operation.name, host, arguments))
+                yield CALL_SECONDS
+        if waiting is not None:
+            for operation, _ in product(operations, range(BURST)):
+                arguments = next(self._argument_lists(operation, awaited))
+                self._start(Call(self._world.now, operation.name, waiting.host, arguments))
+                yield CALL_SECONDS
+        yield self._definition.recovery_seconds
+
+    def _argument_lists(self, operation: Operation, awaited: Mapping[str, str]) -> Iterator[dict[str, str]]:
+        """Yield arguments for an operation, beginning with those of the call that waits."""
         choices = {}
         for key in operation.drawn:
             if values := self._values.get((operation.name, key)):
@@ -118,7 +127,7 @@ class Overtime:
             chosen = dict(zip(choices, combination, strict=True))
             yield {key: chosen.get(key) or str(next(self._unique)) for key in operation.drawn}
 
-    def _wait(self) -> bool:
+    def _pauses(self) -> Iterator[float]:
         world = self._world
         stride = self._definition.recovery_seconds
         delays = [delay for loop in world.loops for delay in loop.timer_delays()]
@@ -128,7 +137,5 @@ class Overtime:
         waited = 0.0
         while waited < least or (waited < IDLE_SECONDS and world.iterations < last_iteration):
             seconds = max(stride, waited / 4)
-            if self._advance(seconds):
-                return True
+            yield seconds
             waited += seconds
-        return False

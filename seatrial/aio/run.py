@@ -287,7 +287,8 @@ class _Run:
         """Fail if a task is dead or an operation is stuck. Nothing else that happens in overtime counts."""
         world = self._world
         operations = self._operations.unfinished()
-        suspects = [*self._background.suspects(), *hanging(self._definition, world, operations)]
+        suspects = [*self._background.suspects()]
+        suspects += hanging(self._definition, world, operations, self._background.is_from_boot)
         if not suspects:
             return
         end = world.now

@@ -9,6 +9,7 @@ from typing import NamedTuple
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
 _LOOPS = (ast.While, ast.For, ast.AsyncFor)
 _ORDERINGS = (ast.Lt, ast.LtE, ast.Gt, ast.GtE)
+_ADVANCING = frozenset({"add", "append", "extend", "pop", "popleft", "time", "monotonic", "now"})
 
 
 class ServiceLoop(NamedTuple):
@@ -32,39 +33,56 @@ def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
         return None
     found = None
     for node in ast.walk(tree):  # from the outside in
-        if isinstance(node, _FUNCTIONS + _LOOPS) and node.lineno <= line <= (node.end_lineno or 0):
+        if isinstance(node, _FUNCTIONS + _LOOPS) and _contains(node, line):
             if isinstance(node, _LOOPS):
-                found = found or _classify(node)
+                found = found or _classify(node, line)
             elif not isinstance(node, ast.Lambda):
-                found = None
+                found = ServiceLoop(is_endless=True, sleeps=True) if _reschedules_itself(node) else None
     return found
 
 
-def _classify(loop: ast.While | ast.For | ast.AsyncFor) -> ServiceLoop | None:
+def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef) -> bool:
+    last = function.body[-1]
+    called = set(map(_called_name, ast.walk(last))) if isinstance(last, ast.Expr | ast.Assign) else set()
+    return function.name in called and not called.isdisjoint({"create_task", "ensure_future"})
+
+
+def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoop | None:
     if isinstance(loop, ast.While):
         is_unconditional = isinstance(loop.test, ast.Constant)
-        is_counted = any(isinstance(node, _ORDERINGS) for node in ast.walk(loop.test))
+        has_limit = any(isinstance(node, _ORDERINGS) for node in ast.walk(loop.test))
+        is_counted = has_limit and any(map(_advances, ast.walk(loop)))
     else:
         is_unconditional = _called_name(loop.iter) in {"count", "cycle"}
         is_counted = isinstance(loop, ast.For) and not is_unconditional
-    exits = [*_exits(loop, is_conditional=False, is_nested=False)]
+    exits = [*_exits(loop, line, is_conditional=False, is_nested=False)]
     if is_counted or not all(exits):
         return None
     sleeps = any(_called_name(node) == "sleep" for node in ast.walk(loop))
     return ServiceLoop(is_unconditional and not exits, sleeps)
 
 
-def _exits(parent: ast.AST, *, is_conditional: bool, is_nested: bool) -> Iterator[bool]:
+def _exits(parent: ast.AST, line: int, *, is_conditional: bool, is_nested: bool) -> Iterator[bool]:
     """Yield for each exit from a loop, outside its exception handlers, whether it has a condition."""
     for node in ast.iter_child_nodes(parent):
         if isinstance(node, ast.Return) or (isinstance(node, ast.Break) and not is_nested):
             yield is_conditional
         elif not isinstance(node, (*_FUNCTIONS, ast.ExceptHandler)):
+            is_other_attempt = isinstance(node, ast.Try | ast.With) and not _contains(node, line)
             yield from _exits(
                 node,
-                is_conditional=is_conditional or isinstance(node, ast.If | ast.Match),
+                line,
+                is_conditional=is_conditional or is_other_attempt or isinstance(node, ast.If | ast.Match),
                 is_nested=is_nested or isinstance(node, _LOOPS),
             )
+
+
+def _contains(node: ast.stmt | ast.expr, line: int) -> bool:
+    return node.lineno <= line <= (node.end_lineno or 0)
+
+
+def _advances(node: ast.AST) -> bool:
+    return isinstance(node, ast.AugAssign) or _called_name(node) in _ADVANCING
 
 
 def _called_name(node: ast.AST) -> str | None:

@@ -1,11 +1,13 @@
 """Find and describe the places at which tasks wait."""
 
 import asyncio
+import gc
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from linecache import getline
+from operator import attrgetter
 from pathlib import Path
-from types import CoroutineType
+from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType, MethodType
 from typing import Any
 
 from seatrial.aio.kernel.current import Frames, is_own, program_frames
@@ -16,19 +18,41 @@ from seatrial.support.text import plural
 MAX_PLACES = 8
 """The places that are listed for one machine."""
 
+_LINKS = {
+    CoroutineType: attrgetter("cr_frame", "cr_await"),
+    GeneratorType: attrgetter("gi_frame", "gi_yieldfrom"),
+    AsyncGeneratorType: attrgetter("ag_frame", "ag_await"),
+}
 
-def awaited_coroutines(task: asyncio.Task[Any]) -> Iterator[Any]:
-    """Yield the coroutine of an unfinished task, the one that it awaits, and so on."""
-    coroutine: Any = task.get_coro()
-    while isinstance(coroutine, CoroutineType) and coroutine.cr_frame is not None:
-        yield coroutine
-        coroutine = coroutine.cr_await
+
+def awaited_coroutines(task: asyncio.Task[Any]) -> Iterator[tuple[Any, FrameType]]:
+    """Yield the coroutine of an unfinished task, the one that it awaits, and so on, with their frames."""
+    awaited: Any = task.get_coro()
+    while awaited is not None:
+        if type(awaited) not in _LINKS:  # such as the result of ``anext``, which hides its generator
+            awaited = next((item for item in gc.get_referents(awaited) if type(item) in _LINKS), None)
+            continue
+        frame, inner = _LINKS[type(awaited)](awaited)
+        if frame is not None:
+            yield awaited, frame
+        awaited = inner
 
 
 def waiting_frames(task: asyncio.Task[Any]) -> Frames:
     """Return the stack of a suspended task."""
-    frames = [coroutine.cr_frame for coroutine in awaited_coroutines(task)]
+    frames = [frame for _, frame in awaited_coroutines(task)]
     return [(frame, frame.f_lineno) for frame in reversed(frames) if not is_own(frame)]
+
+
+def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
+    """Yield the seconds of the ``asyncio.wait_for`` calls and ``asyncio.timeout`` blocks of a task."""
+    for coroutine, frame in awaited_coroutines(task):
+        if frame.f_code is asyncio.wait_for.__code__:
+            yield frame.f_locals["timeout"] or 0
+        for item in gc.get_referents(coroutine):
+            manager = item.__self__ if type(item) is MethodType else item
+            if type(manager) is asyncio.Timeout and (deadline := manager.when()) is not None:
+                yield deadline - task.get_loop().time()
 
 
 def describe_tasks(loops: Iterable[HostLoop]) -> str:

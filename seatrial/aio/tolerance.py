@@ -37,7 +37,7 @@ class Tolerance:
 
     def unexpected(self, error: BaseException, *, may_be_cancelled: bool = True) -> BaseException | None:
         """Return the exception, or a part of its group, unless faults explain it or the test tolerates it."""
-        for part in _leaves(error):
+        for part in leaves(error):
             if not self._is_excused(part) and not (may_be_cancelled and isinstance(part, CancelledError)):
                 return part
         return None
@@ -110,17 +110,18 @@ def _is_validation(assertion: BaseException) -> bool:
     return package_of(frame.f_back if has_passed_it_on and frame.f_back else frame) == "pydantic"
 
 
-def _leaves(error: BaseException) -> Iterator[BaseException]:
+def leaves(error: BaseException) -> Iterator[BaseException]:
+    """Yield an exception, or those in its group."""
     if isinstance(error, BaseExceptionGroup):
         for part in error.exceptions:
-            yield from _leaves(part)
+            yield from leaves(part)
     else:
         yield error
 
 
 def _is_network_error(error: BaseException) -> bool:
     if type(error) is OSError and error.errno is None and error.__cause__ is not None:  # as from AnyIO
-        return all(_has_network_type(part) for part in _leaves(error.__cause__))
+        return all(_has_network_type(part) for part in leaves(error.__cause__))
     return _has_network_type(error)
 
 

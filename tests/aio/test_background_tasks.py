@@ -67,6 +67,48 @@ async def gathering(host):
     await asyncio.gather(heartbeat(host), asyncio.sleep(1000))
 
 
+async def in_a_group(host):
+    async with asyncio.TaskGroup() as group:
+        group.create_task(heartbeat(host))
+
+
+async def with_a_break(host):
+    while True:
+        try:
+            await beat(host)
+        except OSError:
+            LOG.exception("heartbeat failed")
+            break
+
+
+async def until_stopped(host):
+    while True:
+        await beat(host)
+        with suppress(TimeoutError):
+            await asyncio.wait_for(asyncio.Event().wait(), 0.1)
+            return
+
+
+async def staggered(host):
+    tasks = [asyncio.create_task(heartbeat(host))]
+    await asyncio.sleep(0.01)
+    return [*tasks, asyncio.create_task(heartbeat(host.peers[0]))]
+
+
+async def wrapped(host):
+    async def guarded(coroutine):
+        await coroutine
+
+    tasks = [asyncio.create_task(guarded(heartbeat(host)))]
+    await asyncio.sleep(3)
+    return [*tasks, asyncio.create_task(guarded(asyncio.sleep(0)))]
+
+
+async def rescheduled(host):
+    await beat(host)
+    host.app = asyncio.create_task(rescheduled(host))
+
+
 def swallowed(host):
     return asyncio.gather(heartbeat(host), return_exceptions=True)
 
@@ -91,6 +133,12 @@ def from_a_timer(host):
         with_a_flag,
         with_the_handler_outside,
         gathering,
+        in_a_group,
+        with_a_break,
+        until_stopped,
+        staggered,
+        wrapped,
+        rescheduled,
         swallowed,
         forgotten,
         logged_by_a_callback,
@@ -130,6 +178,18 @@ async def a_task_for_each_beat(host):
         await asyncio.sleep(1)
 
 
+async def reconnecting(host):
+    async def again():
+        await asyncio.sleep(1)
+        await reconnecting(host)
+
+    try:
+        await heartbeat(host)
+    except OSError:
+        LOG.exception("heartbeat failed")
+        host.app = asyncio.create_task(again())
+
+
 async def a_few_times(host):
     sent = 0
     while sent < 3:
@@ -152,7 +212,16 @@ async def awaited_and_handled(host):
 
 @pytest.mark.parametrize(
     "start",
-    [beat, catching, supervised, a_task_for_each_beat, a_few_times, until_it_succeeds, awaited_and_handled],
+    [
+        beat,
+        catching,
+        supervised,
+        reconnecting,
+        a_task_for_each_beat,
+        a_few_times,
+        until_it_succeeds,
+        awaited_and_handled,
+    ],
 )
 def test_other_tasks_may_end_with_a_network_error(start):
     assert {} == passing(program(start), CRASH).warnings

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from contextlib import closing, suppress
+from contextlib import asynccontextmanager, closing, suppress
 
 import pytest
 from hypothesis import strategies as st
@@ -188,3 +188,41 @@ def test_an_operation_must_not_poll_forever():
                 await asyncio.sleep(1)
 
     assert "the operation write never finishes" == run(Polling, WRITES[0]).failure.title
+
+
+def test_an_operation_may_wait_for_a_batch():
+    class Batches(Transfers):
+        transfer = None
+
+        async def boot(self, host):
+            return asyncio.Barrier(20)
+
+        @operation
+        async def write(self, host):
+            await host.app.wait()
+
+    assert 1 == passing(Batches, WRITES[0]).counts["", "unfinished"]
+
+
+@pytest.mark.parametrize("kind", [asyncio.Lock, asyncio.Semaphore])
+def test_a_leaked_lock_is_found_behind_a_context_manager(kind):
+    @asynccontextmanager
+    async def leaking(lock):
+        await lock.acquire()
+        yield
+
+    async def work(lock):
+        async with leaking(lock):
+            pass
+
+    class Leak(Transfers):
+        transfer = None
+
+        async def boot(self, host):
+            return kind()
+
+        @operation
+        async def write(self, host):
+            await asyncio.wait([asyncio.create_task(work(host.app))], timeout=1)
+
+    assert "await lock.acquire()" in run(Leak, WRITES[0], WRITES[0]).failure.message

@@ -49,6 +49,7 @@ STORES = {
     "Node.__init__": ("", "self.default['x']"),
     "app.state.x": ("app = types.SimpleNamespace(state=types.SimpleNamespace())", "app.state.x"),
     "box.x": ("class Box: __slots__ = ('x',)\nbox = Box()", "box.x"),
+    "store": ("import functools\n@functools.cache\ndef store(): return {}", "store()['x']"),
     "TABLES": ("TABLES = {'rows': [0]}", "TABLES['rows'][0]"),
 }
 
@@ -68,6 +69,7 @@ def load(tmp_path, monkeypatch):
     sys.modules.pop("shared_test")
 
 
+@pytest.mark.slow_except("STORE")
 @pytest.mark.parametrize("variable", STORES)
 def test_servers_that_never_replicate_are_refused(load, variable):
     with pytest.raises(WrongUsage, match=f"share shared_program.{variable}, .*not linearizable") as refused:
@@ -123,4 +125,48 @@ def test_the_test_may_keep_its_own_records(load):
     def all_have_booted(self): assert len(BOOTED) == 3
 BOOTED = set()
 """
-    assert "globals" not in fuzzed(load("STORE", addition))
+    assert "shared_test.BOOTED" in fuzzed(load("STORE", addition))
+
+
+def test_a_store_is_no_record_just_because_a_check_names_it(load):
+    addition = """
+    @after_recovery
+    def is_small(self): assert len(shared_program.STORE) < 2
+"""
+    with pytest.raises(WrongUsage, match="not linearizable"):
+        fuzzed(load("STORE", addition))
+
+
+def test_what_earlier_runs_have_left_does_not_hide_the_sharing(load):
+    addition = """
+    specification = None
+    read = None
+    def before_run(self): pass
+    @after_recovery
+    def is_everywhere(self):
+        self.cluster[0].app.write(0)
+        assert self.cluster[1].app.read() is not None
+"""
+    with pytest.raises(WrongUsage, match="is_everywhere fails"):
+        fuzzed(load("STORE", addition))
+
+
+def test_a_misspelt_global_is_refused(load):
+    with pytest.raises(WrongUsage, match=r"lists 'shared_program\.STOER'"):
+        fuzzed(load("STORE"), 1, shared_globals=["shared_program.STOER"])
+
+
+def test_ids_must_not_be_unique_through_one_counter(load):
+    addition = """
+    specification = None
+    seen = set()
+    @operation
+    async def read(self, host):
+        number = next(shared_program.IDS)
+        assert number not in self.seen
+        self.seen.add(number)
+import itertools
+shared_program.IDS = itertools.count()
+"""
+    with pytest.raises(WrongUsage, match=r"share shared_program\.IDS,"):
+        fuzzed(load("STORE", addition))

@@ -86,8 +86,9 @@ def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> i
     if not isinstance(text, str):
         return original(text)  # a TypeError, by which libraries recognize a text stream
     if loop.is_alive and text.strip():
-        error = sys.exception()
-        _report(loop, error, is_serious=type(error).__name__ in text)
+        if error := sys.exception():
+            words = describe_exception(error).split(": ", 1)
+            _report(loop, error, is_serious=any(word in text for word in words))
         loop.world.note("log", loop.machine.name, text.rstrip("\n"))
     return original(text) if sys.stdout is sys.__stdout__ else len(text)  # pytest -s, or a debugger
 

@@ -1,15 +1,17 @@
 """Find the mutable objects that the global variables of a program refer to."""
 
+import gc
+import re
 import sys
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import cache, partial
 from inspect import unwrap
-from itertools import chain
+from itertools import chain, count
 from operator import is_
 from types import CellType, CodeType, FunctionType, MemberDescriptorType, ModuleType, SimpleNamespace
-from typing import Any
+from typing import Any, NamedTuple
 
 from seatrial.registry.modules import is_installed
 from seatrial.testing.time_budget import FuzzTest
@@ -24,6 +26,7 @@ _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "loguru", "st
 _COLLECTIONS = (dict, list, set, deque, bytearray)
 _ATOMS = frozenset({str, bytes, int, float, bool, type(None)})
 _MISSING = object()
+_CACHED_FUNCTION = type(cache(len))
 
 Content = list[Any]
 
@@ -70,7 +73,7 @@ class Namespace(Cell):
         content = []
         for name, value in attributes(self.owner).items():
             if type(value) is not ModuleType and self._is_watched(name):
-                content += [name, value]
+                content += [name, _stored(value)]
         return content
 
     def write(self, content: Content) -> None:
@@ -78,19 +81,39 @@ class Namespace(Cell):
         wanted = dict(_pairs(content))
         for name in self._changed_names(content):
             if name in wanted:
-                base.__setattr__(self.owner, name, wanted[name])
+                base.__setattr__(self.owner, name, _restored(wanted[name]))
             else:
                 base.__delattr__(self.owner, name)
 
     def changes_since(self, content: Content) -> list[str]:
         if isinstance(self.owner, CellType):
-            return super().changes_since(content)
+            return [self.path] if self._changed_names(content) else []
         return [f"{self.path}.{name}" for name in self._changed_names(content)]
 
     def _changed_names(self, content: Content) -> list[str]:
         old = dict(_pairs(content))
         new = dict(_pairs(self.read()))
-        return [name for name in old | new if old.get(name, _MISSING) is not new.get(name, _MISSING)]
+        return [name for name in old | new if _differ(old.get(name, _MISSING), new.get(name, _MISSING))]
+
+
+class _Position(NamedTuple):
+    """The state of an ``itertools.count``, which can only be replaced and not set back."""
+
+    start: int
+    step: int
+
+
+def _stored(value: object) -> object:
+    match = type(value) is count and re.fullmatch(r"count\((-?\d+)(?:, (-?\d+))?\)", repr(value))
+    return _Position(int(match[1]), int(match[2] or 1)) if match else value
+
+
+def _restored(value: object) -> object:
+    return count(*value) if type(value) is _Position else value
+
+
+def _differ(old: object, new: object) -> bool:
+    return old != new if type(old) is type(new) is _Position else old is not new
 
 
 def _pairs(content: Content) -> Iterator[tuple[Any, Any]]:
@@ -140,6 +163,8 @@ def _modules_used_by(module: ModuleType) -> Iterator[str]:
     for value in [*vars(module).values()]:
         if issubclass(type(value), ModuleType):
             yield value.__name__
+        elif type(value) is _CACHED_FUNCTION:
+            yield value.__module__
         elif type(value) is FunctionType:
             yield value.__module__
             if value.__globals__ is vars(module):
@@ -208,7 +233,7 @@ class CellFinder:
         elif issubclass(cls, ModuleType):
             has_state = value.__name__ in self._names
         elif package in sys.stdlib_module_names:
-            has_state = cls in {SimpleNamespace, CellType} or package in {"collections", "queue"}
+            has_state = issubclass(cls, SimpleNamespace | CellType) or package in {"collections", "queue"}
         else:
             has_state = package not in _TOOLS
         return Namespace(path, value, partial(self._is_watched, path)) if has_state else None
@@ -226,6 +251,11 @@ class CellFinder:
                 yield path if type(value) is CellType else f"{path}.{name}", item
             if issubclass(type(value), type):
                 yield f"{path}.__init__", vars(value).get("__init__")
+        elif type(value) is _CACHED_FUNCTION and _package(path) not in self._libraries:
+            is_bounded = value.cache_info().maxsize is not None  # then its dictionary must not be changed
+            for item in gc.get_referents(value):
+                if value.__module__ in self._names and not (is_bounded and type(item) is dict):
+                    yield path, item
         elif cell is not None or type(value) is tuple:
             items = value if cell is None else cell.initial
             if len(items) <= MAX_ITEMS:

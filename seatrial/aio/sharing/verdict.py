@@ -7,14 +7,16 @@ separate value of each changed variable for every program.
 import sys
 from collections import defaultdict
 from collections.abc import Collection
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.plan import Plan
 from seatrial.aio.run import Result, run_plan
-from seatrial.aio.sharing.cells import Cell, CellFinder, method_codes, names_in, program_modules
+from seatrial.aio.sharing.cells import Cell, CellFinder, program_modules
 from seatrial.aio.sharing.monitors import Observer, Separator
+from seatrial.aio.sharing.records import Records, split_path
 from seatrial.core.errors import WrongUsage
 
 REPEATED_RUNS = 30
@@ -33,16 +35,8 @@ class SharedGlobals:
         self._changed = defaultdict[str, set[str]](set)
         self._shared: set[str] = set()
         self._aliases: dict[str, str] = {}
-        cls = type(definition.test)
-        self._test_modules = {base.__module__ for base in cls.__mro__}
-        checks = {check.name for check in (*definition.invariants, *definition.recovery_checks)}
-        self._named_by_checks: set[str] = set()
-        self._named_by_test: set[str] = set()
-        for code in method_codes(cls):
-            if code.co_name in checks:
-                self._named_by_checks |= names_in(code)
-            elif code.co_name not in {"before_run", "setup_method", "teardown_method"}:
-                self._named_by_test.update(code.co_names)
+        self._first_cells: list[Cell] | None = None
+        self._records = Records(definition)
 
     def run(self, plan: Plan) -> Result:
         """Execute a plan. The first, second, fourth, eighth run and so on are observed."""
@@ -67,29 +61,47 @@ class SharedGlobals:
 
     def require_independence(self) -> None:
         """Raise WrongUsage if the runs have passed only because of shared variables."""
+        for path in self._definition.shared_globals:
+            _require_variable(self._definition.name, path)
         for name, path in self._aliases.items():
-            if name in self._named_by_checks and self._changed[path] & self._shared:
+            is_compared = name in self._records.named_by_checks and not self._records.has(path)
+            if is_compared and self._changed[path] & self._shared:
                 subject = "host.app" if name == "app" else f"host.app.{name}"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
-        if not self._changed:
-            return
+        are_records = [self._records.has(name) for names in self._changed.values() for name in names]
+        if not all(are_records):
+            self._repeat(with_records=False)
+        if any(are_records) and self._definition.specification is not None:
+            self._repeat(with_records=True)
+
+    def _repeat(self, *, with_records: bool) -> None:
+        """Repeat the first plans. If the test's records are separate too, only the history is judged."""
         succeeded: set[str] = set()
         for plan in self._plans:
-            result = self._run_separately(plan, self._changed)
+            run = partial(self._run_separately, plan, with_records=with_records)
+            result = run(self._changed)
             succeeded |= _successes(result)
-            if result.failure and not self._run_separately(plan, ()).failure:
-                culprits = [path for path in self._changed if self._run_separately(plan, [path]).failure]
+            counts = result.counts["history", "violated"] or not with_records
+            if result.failure and counts and not run(()).failure:
+                culprits = [path for path in self._changed if run([path]).failure]
                 reason = f"If each has its own copy, as on real machines, {result.failure.title}"
                 raise self._refusal(culprits or self._changed, reason)
-        if missing := sorted(self._succeeded - succeeded):
+        if not with_records and (missing := sorted(self._succeeded - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
-    def _run_separately(self, plan: Plan, paths: Collection[str]) -> Result:
-        return run_plan(self._directory, self._definition, plan, monitor=Separator(self._find_cells, paths))
+    def _run_separately(self, plan: Plan, paths: Collection[str], *, with_records: bool) -> Result:
+        """Run a plan from the state of the first run, since what other runs have left may hide a bug."""
+        separator = Separator(partial(self._find_cells, with_records=with_records), paths)
+        with ExitStack() as cleanup:
+            for cell in self._first_cells or ():
+                if cell.path in self._changed:
+                    cleanup.callback(cell.write, cell.read())
+                    cell.write(cell.initial)
+            return run_plan(self._directory, self._definition, plan, monitor=separator)
 
     def _refusal(self, paths: Collection[str], reason: str) -> WrongUsage:
         variables = sorted(set[str]().union(*(self._changed[path] for path in paths)))
-        if any(variables[0].startswith(f"{module}.") for module in self._test_modules):
+        if any(variables[0].startswith(f"{module}.") for module in self._records.modules):
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:
             remedy = f"Load the program in boot with host.import_private({variables[0].partition('.')[0]!r})"
@@ -99,20 +111,24 @@ class SharedGlobals:
             f"shared_globals = {variables!r}"
         )
 
-    def _find_cells(self) -> list[Cell]:
-        modules = program_modules(type(self._definition.test))
-        return CellFinder(modules, partial(self._is_exempt, {module.__name__ for module in modules})).cells()
+    def _find_cells(self, *, with_records: bool = True) -> list[Cell]:
+        def is_exempt(path: str) -> bool:
+            is_listed = any(f"{path}.".startswith(f"{name}.") for name in self._definition.shared_globals)
+            return is_listed or (not with_records and self._records.has(path))
 
-    def _is_exempt(self, modules: Collection[str], path: str) -> bool:
-        """Return whether the test lists a variable, or uses it as its own record."""
-        if any(f"{path}.".startswith(f"{listed}.") for listed in self._definition.shared_globals):
-            return True
-        module, _, name = path.rpartition(".")
-        if module not in modules or callable(vars(sys.modules[module]).get(name)):
-            return False
-        if module in self._test_modules:
-            return name in self._named_by_test or name in self._named_by_checks
-        return {name, module.rpartition(".")[2]} <= self._named_by_checks
+        cells = CellFinder(program_modules(type(self._definition.test)), is_exempt).cells()
+        if self._first_cells is None:
+            self._first_cells = cells
+        return cells
+
+
+def _require_variable(test: str, path: str) -> None:
+    module, name = split_path(path)
+    if not module or (name and not hasattr(sys.modules[module], name)):
+        raise WrongUsage(
+            f"{test}.shared_globals lists {path!r}, which is neither a module that was imported nor a "
+            "variable of one; use the name that the summary of the test gives"
+        )
 
 
 def _successes(result: Result) -> set[str]:
