@@ -29,7 +29,7 @@ from hypothesis import settings
 from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.plan import Call, Fault, Plan, draw_plan
+from seatrial.aio.plan import Call, Fault, Plan, draw_plan  # where both releases have them
 from seatrial.aio.run import run_plan
 from seatrial.examples.replicated_store.test_store import TestStore
 

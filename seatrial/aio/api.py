@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, ParamSpec, TypeVar, overload
 
 if TYPE_CHECKING:
     from seatrial.aio.isolation.private import PrivateImports
+    from seatrial.aio.kernel.loop import HostLoop
     from seatrial.aio.kernel.machine import Machine
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -34,7 +35,7 @@ class Host:
 
     __slots__ = ("_imports", "_machine", "address", "index", "name", "peers")
 
-    def __init__(self, machine: "Machine", index: int, imports: "PrivateImports") -> None:
+    def __init__(self, machine: "Machine[HostLoop]", index: int, imports: "PrivateImports") -> None:
         self._machine, self._imports = machine, imports
         self.name, self.address, self.index = machine.name, machine.address, index
         self.peers: tuple[Host, ...] = ()

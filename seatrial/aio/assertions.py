@@ -32,7 +32,7 @@ class Assertions:
     """
 
     def __init__(
-        self, world: World, tolerance: Tolerance, fail: Callable[[str, BaseException, str], None]
+        self, world: World[HostLoop], tolerance: Tolerance, fail: Callable[[str, BaseException, str], None]
     ) -> None:
         self._world, self._tolerance, self._fail = world, tolerance, fail
         self._new: dict[int, _Created] = {}

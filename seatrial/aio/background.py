@@ -14,7 +14,7 @@ from types import CodeType, CoroutineType
 from typing import Any, NamedTuple
 from weakref import ref
 
-from attrs import evolve
+from attrs import define, evolve
 
 from seatrial.aio.failure import Failure, failure_from
 from seatrial.aio.kernel.current import program_frames
@@ -35,7 +35,8 @@ Key = tuple[HostLoop, str]
 """A program, and the name of one of its coroutine functions."""
 
 
-class _Start(NamedTuple):
+@define(eq=False)
+class _Start:
     """The tasks of one function that a program has created at one time.
 
     The references are weak, because asyncio reports an exception when its task is released.
@@ -79,10 +80,11 @@ class BackgroundTasks:
             name = self._unwrap(task, name)
         key = loop, name
         start = self._latest.get(key)
-        if start is None or (start.time < loop.world.now and not _is_sibling(loop, start)):
+        now = loop.world.now
+        if start is None or (start.time < now and not (start.is_from_boot and _is_sibling(loop, start))):
             is_serving = IS_SERVING.get()
             is_from_boot = not is_serving and self._is_booting(loop, is_first=start is None)
-            start = _Start(loop.world.now, [], is_from_boot, is_serving)
+            start = _Start(now, [], is_from_boot, is_serving)
             self._latest[key] = start
         elif start.is_from_boot and not self._is_booting(loop, is_first=True):
             return  # it is neither one of them nor a replacement
@@ -191,8 +193,6 @@ def _is_running(reference: ref[Task]) -> bool:
 
 def _is_sibling(loop: HostLoop, start: _Start) -> bool:
     """Return whether a new task joins those from boot, as for another peer, instead of replacing one."""
-    if not start.is_from_boot:
-        return False
     running = asyncio.current_task(loop)
     return all(_is_running(task) and task() is not running for task in start.tasks)
 
@@ -203,8 +203,8 @@ def _is_outside_loops() -> bool:
 
 
 def _name_of(task: Task) -> str:
-    code = getattr(task.get_coro(), "cr_code", None)
-    return "" if code is None else str(code.co_qualname)
+    code: CodeType | None = getattr(task.get_coro(), "cr_code", None)
+    return "" if code is None else code.co_qualname
 
 
 def _outermost_name(error: BaseException) -> str | None:

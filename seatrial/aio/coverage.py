@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from warnings import warn
 
 from seatrial.aio.definition import MESSAGE, Definition
+from seatrial.aio.outcome import Result
 from seatrial.aio.plan import OPTIONAL_FAULTS, Plan
-from seatrial.aio.run import Result
 from seatrial.core.errors import CheckFailed, ModelWarning
 from seatrial.support.text import plural
 

@@ -23,6 +23,7 @@ from types import CodeType
 from typing import Any, NamedTuple
 from warnings import warn
 
+from attrs import frozen
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.strategies import SearchStrategy
 
@@ -70,7 +71,8 @@ class Operation(NamedTuple):
         return [*{**self.defaults, **arguments}.values()]
 
 
-class Check(NamedTuple):
+@frozen
+class Check:
     """An invariant, or a method with `after_recovery`."""
 
     name: str

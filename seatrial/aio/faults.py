@@ -10,11 +10,12 @@ from attrs import evolve
 
 from seatrial.aio.interruption import Interruption, can_interrupt
 from seatrial.aio.kernel.current import program_frames
-from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.machine import JOB_SECONDS, Machine
 from seatrial.aio.kernel.network import Link, Network
 from seatrial.aio.kernel.storage import Storage
 from seatrial.aio.kernel.tcp import TcpSocket
-from seatrial.aio.plan import CLIENT, CRASHES, JOB_SECONDS, Fault, Plan
+from seatrial.aio.plan import CLIENT, CRASHES, Fault, Plan
 
 SLOW_DISK_TAIL = 0.25
 """The seconds for which disks stay slow after the last step. A program recovers with fast ones."""
@@ -27,11 +28,15 @@ class FaultInjector:
         test: The test object of the run, whose records a dead program must not change.
     """
 
-    def __init__(self, network: Network, boot: Callable[[Machine], object], plan: Plan) -> None:
+    def __init__(
+        self, network: Network[HostLoop], boot: Callable[[Machine[HostLoop]], object], plan: Plan
+    ) -> None:
         self._network, self._world, self._boot = network, network.world, boot
         self.test: object = None
         self._active: list[Fault] = []
-        self._waiting: dict[Machine, dict[Fault, int]] = {}  # crashes, with the writes until each strikes
+        self._waiting: dict[
+            Machine[HostLoop], dict[Fault, int]
+        ] = {}  # crashes, with the writes until each strikes
         powerless = {fault.hosts[0] for fault in plan.faults if fault.kind == "power"}
         storage = Storage()
         storage.records_writes = bool(powerless)
@@ -68,7 +73,7 @@ class FaultInjector:
         self._apply(fault)
         self._world.at(self._world.now + fault.seconds, self._repair, fault)
 
-    def crash(self, machine: Machine, text: str, seconds: float) -> None:
+    def crash(self, machine: Machine[HostLoop], text: str, seconds: float) -> None:
         """Kill a machine's program, and start it again later."""
         self._world.note("down", machine.name, text)
         machine.crash(is_silent=False)
@@ -78,7 +83,7 @@ class FaultInjector:
         for machine in self._network.machines.values():
             machine.job_seconds = seconds
 
-    def _strike(self, machine: Machine, fault: Fault, moment: str = "") -> None:
+    def _strike(self, machine: Machine[HostLoop], fault: Fault, moment: str = "") -> None:
         world = self._world
         if fault.before_write:
             fault = evolve(fault, seconds=round(fault.at + fault.seconds - world.now, 4))
@@ -87,15 +92,15 @@ class FaultInjector:
         machine.crash(is_silent=fault.kind != "crash", is_running=bool(moment), power=power)
         world.at(world.now + fault.seconds, self._restart, machine)
 
-    def _watch_writes(self, machine: Machine) -> None:
+    def _watch_writes(self, machine: Machine[HostLoop]) -> None:
         is_waiting = machine.is_up and self._waiting[machine]
         machine.on_write = partial(self._on_write, machine) if is_waiting else None
 
-    def _stop_waiting(self, machine: Machine, fault: Fault) -> None:
+    def _stop_waiting(self, machine: Machine[HostLoop], fault: Fault) -> None:
         if self._waiting[machine].pop(fault, None) is not None and machine.is_up:
             self._strike(machine, fault)
 
-    def _on_write(self, machine: Machine, action: str) -> None:
+    def _on_write(self, machine: Machine[HostLoop], action: str) -> None:
         if self._world.is_stopped or not can_interrupt():
             return
         waiting = self._waiting[machine]
@@ -107,7 +112,7 @@ class FaultInjector:
                 assert machine.loop is not None
                 Interruption(machine.loop, self.test).start()
 
-    def _restart(self, machine: Machine) -> None:
+    def _restart(self, machine: Machine[HostLoop]) -> None:
         self._world.note("up", machine.name, "restarts")
         self._boot(machine)
         self._watch_writes(machine)
@@ -162,7 +167,7 @@ def _place() -> str:
     return next((f" ({Path(frame.f_code.co_filename).name}:{line})" for frame, line in frames), "")
 
 
-def _degrade(link: Link, fault: Fault) -> None:
+def _degrade(link: Link[HostLoop], fault: Fault) -> None:
     ends = link.source.name, link.destination.name
     inside = (ends[0] in fault.hosts) + (ends[1] in fault.hosts)
     if fault.kind == "cut":

@@ -15,10 +15,11 @@ from seatrial.aio.api import Host
 from seatrial.aio.coverage import Coverage
 from seatrial.aio.definition import Definition, literal
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.kernel.current import current
-from seatrial.aio.plan import FAULTS, Plan, Values, draw_plan
+from seatrial.aio.kernel.loop import current
+from seatrial.aio.outcome import Result
+from seatrial.aio.plan import FAULTS, Plan, Values
+from seatrial.aio.planner import draw_plan
 from seatrial.aio.report import report_failure
-from seatrial.aio.run import Result
 from seatrial.aio.sharing.verdict import SharedGlobals
 from seatrial.checker.hypothesis_internals import DIGEST, check_internals, hypothesis_test, parameter_key
 from seatrial.checker.trace.library import TRACES

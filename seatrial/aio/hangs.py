@@ -22,7 +22,7 @@ NO_HELP = "Neither more time nor further operations wake it."
 
 def hanging(
     definition: Definition,
-    world: World,
+    world: World[HostLoop],
     operations: Iterable[Pending],
     is_from_boot: Callable[[asyncio.Task[Any]], bool],
 ) -> Iterator[Suspect]:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from zlib import crc32
 
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import current
 from seatrial.aio.kernel.network import PREVIEW, preview
 from seatrial.checker.recorded.report import brief
 

@@ -59,7 +59,7 @@ class Operations:
         self,
         definition: Definition,
         test: object,
-        network: Network,
+        network: Network[HostLoop],
         on_error: Callable[[str, BaseException], None],
     ) -> None:
         self._definition, self._test, self._network, self._on_error = definition, test, network, on_error

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.failure import Failure
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import Call, Plan
 
@@ -54,7 +55,7 @@ class Overtime:
     """Continues one run. `start` starts an operation."""
 
     def __init__(
-        self, definition: Definition, plan: Plan, world: World, start: Callable[[Call], None]
+        self, definition: Definition, plan: Plan, world: World[HostLoop], start: Callable[[Call], None]
     ) -> None:
         self._definition = definition
         self._world = world

@@ -8,11 +8,13 @@ from shlex import quote
 from attrs import evolve
 
 from seatrial.aio.definition import Definition
+from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.run import STALLED, Result, run_plan
+from seatrial.aio.run import run_plan
 from seatrial.aio.saved import SavedFailure
 from seatrial.aio.shrink import shrink
 from seatrial.aio.timeline import first_divergence, render_timeline
+from seatrial.aio.watchdog import STALLED
 from seatrial.aio.worker import own_hash_seed, run_with_hash_seed
 from seatrial.core.errors import WrongUsage
 from seatrial.support.atomic import write_atomically

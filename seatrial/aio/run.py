@@ -1,62 +1,50 @@
 """Execute one plan: boot the hosts, inject the faults, run the operations, and check the results."""
 
 import re
-import sys
 from ast import literal_eval, parse
 from asyncio import Task
-from collections import Counter, deque
-from collections.abc import Callable
+from collections import deque
 from contextlib import ExitStack
 from contextvars import copy_context
 from copy import copy, deepcopy
 from functools import lru_cache, partial
-from inspect import isawaitable
 from pathlib import Path
-from threading import get_ident
-from time import process_time
-from traceback import walk_stack, walk_tb
 from typing import Any, Protocol
-
-from attrs import Factory, define, evolve
 
 from seatrial.aio.api import Host
 from seatrial.aio.assertions import Assertions
 from seatrial.aio.background import BackgroundTasks
-from seatrial.aio.definition import Check, Definition
-from seatrial.aio.explanation import explain_assertion
-from seatrial.aio.failure import Failure, failure_at, failure_from, is_bare_assertion
+from seatrial.aio.checks import Checks
+from seatrial.aio.definition import Definition
+from seatrial.aio.failure import Failure
 from seatrial.aio.faults import FaultInjector
 from seatrial.aio.hangs import hanging
 from seatrial.aio.isolation.exceptions import unretrieved_exceptions
 from seatrial.aio.isolation.origins import with_user_line
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
-from seatrial.aio.isolation.sandbox import Stalled, dispose, isolated_run
-from seatrial.aio.kernel.current import current, locate, refuse
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.isolation.sandbox import dispose, isolated_run
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
-from seatrial.aio.kernel.world import Event, World
+from seatrial.aio.kernel.world import World
 from seatrial.aio.logged import LoggedExceptions
 from seatrial.aio.messages import decoded_text
 from seatrial.aio.operations import Operations
+from seatrial.aio.outcome import CAUGHT, Outcome, Result
 from seatrial.aio.overtime import Overtime, Suspect
 from seatrial.aio.plan import CLIENT, Call, Plan
-from seatrial.aio.stacks import describe_tasks
-from seatrial.aio.tolerance import IN_CHECK, Tolerance, remedy_for_skip
+from seatrial.aio.tolerance import IN_CHECK, Tolerance
+from seatrial.aio.watchdog import Watchdog
 from seatrial.checker.recorded.report import brief
-from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.support.platform import call_with_watchdog
+from seatrial.core.errors import WrongUsage
 
 BOOT_SPREAD = 0.01
 """The hosts first start within this many seconds of each other."""
 
 RESTART_SECONDS = 1.0
 """How long a supervisor takes to restart a program that has exited."""
-
-STALLED = "a host never yields to its event loop"
-
-CAUGHT = "an assertion fails"
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""
@@ -65,32 +53,12 @@ _parse = lru_cache(maxsize=1024)(partial(parse, mode="eval"))
 """Each call gets new objects as its arguments, but their text is parsed only once."""
 
 
-@define
-class Result:
-    """What a run has shown.
-
-    Attributes:
-        events: The timeline, if it was recorded.
-        counts: How often each thing happened, by subject and outcome.
-        errors: The last expected exception of each operation, and under ``""`` of the hosts.
-        warnings: Signs of a bug that do not fail the run, each under a short description.
-    """
-
-    failure: Failure | None = None
-    events: list[Event] = Factory(list)
-    seconds: float = 0.0
-    iterations: int = 0
-    counts: Counter[tuple[str, str]] = Factory(Counter)
-    errors: dict[str, str] = Factory(dict)
-    warnings: dict[str, str] = Factory(dict)
-
-
 class Monitor(Protocol):
     """Accompanies a run, from just after ``before_run`` until its verdict."""
 
-    def start(self, world: World) -> None: ...
+    def start(self, world: World[HostLoop]) -> None: ...
 
-    def stop(self, world: World) -> None: ...
+    def stop(self, world: World[HostLoop]) -> None: ...
 
 
 def run_plan(
@@ -120,8 +88,9 @@ def run_plan(
 class _Run:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
         self._definition, self._plan, self._directory = definition, plan, directory
-        self._result, self._tolerance = Result(), Tolerance(definition)
-        world = self._world = World(plan.seed, definition.log_level, is_recorded=is_recorded)
+        self._tolerance = Tolerance(definition)
+        world: World[HostLoop] = World(plan.seed, definition.log_level, is_recorded=is_recorded)
+        self._world = world
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
         self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot, plan)
         self._hosts = {
@@ -132,15 +101,17 @@ class _Run:
             host.peers = tuple(other for other in self._hosts.values() if other is not host)
         self._test = _fresh_copy(definition.test)
         self._faults.test = self._test
-        self._operations = Operations(definition, self._test, network, self._fail_with)
+        self._observer = HostLoop(network, CLIENT)
+        self._outcome = Outcome(self._observer, self._tolerance)
+        self._result = self._outcome.result
+        self._operations = Operations(definition, self._test, network, self._outcome.fail_with)
         self._test.cluster = tuple(self._hosts.values())
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
-        self._observer = network.machines[CLIENT].start()
         self._assertions = Assertions(world, self._tolerance, self._on_assertion)
         self._background = BackgroundTasks()
         self._logged = LoggedExceptions(plan, self._tolerance)
-        self._is_overtime = False
+        self._checks = Checks(definition, self._test, self._observer, self._outcome)
         network.describe = partial(decoded_text, self._test.describe_message)
         world.on_error = self._on_error
         world.on_exit = self._on_exit
@@ -149,15 +120,14 @@ class _Run:
         world.on_logged = self._on_logged
         self._context = copy_context()  # of before_run and the invariants
         if definition.invariants:
-            world.after_iteration = partial(self._context.run, self._check_invariants)
-        self._evaluated: set[str] = set()
+            world.after_iteration = partial(self._context.run, self._checks.check_invariants)
         self._boot_errors: dict[str, str] = {}
-        self._thread, self._progress = get_ident(), (-1, process_time())
+        self._watchdog = Watchdog(world, definition.stall_seconds, self._outcome)
 
     def execute(self, monitor: Monitor | None) -> tuple[Result, str | None]:
         try:
             with ExitStack() as cleanup:
-                self._watched(partial(self._simulate, monitor, cleanup))
+                self._watchdog.call(partial(self._simulate, monitor, cleanup))
                 current.loop = None
                 self._result.seconds = self._world.now
                 if not self._world.is_stopped:
@@ -170,7 +140,7 @@ class _Run:
         finally:
             self._world.is_stopped = True
             try:
-                self._watched(partial(dispose, self._network.loops()))
+                self._watchdog.call(partial(dispose, self._network.loops()))
             finally:
                 self._imports.close()
         return self._result, self._world.refusal
@@ -191,15 +161,17 @@ class _Run:
         for host in self._hosts.values():
             if not host.is_up:
                 reason = self._boot_errors.get(host.name, "boot has neither returned nor set host.app")
-                self._fail(Failure(round(world.now, 6), host.name, "a host is not up after recovery", reason))
+                self._outcome.fail(
+                    Failure(round(world.now, 6), host.name, "a host is not up after recovery", reason)
+                )
         for check in self._definition.recovery_checks:
-            for name in self._hosts if check.takes_host else (CLIENT,):
-                self._check_recovery(check, name)
+            for subject in self._hosts.values() if check.takes_host else (None,):
+                self._checks.check_recovery(check, subject)
         self._report_hidden_exceptions()
 
     # Steps
 
-    def _boot(self, machine: Machine, delay: float = 0.0) -> None:
+    def _boot(self, machine: Machine[HostLoop], delay: float = 0.0) -> None:
         async def boot() -> None:
             try:
                 app = await self._test.boot(host)
@@ -210,7 +182,8 @@ class _Run:
             else:
                 host.app = host.app if app is None else app
 
-        loop, host = machine.start(), self._hosts[machine.name]
+        loop = HostLoop(self._network, machine.name)
+        host = self._hosts[machine.name]
         loop.pause_until(self._world.now + delay)
         loop.process.main = loop.spawn(boot())
 
@@ -223,55 +196,6 @@ class _Run:
 
     # Checks
 
-    def _check_invariants(self) -> None:
-        loop, test, current.loop = current.loop, self._test, self._observer
-        assert loop is not None
-        for check in self._definition.invariants:
-            try:
-                if not check.preconditions or all(condition(test) for condition in check.preconditions):
-                    self._evaluated.add(check.name)
-                    if (verdict := check.function(test)) is not None:
-                        self._judge(check, verdict)
-            except KeyboardInterrupt:
-                raise
-            except BaseException as error:  # noqa: BLE001  # also pytest.fail
-                self._fail_from(loop.machine.name, f"the invariant {check.name} is violated", error)
-        if self._world.on_inspect is not None:
-            self._world.on_inspect(loop)
-        current.loop = loop
-
-    def _check_recovery(self, check: Check, name: str) -> None:
-        world, loop = self._world, self._network.machines[name].loop
-        title = f"{check.name} fails after recovery"
-
-        async def evaluate() -> None:
-            IN_CHECK.set(True)
-            try:
-                verdict = check.function(self._test, *([self._hosts[name]] if check.takes_host else []))
-                self._judge(check, await verdict if isawaitable(verdict) else verdict)
-            except (GeneratorExit, KeyboardInterrupt):
-                raise
-            except BaseException as error:  # noqa: BLE001  # also pytest.fail
-                self._fail_from(name, title, error)
-
-        if world.is_stopped or loop is None:
-            return
-        world.note("check", name, f"after recovery: {check.name}")
-        task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
-        deadline, stride = world.now + seconds, 1e-3
-        while not task.done() and not world.is_stopped and world.now < deadline:
-            world.run_until(min(deadline, world.now + stride))
-            stride *= 2
-        if not task.done():
-            message = f"it has not finished after {seconds:g} s\n{describe_tasks(world.loops)}"
-            self._fail(Failure(round(world.now, 6), name, title, message))
-
-    def _judge(self, check: Check, verdict: object) -> None:
-        if verdict is False:
-            raise AssertionError("it returned False")
-        if verdict is not None and verdict is not True:
-            self._world.refuse(f"{check.name} returned {brief(repr(verdict))}; use assert, or return a bool")
-
     def _check_history(self) -> None:
         report = self._operations.check_history()
         if report is not None:
@@ -279,7 +203,7 @@ class _Run:
             if report.verdict == "violated":
                 message, self._world.now, length = self._operations.explain(report)
                 del (self._world.timeline or [])[length:]  # nothing later can explain the result
-                self._fail(
+                self._outcome.fail(
                     Failure(round(self._world.now, 6), CLIENT, "the history is not linearizable", message)
                 )
 
@@ -295,17 +219,17 @@ class _Run:
         timeline = world.timeline
         world.timeline = None
         world.after_iteration = None
-        self._is_overtime = True
+        self._outcome.is_overtime = True
         overtime = Overtime(self._definition, self._plan, world, self._start_call)
         confirmed: list[Suspect] = []
-        self._watched(lambda: confirmed.extend(overtime.confirm(suspects)))
+        self._watchdog.call(lambda: confirmed.extend(overtime.confirm(suspects)))
         current.loop = None
         world.now = end
         world.timeline = timeline
         for suspect in confirmed:
             failure = suspect.failure
             if suspect.is_certain:
-                self._fail(failure)
+                self._outcome.fail(failure)
             else:
                 self._result.warnings[failure.title] = (
                     f"{failure.title} at {failure.place}: {failure.message}"
@@ -314,7 +238,7 @@ class _Run:
     # Exceptions
 
     def _on_logged(self, loop: HostLoop, error: BaseException) -> None:
-        if not self._world.is_stopped and not self._is_overtime and not IN_CHECK.get():
+        if not self._world.is_stopped and not self._outcome.is_overtime and not IN_CHECK.get():
             self._logged.add(loop, error)
             self._background.on_logged(loop, error)
 
@@ -322,7 +246,7 @@ class _Run:
         error = context.get("exception")
         if (
             self._world.is_stopped
-            or self._is_overtime
+            or self._outcome.is_overtime
             or (isinstance(error, SystemExit) and not loop.is_alive)
         ):
             return
@@ -339,10 +263,10 @@ class _Run:
                 self._background.on_uncaught(loop, task, error)
         else:
             title = f"a task or callback raises {type(unexpected).__name__}"
-            self._fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
+            self._outcome.fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
 
     def _on_assertion(self, host: str, error: BaseException, remark: str) -> None:
-        self._fail_from(host, CAUGHT, error, is_late=True, remark=remark)
+        self._outcome.fail_from(host, CAUGHT, error, is_late=True, remark=remark)
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         machine = loop.machine
@@ -350,7 +274,7 @@ class _Run:
             return
         unexpected = self._tolerance.unexpected(error, may_be_cancelled=False)
         if unexpected is not None or machine.name == CLIENT:
-            self._fail_with(
+            self._outcome.fail_with(
                 "the program" if loop.process.is_booted else "boot", unexpected or error, machine.name
             )
         elif not self._world.is_stopped:
@@ -372,59 +296,11 @@ class _Run:
                 },
             )
 
-    def _fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
-        name = host or (CLIENT if current.loop is None else current.loop.machine.name)
-        self._fail_from(name, f"{subject} raises {type(error).__name__}", error)
-
-    def _fail_from(
-        self, host: str, title: str, error: BaseException, *, is_late: bool = False, remark: str = ""
-    ) -> None:
-        """Fail because of an exception. With `is_late`, the program may have run on since it was raised."""
-        if isinstance(error, WrongUsage | ModelError):
-            self._world.refuse(str(error))
-        elif remedy := remedy_for_skip(error):
-            place = locate([*walk_tb(error.__traceback__)][::-1])
-            self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
-        if self._world.is_stopped or self._is_overtime:
-            return
-        self._fail(failure := failure_from(self._world.now, host, title, error))
-        loop, current.loop = current.loop, current.loop or self._observer
-        values = explain_assertion(error) if is_bare_assertion(error) else []
-        current.loop = loop
-        lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
-        lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT), remark]
-        self._result.failure = evolve(failure, message="\n".join(filter(None, lines)))
-
-    def _fail(self, failure: Failure) -> None:
-        if not self._world.is_stopped:
-            self._world.note("failure", failure.host, failure.title)
-            self._result.failure, self._world.is_stopped = failure, True
-
-    def _watched(self, function: Callable[[], None]) -> None:
-        try:
-            call_with_watchdog(function, self._is_stalled, Stalled)
-        except (Stalled, ModelError):
-            if not self._world.is_stopped:
-                raise
-
-    def _is_stalled(self) -> bool:
-        """Decide, in another thread, whether one iteration has used too much CPU time."""
-        world, now, limit = self._world, process_time(), self._definition.stall_seconds
-        if world.iterations != self._progress[0]:
-            self._progress = world.iterations, now
-        elif now - self._progress[1] > limit:
-            self._progress = world.iterations, now
-            frames = [*walk_stack(sys._current_frames()[self._thread])]  # noqa: SLF001  # documented
-            message = f"one callback has used {limit:g} CPU seconds; if it needs more, raise stall_seconds"
-            self._fail(failure_at(world.now, world.running, STALLED, message, frames))
-            return True
-        return False
-
     def _summarize(self) -> None:
         result, world = self._result, self._world
         result.iterations = world.iterations
         result.counts += self._operations.counts
-        result.counts.update((name, "evaluated") for name in self._evaluated)
+        result.counts.update((name, "evaluated") for name in self._checks.evaluated)
         result.counts["", "messages"] += self._network.messages
         result.errors |= self._operations.errors
         result.warnings |= self._logged.warnings

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, get_args
 from attrs import Attribute, asdict, evolve, frozen
 
 from seatrial.aio.failure import Failure
+from seatrial.aio.kernel.machine import JOB_SECONDS
 from seatrial.aio.kernel.world import Event, EventKind
-from seatrial.aio.plan import ALL_FAULTS, CLIENT, CRASHES, JOB_SECONDS, Plan
+from seatrial.aio.plan import ALL_FAULTS, CLIENT, CRASHES, Plan
 from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_id
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage

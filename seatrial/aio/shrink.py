@@ -6,8 +6,10 @@ from attrs import evolve
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
-from seatrial.aio.plan import JOB_SECONDS, SLOW_JOB_SECONDS, Plan
-from seatrial.aio.run import STALLED, run_plan
+from seatrial.aio.kernel.machine import JOB_SECONDS
+from seatrial.aio.plan import SLOW_JOB_SECONDS, Plan
+from seatrial.aio.run import run_plan
+from seatrial.aio.watchdog import STALLED
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 
 MAX_SHRINK_RUNS, MAX_STALLED_RUNS = 600, 6

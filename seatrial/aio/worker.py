@@ -19,8 +19,9 @@ from attrs import evolve
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
 from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.run import Result, run_plan
+from seatrial.aio.run import run_plan
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import load_module
 

@@ -14,6 +14,7 @@ from functools import partial
 from random import Random
 
 from seatrial.aio.isolation.sandbox import dispose, isolated_run, sandbox
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import World
 
@@ -332,7 +333,7 @@ def really(program, seed, patience):
 def simulated(directory, program, seed):
     with isolated_run(directory, seed):
         world = World(seed, 100, is_recorded=False)
-        loop = Network(world, ["n1"], directory).machines["n1"].start()
+        loop = HostLoop(Network(world, ["n1"], directory), "n1")
         task = loop.create_task(program(seed, partial(asyncio.sleep, 1)))
         loop.wake()
         world.run_until(1000)

@@ -11,7 +11,8 @@ import pytest
 from seatrial import FuzzAsyncio, after_recovery, client_operation
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.plan import ALL_FAULTS, draw_plan
+from seatrial.aio.plan import ALL_FAULTS
+from seatrial.aio.planner import draw_plan
 from seatrial.aio.run import run_plan
 
 pytestmark = [

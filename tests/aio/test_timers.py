@@ -10,7 +10,7 @@ from simulated import booting
 
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.plan import draw_plan
+from seatrial.aio.planner import draw_plan
 from seatrial.aio.run import run_plan
 
 

@@ -14,8 +14,9 @@ from simulated import booting, passing, run, texts
 
 from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, Rejected, WrongUsage, after_recovery, operation
 from seatrial.aio.fuzz import define
-from seatrial.aio.plan import FAULTS, Call, Fault, draw_plan
-from seatrial.aio.run import STALLED
+from seatrial.aio.plan import FAULTS, Call, Fault
+from seatrial.aio.planner import draw_plan
+from seatrial.aio.watchdog import STALLED
 from seatrial.testing import time_budget
 
 FEW = settings(max_examples=5, derandomize=True, database=None)

@@ -12,7 +12,8 @@ from weakref import WeakSet
 
 from seatrial.aio.isolation.cpython import look_up_initializer
 from seatrial.aio.isolation.patches import Patches, instances_of, with_subclasses
-from seatrial.aio.kernel.current import current, is_own
+from seatrial.aio.kernel.current import is_own
+from seatrial.aio.kernel.loop import current
 from seatrial.core.errors import WrongUsage
 
 MONITORING: Any = getattr(sys, "monitoring", None)

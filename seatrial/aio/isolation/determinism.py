@@ -15,8 +15,8 @@ from typing import Any
 
 from seatrial.aio.isolation.imports import imports, value_dispatcher
 from seatrial.aio.isolation.patches import Patches, Replacement
-from seatrial.aio.kernel.current import current, refuse
-from seatrial.aio.kernel.loop import TICK, HostLoop
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import TICK, HostLoop, current
 from seatrial.aio.kernel.machine import EPOCH
 
 MAX_SPIN = 1.0

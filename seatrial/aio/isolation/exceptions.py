@@ -20,7 +20,7 @@ def keep_exceptions(patches: Patches) -> None:
         patches.method(cls, "cancel", _cancel)
 
 
-def unretrieved_exceptions(world: World) -> Iterator[tuple[HostLoop, asyncio.Future[Any]]]:
+def unretrieved_exceptions(world: World[HostLoop]) -> Iterator[tuple[HostLoop, asyncio.Future[Any]]]:
     """Yield the futures whose exception nobody has taken. asyncio reports one only on its release.
 
     A program that has crashed is left out, since it might have gone on to handle them.

@@ -6,19 +6,21 @@ import shutil
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
+from functools import lru_cache, partial
 from importlib import import_module
 from pathlib import Path
 from stat import S_ISDIR, S_ISLNK, S_ISREG
-from typing import Any, NamedTuple
+from typing import Any
 from urllib.parse import urlsplit
+
+from attrs import define
 
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.isolation.timestamps import patch_timestamps
 from seatrial.aio.isolation.writes import as_kernel, record_write, resize, watch_writes
-from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.durability import Change, Edit, Inode, Write
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.storage import read_content
 from seatrial.support.platform import is_device
 
@@ -26,8 +28,11 @@ _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
 
 _CAN_SYNC_DIRECTORIES = hasattr(os, "O_DIRECTORY")
 
+_split: Callable[[str], tuple[str, str]] = lru_cache(maxsize=256)(os.path.split)
 
-class _Entry(NamedTuple):
+
+@define
+class _Entry:
     """A name in a directory of the run, with the file that it refers to before a change."""
 
     path: str
@@ -54,8 +59,11 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
     if not isinstance(file, str | bytes | os.PathLike):
         return False
     loop.machine.require_alive(loop)
-    path = os.path.abspath(os.fsdecode(file))  # noqa: PTH100  # much faster
-    if (path + os.sep).startswith(loop.machine.network.root):
+    path = os.fsdecode(file)
+    if path.startswith(loop.network.root) and os.pardir not in path:
+        return True
+    path = os.path.abspath(path)  # noqa: PTH100  # much faster
+    if (path + os.sep).startswith(loop.network.root):
         return True
     if not _is_bytecode(path, is_directory=is_directory) and not is_device(Path(path)):
         current.loop = loop
@@ -66,26 +74,29 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
     return False
 
 
+def _adopt(loop: HostLoop, status: os.stat_result) -> Inode:
+    storage = loop.machine.storage
+    return storage.find(status) or storage.adopt(status, loop.machine.timestamp())
+
+
 def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, *, is_directory: bool = False) -> _Entry | None:
     """Return the entry that a host is about to change, unless it is outside the run or has no directory."""
     if dir_fd is None and not _check_write(loop, file, is_directory=is_directory):
         return None
-    storage = loop.machine.storage
-    now = loop.machine.timestamp()
     path = os.fsdecode(file).rstrip(os.sep)
-    parent, name = os.path.split(path)
+    parent, name = _split(path)
     try:
         status = os.stat(parent or os.curdir, dir_fd=dir_fd)
     except OSError:
         return None
-    directory = storage.adopt(status, now) if dir_fd is None else storage.find(status)
+    directory = _adopt(loop, status) if dir_fd is None else loop.machine.storage.find(status)
     if directory is None:
         return None
     try:
         status = os.lstat(path, dir_fd=dir_fd)
     except OSError:
         return _Entry(path, directory, name, None, None)
-    return _Entry(path, directory, name, status, storage.adopt(status, now))
+    return _Entry(path, directory, name, status, _adopt(loop, status))
 
 
 def _record(loop: HostLoop, action: str, *updates: tuple[_Entry, Inode | None]) -> None:
@@ -221,7 +232,7 @@ def _call_database(loop: HostLoop, original: Any, *args: Any, **options: Any) ->
 
 def _chdir(start: Path, loop: HostLoop, original: Callable[[Any], None], path: Any) -> None:
     """Give a program its own working directory, so that its relative paths can be on its disk."""
-    if not any(other.process.cwd for other in loop.machine.network.loops()):
+    if not any(other.process.cwd for other in loop.network.loops()):
         loop.world.on_switch.append(
             lambda other: original(other.process.cwd if other.is_alive and other.process.cwd else start)
         )

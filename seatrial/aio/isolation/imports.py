@@ -10,7 +10,7 @@ from typing import Any
 from zipimport import zipimporter
 
 from seatrial.aio.isolation.patches import Patches, Replacement
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import current
 from seatrial.registry.modules import is_installed
 
 

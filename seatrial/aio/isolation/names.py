@@ -63,7 +63,7 @@ def _getaddrinfo(  # noqa: PLR0917  # the function's signature
         raise socket.gaierror(socket.EAI_FAMILY, "IPv6 is not simulated")
     is_named = isinstance(service, str) and service and not service.isdigit()
     number = socket.getservbyname(str(service)) if is_named else int(service or 0)
-    address, canonical = resolve(loop.machine, str(name)), name if flags & socket.AI_CANONNAME else ""
+    address, canonical = resolve(loop.network, str(name)), name if flags & socket.AI_CANONNAME else ""
     return [
         (socket.AF_INET, kind, protocol, canonical, (address, number))
         for kind, protocol in _PROTOCOLS.items()
@@ -72,8 +72,8 @@ def _getaddrinfo(  # noqa: PLR0917  # the function's signature
 
 
 def _host_entry(loop: HostLoop, _: object, name: str) -> tuple[str, list[str], list[str]]:
-    address = resolve(loop.machine, name)
-    machine = loop.machine.network.by_address.get(address)
+    address = resolve(loop.network, name)
+    machine = loop.network.by_address.get(address)
     if machine is None and not address.startswith("127.0."):
         raise socket.herror(1, "Unknown host")
     return "localhost" if machine is None else machine.name, [], [address]
@@ -81,7 +81,7 @@ def _host_entry(loop: HostLoop, _: object, name: str) -> tuple[str, list[str], l
 
 def _getnameinfo(loop: HostLoop, original: Callable[..., Any], address: Any, flags: int) -> tuple[str, str]:
     host, service = original(address, flags & ~socket.NI_NAMEREQD | socket.NI_NUMERICHOST)
-    machine = loop.machine.network.by_address.get(host)
+    machine = loop.network.by_address.get(host)
     return host if machine is None or flags & socket.NI_NUMERICHOST else machine.name, service
 
 
@@ -92,6 +92,6 @@ def patch_sockets(patches: Patches) -> None:
     patches.function(_socket, "getnameinfo", _getnameinfo)
     patches.function(_socket, "gethostname", lambda loop, _: loop.machine.name, value_dispatcher)
     patches.function(import_module("platform"), "node", lambda loop, _: loop.machine.name, value_dispatcher)
-    patches.function(_socket, "gethostbyname", lambda loop, _, name: resolve(loop.machine, name))
+    patches.function(_socket, "gethostbyname", lambda loop, _, name: resolve(loop.network, name))
     patches.function(_socket, "gethostbyname_ex", _host_entry)
     patches.function(_socket, "gethostbyaddr", _host_entry)

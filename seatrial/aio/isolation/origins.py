@@ -10,8 +10,8 @@ from inspect import unwrap
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.current import ORIGIN, WithoutUserLine, current, user_line
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.current import ORIGIN, WithoutUserLine, user_line
+from seatrial.aio.kernel.loop import HostLoop, current
 
 
 def _schedule(_loop: HostLoop, original: Callable[..., Any], *args: Any, **options: Any) -> Any:

@@ -11,8 +11,8 @@ from traceback import walk_stack
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches, dispatcher
-from seatrial.aio.kernel.current import current, program_frames
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.loop import HostLoop, current
 
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
 """Exceptions that point to a mistake in the code, or that may end a task, at any level of logging."""

@@ -17,7 +17,7 @@ from types import BuiltinFunctionType, FunctionType
 from typing import Any
 
 from seatrial.aio.isolation.cpython import is_immutable_type, redirect_builtin, writable_members
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import current
 
 Replacement = Callable[..., Any]
 """Takes the running host's loop, the original function, and that function's arguments."""

@@ -29,8 +29,8 @@ from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.isolation.polling import patch_polling
 from seatrial.aio.isolation.signals import outside_signals, raise_if_interrupted
 from seatrial.aio.isolation.time_travel import guard_time_travel
-from seatrial.aio.kernel.current import current, refuse
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import World
 from seatrial.core.errors import ModelError
@@ -135,9 +135,9 @@ def dispose(loops: list[HostLoop]) -> None:
 def _collect_garbage(directory: Path) -> None:
     """Run the finalizers of a finished run on a spare host, so that the guards apply."""
     current.loop = None
-    world = World(0, logging.CRITICAL, is_recorded=False)
+    world: World[HostLoop] = World(0, logging.CRITICAL, is_recorded=False)
     world.is_stopped = True
-    loop = Network(world, ["client"], directory).machines["client"].start()
+    loop = HostLoop(Network(world, ["client"], directory), "client")
     loop.close_for_good()
     loop.enter()
     with warnings.catch_warnings(action="ignore"):

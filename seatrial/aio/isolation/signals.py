@@ -10,7 +10,7 @@ from traceback import walk_stack
 from types import CodeType, FrameType
 from typing import Any
 
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.loop import current
 
 _raised: list[BaseException] = []
 """The exceptions of signal handlers during the current test."""

@@ -8,8 +8,8 @@ from typing import Any, NoReturn
 
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.current import current, describe_refusal, refuse
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.current import describe_refusal, refuse
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.core.errors import WrongUsage
 
 _REMEDY = (

@@ -17,7 +17,7 @@ def _find(loop: HostLoop, file: Any, status: os.stat_result, dir_fd: int | None)
     inode = machine.storage.find(status)
     if dir_fd is not None or (inode is not None and not inode.is_native):
         return inode
-    if not isinstance(file, int) and os.path.abspath(os.fsdecode(file)).startswith(machine.network.root):  # noqa: PTH100
+    if not isinstance(file, int) and os.path.abspath(os.fsdecode(file)).startswith(loop.network.root):  # noqa: PTH100
         inode = machine.storage.adopt(status, machine.timestamp())
     if inode is not None and not isinstance(file, os.DirEntry):  # an entry caches its status
         notice_native_write(inode, file, status, machine.timestamp())

@@ -11,9 +11,8 @@ from pathlib import Path
 from typing import Any, Self
 
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.current import current
 from seatrial.aio.kernel.durability import Inode, Write
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.storage import read_content
 
 _SYNCHRONOUS = getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)
@@ -133,7 +132,7 @@ def _fsync(loop: HostLoop, _original: object, fd: Any) -> None:
         return
     inode.sync()
     if inode.is_mapped:  # the descriptor may not be readable
-        for path in Path(machine.network.root).rglob("*"):
+        for path in Path(loop.network.root).rglob("*"):
             if machine.storage.find(path.lstat()) is inode:
                 read_content(inode, path)
                 inode.sync_content()

@@ -7,13 +7,10 @@ from contextvars import ContextVar
 from inspect import currentframe
 from traceback import walk_stack
 from types import FrameType
-from typing import TYPE_CHECKING, NoReturn
+from typing import Generic, NoReturn, Protocol, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.registry.modules import is_installed
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
 
 Frames = Iterable[tuple[FrameType, int]]
 """Frames with their line numbers, the innermost first."""
@@ -22,13 +19,36 @@ _PACKAGE = __file__.rpartition("kernel")[0]
 """The beginning of the simulator's file names, exactly as the import system spells it."""
 
 
-class _Current(threading.local):
-    loop: "HostLoop | None" = None
+class _Machine(Protocol):
+    name: str
+
+
+class _World(Protocol):
+    def refuse(self, message: str) -> None: ...
+
+
+class _Loop(Protocol):
+    """What a refusal needs of an event loop."""
+
+    @property
+    def machine(self) -> _Machine: ...
+
+    @property
+    def world(self) -> _World: ...
+
+
+Loop = TypeVar("Loop", bound=_Loop)
+
+
+class ThreadState(threading.local, Generic[Loop]):
+    """`loop` is the event loop of the host that this thread is running, or None."""
+
+    loop: Loop | None = None
     job_origin = ""
 
 
-current = _Current()
-"""``current.loop`` is the event loop of the host that this thread is running, or None."""
+this_thread: ThreadState[_Loop] = ThreadState()
+"""The modules above `loop` use this object as `loop.current`, which has the exact type."""
 
 ORIGIN = ContextVar("origin", default="")
 """The user's line that started the running task or callback. It is set only while a refusal is traced."""
@@ -74,7 +94,7 @@ def user_line() -> str:
     for frame, line in program_frames(walk_stack(currentframe())):
         if _is_users(frame.f_code.co_filename):
             return f"{frame.f_code.co_filename}:{line}"
-    return current.job_origin or ORIGIN.get()
+    return this_thread.job_origin or ORIGIN.get()
 
 
 def _is_users(file: str) -> bool:
@@ -83,7 +103,7 @@ def _is_users(file: str) -> bool:
 
 def describe_refusal(action: str, remedy: str) -> str:
     """Return the message for something that the running code must not do."""
-    loop = current.loop
+    loop = this_thread.loop
     frames = program_frames(walk_stack(currentframe()))
     place = locate(frames)
     origin = user_line()
@@ -99,6 +119,6 @@ def describe_refusal(action: str, remedy: str) -> str:
 def refuse(action: str, remedy: str) -> NoReturn:
     """End the run with a usage error, even if the program catches the exception that this raises."""
     message = describe_refusal(action, remedy)
-    if current.loop is not None:
-        current.loop.world.refuse(message)
+    if this_thread.loop is not None:
+        this_thread.loop.world.refuse(message)
     raise ModelError(message)

@@ -4,13 +4,11 @@ import asyncio
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, Protocol
 
-from seatrial.aio.kernel.current import current, refuse
-from seatrial.aio.plan import JOB_SECONDS
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.current import refuse, this_thread
+from seatrial.aio.kernel.machine import JOB_SECONDS, Loop, Machine, Program
+from seatrial.aio.kernel.world import World
 
 LATE_RESULTS = 0.25
 """The share of jobs after whose effects the loop runs for a while before it gets the result."""
@@ -18,15 +16,15 @@ LATE_RESULTS = 0.25
 Job = tuple[asyncio.Future[Any], Callable[..., Any], tuple[Any, ...]]
 
 
-class _Future(asyncio.Future[Any]):
-    """A future whose hash does not depend on its address."""
+class _Owner(Program, Protocol[Loop]):
+    """What a job needs of the event loop that has submitted it."""
 
-    _hash: int | None = None
+    world: World[Loop]
+    machine: Machine[Loop]
 
-    def __hash__(self) -> int:
-        if self._hash is None:
-            self._hash = cast("HostLoop", self.get_loop()).process.scheduling.getrandbits(30)
-        return self._hash
+    def enter(self, *, has_loop: bool) -> None: ...
+
+    def run(self) -> None: ...
 
 
 def _initialize(executor: Any) -> None:
@@ -41,12 +39,11 @@ def _initialize(executor: Any) -> None:
         initializer(*executor._initargs)  # noqa: SLF001
 
 
-def submit(
-    loop: "HostLoop", executor: Any, function: Callable[..., Any], arguments: tuple[Any, ...]
-) -> asyncio.Future[Any]:
+def submit(loop: _Owner[Loop], executor: Any, job: Job) -> None:
     """Start a job of ``run_in_executor``. Jobs overtake each other, except in a pool with one worker."""
-    future, world, queues = _Future(loop=loop), loop.world, loop.process.pools
-    job, queue = (future, function, arguments), None
+    world = loop.world
+    queues = loop.process.pools
+    queue = None
     if loop.machine.job_seconds > JOB_SECONDS and not loop.process.has_waited_for_disk:
         loop.process.has_waited_for_disk = True
         text = f"slow disk: a job of an executor waits up to {loop.machine.job_seconds:g} s"
@@ -61,10 +58,9 @@ def submit(
         world.at(
             world.now + loop.machine.job_seconds * loop.process.scheduling.random(), _work, loop, job, queue
         )
-    return future
 
 
-def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
+def _work(loop: _Owner[Loop], job: Job, queue: deque[Job] | None) -> None:
     world, process, (future, function, arguments) = loop.world, loop.process, job
     if not loop.is_alive:
         process.remains.append(job)
@@ -83,7 +79,7 @@ def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
             error = raised
         if process.is_interrupted and world.after_iteration is not None:
             world.after_iteration()
-        current.loop = None
+        this_thread.loop = None
     if (draw := process.scheduling.random()) < LATE_RESULTS:
         delay = loop.machine.job_seconds * draw / LATE_RESULTS
         world.at(world.now + delay, _finish, loop, future, result, error, queue)
@@ -92,7 +88,7 @@ def _work(loop: "HostLoop", job: Job, queue: deque[Job] | None) -> None:
 
 
 def _finish(
-    loop: "HostLoop",
+    loop: _Owner[Loop],
     future: asyncio.Future[Any],
     result: object,
     error: BaseException | None,

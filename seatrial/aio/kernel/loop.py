@@ -15,16 +15,14 @@ from math import inf
 from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from typing import Any, NoReturn, TypeVar, cast
 
-from seatrial.aio.kernel.current import current, refuse
+from seatrial.aio.kernel.current import ThreadState, refuse, this_thread
 from seatrial.aio.kernel.executor import submit
-from seatrial.aio.kernel.process import Process
+from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.network import Network
+from seatrial.aio.kernel.process import Endpoint, Process
 from seatrial.aio.kernel.world import World
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.machine import Machine
-    from seatrial.aio.kernel.sockets import Socket
 
 T = TypeVar("T")
 
@@ -33,6 +31,9 @@ ITERATION, MAX_ITERATION = 5e-6, 1e-3
 
 TICK = 1e-6
 """The least difference between two readings of a clock, so that no measured duration is zero."""
+
+current = cast("ThreadState[HostLoop]", this_thread)  # only a HostLoop enters itself there
+"""``current.loop`` is the event loop of the host that this thread is running, or None."""
 
 _IPV4 = frozenset({AF_UNSPEC, AF_INET})
 
@@ -47,6 +48,17 @@ class Task(asyncio.Task[Any]):
 
     def __hash__(self) -> int:
         return self.seeded_hash
+
+
+class _Future(asyncio.Future[Any]):
+    """A future whose hash does not depend on its address."""
+
+    _hash: int | None = None
+
+    def __hash__(self) -> int:
+        if self._hash is None:
+            self._hash = cast("HostLoop", self.get_loop()).process.scheduling.getrandbits(30)
+        return self._hash
 
 
 class HostLoop(BaseSelectorEventLoop):
@@ -66,13 +78,18 @@ class HostLoop(BaseSelectorEventLoop):
     _transports: dict[int, Any]
     _run_once: Callable[[], None]
 
-    def __init__(self, machine: "Machine", name: str) -> None:
+    def __init__(self, network: Network["HostLoop"], name: str) -> None:
+        """Start a program on the machine with this name."""
         # `run` polls the sockets just before each iteration, so the selector can be any cheap function.
         super().__init__(SimpleNamespace(select=bool))  # type: ignore[arg-type]
-        self.machine, self.is_alive = machine, True
-        self.world: World = machine.world
-        self.process: Process = Process(self.world, name)
-        self._alarm, self._busy_until, self._duration = inf, 0.0, 0.0
+        self.network = network
+        self.machine: Machine[HostLoop] = network.machines[name]
+        self.world: World[HostLoop] = network.world
+        self.is_alive = True
+        self.machine.start(self)
+        self.process: Process = Process(self.world, f"{name}/{len(self.machine.earlier)}")
+        self._alarm = inf
+        self._busy_until = 0.0
         self._transports = {}
         self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
         self.world.loops.append(self)
@@ -151,7 +168,7 @@ class HostLoop(BaseSelectorEventLoop):
         if world.now < self._busy_until:
             self._set_alarm(self._busy_until)
             return
-        has_run, duration, events = False, self._duration, world.events
+        has_run, duration, events = False, process.iteration_seconds, world.events
         while True:
             if process.changed:
                 self._poll()
@@ -181,7 +198,7 @@ class HostLoop(BaseSelectorEventLoop):
                 due = self._busy_until = max(self._busy_until, due)
                 break
             world.now = due
-        self._duration = duration
+        process.iteration_seconds = duration
         self._set_alarm(due)
         if has_run:
             current.loop = None
@@ -221,7 +238,7 @@ class HostLoop(BaseSelectorEventLoop):
     async def _ensure_resolved(self, address: Any, **options: Any) -> Any:
         """Skip the parsing of an address that is known to be numeric."""
         if (
-            address[0] in self.machine.network.by_address
+            address[0] in self.network.by_address
             and type(address[1]) is int
             and options.get("family", 0) in _IPV4
         ):
@@ -229,10 +246,10 @@ class HostLoop(BaseSelectorEventLoop):
             return [(AF_INET, kind, IPPROTO_TCP if kind == SOCK_STREAM else IPPROTO_UDP, "", address[:2])]
         return await super()._ensure_resolved(address, **options)  # type: ignore[misc]
 
-    def _find(self, descriptor: Any) -> "Socket | None":
+    def _find(self, descriptor: Any) -> Endpoint | None:
         return self.process.sockets.get(descriptor if isinstance(descriptor, int) else descriptor.fileno())
 
-    def socket_of(self, descriptor: Any) -> "Socket":
+    def socket_of(self, descriptor: Any) -> Endpoint:
         """Return the socket for a descriptor, or for an object that has one."""
         sock = self._find(descriptor)
         if sock is None:
@@ -327,7 +344,9 @@ class HostLoop(BaseSelectorEventLoop):
         self, executor: object, func: Callable[..., Any], *args: Any
     ) -> Future[Any]:
         """Call a function a little later, in one piece, and deliver its result later still."""
-        return submit(self, executor or self._default_executor, func, args)
+        future = _Future(loop=self)
+        submit(self, executor or self._default_executor, (future, func, args))
+        return future
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         """Report an uncaught exception to the test, and to the program's own handler if it has one."""
@@ -341,6 +360,8 @@ class HostLoop(BaseSelectorEventLoop):
 
     def set_debug(self, enabled: bool) -> None:  # noqa: FBT001  # asyncio's signature
         """Stay out of debug mode, whose log lines would differ between runs."""
+
+    get_debug = staticmethod(bool)  # always False, and cheaper than a method for every handle and future
 
     # Refusals
 

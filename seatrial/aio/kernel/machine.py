@@ -6,17 +6,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 from random import Random
 from socket import SOCK_STREAM
-from typing import TYPE_CHECKING
+from typing import Generic, Protocol, TypeVar
 
-from seatrial.aio.kernel.current import current
+from seatrial.aio.kernel.current import this_thread
 from seatrial.aio.kernel.durability import Change, Inode, lose_unsynced
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.process import Endpoint, Process
 from seatrial.aio.kernel.storage import Storage
-from seatrial.aio.plan import JOB_SECONDS
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.network import Network
-    from seatrial.aio.kernel.sockets import Socket
+from seatrial.aio.kernel.world import World
 
 UPTIME = 100_000.0
 """The monotonic clock at the start of a run. Programs often use 0 to mean "long ago"."""
@@ -24,10 +20,29 @@ UPTIME = 100_000.0
 EPOCH = datetime(2026, 1, 1, tzinfo=UTC).timestamp() - UPTIME
 """The wall clock minus the monotonic clock. Every run starts at the same moment."""
 
+JOB_SECONDS = 0.002
+"""The longest wait for a job of an executor, on a fast disk."""
+
 EPHEMERAL_PORTS = range(32768, 61000)
 
 
-class Machine:
+class Program(Protocol):
+    """What a machine needs of the event loop that runs on it."""
+
+    process: Process
+    is_alive: bool
+
+    def wake(self) -> None: ...
+
+    def abandon(self) -> None: ...
+
+    def require_alive(self) -> None: ...
+
+
+Loop = TypeVar("Loop", bound=Program)
+
+
+class Machine(Generic[Loop]):
     """A simulated computer. Its monotonic clock reads ``world.now * rate + offset``.
 
     Attributes:
@@ -42,13 +57,15 @@ class Machine:
         on_write: Called before its program changes a file or sends, if a crash is waiting for that.
     """
 
-    def __init__(self, network: "Network", name: str, address: str, directory: Path) -> None:
-        self.network, self.world, self.name, self.address = network, network.world, name, address
+    def __init__(self, world: World[Loop], name: str, address: str, directory: Path) -> None:
+        self.world = world
+        self.name = name
+        self.address = address
         self.rate, self.offset, self.skew, self.is_silent = 1.0, UPTIME, 0.0, False
         self.directory = directory
-        self.loop: HostLoop | None = None
-        self.earlier: list[HostLoop] = []
-        self.ports: dict[tuple[int, int], list[Socket]] = {}
+        self.loop: Loop | None = None
+        self.earlier: list[Loop] = []
+        self.ports: dict[tuple[int, int], list[Endpoint]] = {}
         self._next_port, self._has_disk = 0, False
         self._surviving: Inode | None = None
         self.storage = Storage()
@@ -84,13 +101,13 @@ class Machine:
             now = max(now, self.loop.process.last_reading)
         return round((EPOCH + self.skew + now) * 1e6) * 1000
 
-    def crash_point(self, loop: HostLoop, action: str) -> None:
+    def crash_point(self, loop: Loop, action: str) -> None:
         """Let a waiting crash strike before an action. Raises SystemExit if the program is dead."""
         if self.on_write is not None:
             self.on_write(action)
         loop.require_alive()
 
-    def require_alive(self, loop: HostLoop) -> None:
+    def require_alive(self, loop: Loop) -> None:
         """Raise SystemExit if the program is dead, however often it has caught that."""
         if not loop.is_alive:
             self.crash_point(loop, "a system call")
@@ -102,13 +119,12 @@ class Machine:
             for _, inode in self.storage.read_tree(self.directory, self.timestamp()).walk():
                 inode.sync_content()
 
-    def start(self) -> HostLoop:
+    def start(self, loop: Loop) -> None:
         """Give the machine a new event loop."""
         if self.loop is not None:
             self.earlier.append(self.loop)
         self.is_silent = False
-        self.loop = HostLoop(self, f"{self.name}/{len(self.earlier)}")
-        return self.loop
+        self.loop = loop
 
     def crash(self, *, is_silent: bool, is_running: bool = False, power: Random | None = None) -> None:
         """Kill the program.
@@ -170,9 +186,9 @@ class Machine:
 
 @contextmanager
 def _as_no_host() -> Iterator[None]:
-    program = current.loop
-    current.loop = None
+    program = this_thread.loop
+    this_thread.loop = None
     try:
         yield
     finally:
-        current.loop = program
+        this_thread.loop = program

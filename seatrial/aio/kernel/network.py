@@ -5,10 +5,10 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from pathlib import Path
 from random import Random
+from typing import Generic
 from zlib import crc32
 
-from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.machine import Loop, Machine
 from seatrial.aio.kernel.world import World
 
 SUBNET = "127.77.0."
@@ -23,7 +23,7 @@ IS_SERVING = ContextVar("serving a connection", default=False)
 """Whether the running code descends from the acceptance of a connection."""
 
 
-class Link:
+class Link(Generic[Loop]):
     """One direction between two machines, with the faults that are in force.
 
     Attributes:
@@ -35,7 +35,7 @@ class Link:
 
     __slots__ = ("delay", "destination", "duplicate", "is_cut", "loss", "random", "source", "split")
 
-    def __init__(self, source: Machine, destination: Machine, random: Random) -> None:
+    def __init__(self, source: Machine[Loop], destination: Machine[Loop], random: Random) -> None:
         self.source, self.destination, self.random = source, destination, random
         self.repair()
 
@@ -57,7 +57,7 @@ class Link:
         )
 
 
-class Network:
+class Network(Generic[Loop]):
     """All machines of a run.
 
     Attributes:
@@ -66,11 +66,11 @@ class Network:
         describe: Returns the text of a message for the timeline.
     """
 
-    def __init__(self, world: World, names: list[str], directory: Path) -> None:
+    def __init__(self, world: World[Loop], names: list[str], directory: Path) -> None:
         self.world, self.messages, self.root = world, 0, f"{directory}{os.sep}"
         self.describe: Callable[[bytes], str] = preview
         self.machines = {
-            name: Machine(self, name, f"{SUBNET}{number}", directory / name)
+            name: Machine(world, name, f"{SUBNET}{number}", directory / name)
             for number, name in enumerate(names, start=1)
         }
         self.by_address = {machine.address: machine for machine in self.machines.values()}
@@ -82,7 +82,7 @@ class Network:
             for destination in self.machines.values()
         }
 
-    def loops(self) -> list[HostLoop]:
+    def loops(self) -> list[Loop]:
         """Return the event loops of all programs so far, including those that have crashed."""
         machines = self.machines.values()
         return [loop for machine in machines for loop in (*machine.earlier, machine.loop) if loop is not None]
@@ -96,7 +96,7 @@ class Network:
             (machine.address for known, machine in self.machines.items() if known.lower() == name), None
         )
 
-    def note_arrival(self, link: Link, data: bytes, sent: float) -> None:
+    def note_arrival(self, link: Link[Loop], data: bytes, sent: float) -> None:
         """Count a message, and add it to the timeline."""
         self.messages += link.source is not link.destination
         if self.world.timeline is not None:

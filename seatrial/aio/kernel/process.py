@@ -1,19 +1,41 @@
 """The state of a running program, apart from its event loop."""
 
-from asyncio import Task
+from asyncio import Handle, Task
 from collections import deque
-from typing import TYPE_CHECKING, Any
+from socket import SocketKind
+from typing import Any, ClassVar, Protocol
 
-from seatrial.aio.kernel.world import World
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.sockets import Socket
+from seatrial.aio.kernel.world import Loop, World
 
 FIRST_DESCRIPTOR = 2**30
 """Above any real file descriptor, so that passing one to the operating system fails."""
 
 FIRST_PID = 5_000_000
 """Above any real process id."""
+
+
+class Endpoint(Protocol):
+    """What a machine and an event loop need of a socket."""
+
+    type: ClassVar[SocketKind]
+    descriptor: int
+    remote: tuple[str, int] | None
+    reader: Handle | None
+    writer: Handle | None
+
+    def is_readable(self) -> bool: ...
+
+    def is_writable(self) -> bool: ...
+
+    def is_shared(self) -> bool: ...
+
+    def listens_on(self, host: str) -> bool: ...
+
+    def close(self) -> None: ...
+
+    def release(self) -> None: ...
+
+    def vanish(self) -> None: ...
 
 
 class Process:
@@ -26,6 +48,7 @@ class Process:
         sockets: The open sockets, by descriptor.
         changed: The sockets that may be ready.
         last_reading: The last time that the program read from a clock.
+        iteration_seconds: How long its last iteration took, or 0 if it is idle.
         main: The task that boots the program, and may go on to run it.
         app: What the test has stored in ``host.app``.
         is_interrupted: Whether it has crashed inside a callback or job.
@@ -35,15 +58,16 @@ class Process:
         remains: Objects to keep after a crash, because releasing them could run the program's finalizers.
     """
 
-    def __init__(self, world: World, name: str) -> None:
+    def __init__(self, world: World[Loop], name: str) -> None:
         self.random = world.random(name)
         self.entropy = world.random(f"{name}/entropy")
         self.scheduling = world.random(f"{name}/scheduling")
         self.pid = FIRST_PID + self.scheduling.randrange(1_000_000)
-        self.sockets: dict[int, Socket] = {}
-        self.changed: dict[Socket, None] = {}
+        self.sockets: dict[int, Endpoint] = {}
+        self.changed: dict[Endpoint, None] = {}
         self.last_descriptor = FIRST_DESCRIPTOR
         self.last_reading = self.paused_until = 0.0
+        self.iteration_seconds = 0.0
         self.main: Task[None] | None = None
         self.app: Any = None
         self.is_booted = False

@@ -7,13 +7,12 @@ import sys
 from asyncio import Handle
 from collections.abc import Callable
 from operator import index
-from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
+from typing import Any, ClassVar, NoReturn, Self
 
-from seatrial.aio.kernel.current import current, refuse
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
-    from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.current import refuse
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.machine import Machine
+from seatrial.aio.kernel.network import Network
 
 Address = tuple[str, int]
 
@@ -38,12 +37,12 @@ def is_ipv4(text: str) -> bool:
     return len(parts) == 4 and all(part.isascii() and part.isdigit() and int(part) < 256 for part in parts)
 
 
-def resolve(machine: "Machine", name: str) -> str:
+def resolve(network: Network[HostLoop], name: str) -> str:
     """Return the IPv4 address of a name. Raises `socket.gaierror` like a real resolver."""
-    if name in machine.network.by_address or is_ipv4(name):
+    if name in network.by_address or is_ipv4(name):
         return name
     special = {"": ANY, "<broadcast>": "255.255.255.255"}
-    address = special.get(name) or machine.network.resolve(name)
+    address = special.get(name) or network.resolve(name)
     if address is None:
         raise socket.gaierror(socket.EAI_NONAME, f"Name or service not known: {name} is no simulated host")
     return address
@@ -68,7 +67,7 @@ class Socket:
     type: ClassVar[socket.SocketKind]
     family = socket.AF_INET
 
-    def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
+    def __init__(self, loop: HostLoop, proto: int = 0) -> None:
         self.loop, self.machine, self.proto = loop, loop.machine, proto
         loop.process.last_descriptor = self.descriptor = loop.process.last_descriptor + 1
         loop.process.sockets[self.descriptor] = self
@@ -205,24 +204,24 @@ class Socket:
             raise TypeError(f"AF_INET address must be a pair (host, port), not {address!r}")
         if not 0 <= index(address[1]) < 65536:
             raise OverflowError("port must be 0-65535.")
-        return resolve(self.machine, address[0]), address[1]
+        return resolve(self.loop.network, address[0]), address[1]
 
     def can_bind(self, host: str) -> bool:
         """Return whether an address belongs to this machine."""
         return self.machine_at(host) is self.machine
 
-    def machine_at(self, host: str) -> "Machine | None":
+    def machine_at(self, host: str) -> Machine[HostLoop] | None:
         """Return the machine that an address means here."""
-        machine = self.machine.network.by_address.get(host)
+        machine = self.loop.network.by_address.get(host)
         is_local = machine is None and (host == ANY or host.startswith("127.0."))
         return self.machine if is_local else machine
 
-    def route(self, host: str) -> "Machine":
+    def route(self, host: str) -> Machine[HostLoop]:
         """Return the machine at an address, or refuse an address outside the simulation."""
         machine = self.machine_at(host)
         if machine is None:
             hosts = ", ".join(
-                f"{other.name} is {other.address}" for other in self.machine.network.machines.values()
+                f"{other.name} is {other.address}" for other in self.loop.network.machines.values()
             )
             refuse(
                 f"contacts {host}, which is outside the simulation",

@@ -7,13 +7,11 @@ from collections import deque
 from collections.abc import Iterable
 from enum import Enum
 from operator import index
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING, MAX_LATENCY, MIN_LATENCY, Link
 from seatrial.aio.kernel.sockets import ANY, BUFFER, LOCALHOST, Address, Socket, os_error
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
 
 FIRST_RETRY, LAST_RETRY = 0.2, 1.0
 """The seconds until a lost packet is sent again. The wait doubles from the first to the last."""
@@ -54,10 +52,10 @@ class TcpSocket(Socket):
 
     type = socket.SOCK_STREAM
 
-    def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
+    def __init__(self, loop: HostLoop, proto: int = 0) -> None:
         super().__init__(loop, proto)
         self.peer: TcpSocket | None = None
-        self.link: Link | None = None
+        self.link: Link[HostLoop] | None = None
         self.backlog: deque[TcpSocket] | None = None
         self.unread, self._inbox = 0, b""
         self._outbox: deque[tuple[float, float, Segment]] = deque()  # with the times of arrival and sending
@@ -100,7 +98,7 @@ class TcpSocket(Socket):
         self.require_nonblocking()
         host, port = self.parse(address)
         machine, world = self.machine, self.machine.world
-        self.link = machine.network.links[machine, self.route(host)]
+        self.link = self.loop.network.links[machine, self.route(host)]
         self.remote = LOCALHOST if host == ANY else host, port
         self.local = self.source_address(host), self.local[1] if self.local else machine.free_port(self.type)
         world.at(world.now + self.link.latency(), self._request, world.now)
@@ -121,7 +119,7 @@ class TcpSocket(Socket):
         assert link is not None
         assert remote is not None
         target = link.destination
-        back = target.network.links[target, self.machine]
+        back = self.loop.network.links[target, self.machine]
         if link.drops() or back.is_cut:
             if world.now - started < CONNECT_TIMEOUT:
                 world.at(world.now + LAST_RETRY, self._request, started)
@@ -205,7 +203,7 @@ class TcpSocket(Socket):
 
     # Receiving
 
-    def receive(self, segment: Segment, link: Link, sent: float) -> None:
+    def receive(self, segment: Segment, link: Link[HostLoop], sent: float) -> None:
         """Take a segment from the network."""
         self._last_heard = self.machine.world.now
         if self.is_closed or self._is_reset:
@@ -213,7 +211,7 @@ class TcpSocket(Socket):
                 self.post(RESET)
         elif isinstance(segment, bytes):
             self._inbox += segment
-            self.machine.network.note_arrival(link, segment, sent)
+            self.loop.network.note_arrival(link, segment, sent)
         elif segment is ACCEPTED:
             self.is_connected = True
             if _KEEP_ALIVE in self.options:

@@ -4,14 +4,12 @@ import errno
 import socket
 from collections import deque
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import SUBNET, Link
 from seatrial.aio.kernel.sockets import ANY, LOCALHOST, Address, Socket, os_error
-
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
-    from seatrial.aio.kernel.machine import Machine
 
 MAX_DATAGRAM = 65507
 
@@ -30,7 +28,7 @@ class UdpSocket(Socket):
 
     type = socket.SOCK_DGRAM
 
-    def __init__(self, loop: "HostLoop", proto: int = 0) -> None:
+    def __init__(self, loop: HostLoop, proto: int = 0) -> None:
         super().__init__(loop, proto)
         self._inbox: deque[tuple[bytes, Address]] = deque()
         self._groups, self._remote_groups = set[str](), set[str]()  # the latter not only on loopback
@@ -71,7 +69,7 @@ class UdpSocket(Socket):
             self.crash_point()
         if self.is_closed or self.error:
             raise os_error(errno.EBADF) if self.is_closed else self.take_error()
-        network, payload = self.machine.network, data if type(data) is bytes else bytes(memoryview(data))
+        network, payload = self.loop.network, data if type(data) is bytes else bytes(memoryview(data))
         host, port = self.parse(flags_and_address[-1])
         if len(payload) > MAX_DATAGRAM or not port:
             raise os_error(errno.EMSGSIZE if port else errno.EINVAL)
@@ -101,14 +99,14 @@ class UdpSocket(Socket):
         data = b"".join(buffers)
         return self.send(data) if address is None else self.sendto(data, address)
 
-    def _neighbours(self, host: str) -> list["Machine"]:
+    def _neighbours(self, host: str) -> list[Machine[HostLoop]]:
         """Return the machines that a broadcast or multicast reaches."""
         interface = self.options.get((socket.IPPROTO_IP, socket.IP_MULTICAST_IF))
         is_local = self.getsockname()[0] == LOCALHOST or interface == socket.inet_aton(LOCALHOST)
         returns = host in BROADCAST or self.options.get((socket.IPPROTO_IP, socket.IP_MULTICAST_LOOP), 1)
         return [
             machine
-            for machine in self.machine.network.machines.values()
+            for machine in self.loop.network.machines.values()
             if (returns not in {0, b"\0", b"\0\0\0\0"} if machine is self.machine else not is_local)
         ]
 
@@ -137,7 +135,9 @@ class UdpSocket(Socket):
         groups = self._groups if self.machine_at(source[0]) is self.machine else self._remote_groups
         return self.listens_on(host) and host in groups
 
-    def _arrive(self, link: Link, data: bytes, source: Address, destination: Address, sent: float) -> None:
+    def _arrive(
+        self, link: Link[HostLoop], data: bytes, source: Address, destination: Address, sent: float
+    ) -> None:
         host, port = destination
         machine = link.destination
         bound: list[Any] = machine.ports.get((self.type, port), [])
@@ -146,14 +146,14 @@ class UdpSocket(Socket):
         if not receivers and not machine.is_booted:
             machine.world.last_silent_loss = machine.world.now
         if receivers:
-            machine.network.note_arrival(link, data, sent)
+            self.loop.network.note_arrival(link, data, sent)
             for receiver in receivers[-1:] if is_unicast else receivers:
                 receiver.deliver(data, source)
         elif is_unicast:
             if machine.world.timeline is not None:
-                text = f"{machine.network.describe(data)} (nothing listens on UDP port {port})"
+                text = f"{self.loop.network.describe(data)} (nothing listens on UDP port {port})"
                 machine.world.note("lost", machine.name, text, self.machine.name, sent)
-            back = machine.network.links[machine, self.machine]
+            back = self.loop.network.links[machine, self.machine]
             if self.remote == destination and not machine.is_silent and not back.drops():
                 machine.world.at(machine.world.now + back.latency(), self._on_unreachable)
 

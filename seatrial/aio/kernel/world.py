@@ -6,10 +6,9 @@ from heapq import heappop, heappush
 from math import inf
 from random import Random
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
-if TYPE_CHECKING:
-    from seatrial.aio.kernel.loop import HostLoop
+Loop = TypeVar("Loop")
 
 EventKind = Literal[
     "fault", "repair", "down", "up", "call", "outcome", "message", "lost", "log", "check", "failure"
@@ -31,7 +30,7 @@ class SeededRandom(Random):
     """A generator of the simulator, as opposed to one of the program."""
 
 
-class World:
+class World(Generic[Loop]):
     """The state that all machines of one run share. Times are in seconds since its start.
 
     Attributes:
@@ -57,16 +56,16 @@ class World:
         self.now = 0.0
         self.iterations = 0
         self.events: list[tuple[float, int, Callable[..., object], tuple[Any, ...]]] = []
-        self.loops: list[HostLoop] = []
+        self.loops: list[Loop] = []
         self.timeline: list[Event] | None = [] if is_recorded else None
         self.after_iteration: Callable[[], object] | None = None
-        self.on_switch: list[Callable[[HostLoop], object]] = []
-        self.on_error: Callable[[HostLoop, dict[str, Any]], object] = _ignore
-        self.on_assertion: Callable[[HostLoop, BaseException, TracebackType], object] = _ignore
-        self.on_exit: Callable[[HostLoop, BaseException], object] = _ignore
-        self.on_task: Callable[[HostLoop, Task[Any]], object] = _ignore
-        self.on_logged: Callable[[HostLoop, BaseException], object] = _ignore
-        self.on_inspect: Callable[[HostLoop], object] | None = None
+        self.on_switch: list[Callable[[Loop], object]] = []
+        self.on_error: Callable[[Loop, dict[str, Any]], object] = _ignore
+        self.on_assertion: Callable[[Loop, BaseException, TracebackType], object] = _ignore
+        self.on_exit: Callable[[Loop, BaseException], object] = _ignore
+        self.on_task: Callable[[Loop, Task[Any]], object] = _ignore
+        self.on_logged: Callable[[Loop, BaseException], object] = _ignore
+        self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf
         self.running = ""
         self.is_stopped = False

@@ -3,8 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Collection
 
-from seatrial.aio.kernel.current import current
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.sharing.cells import Cell, Content, attributes
@@ -33,14 +32,14 @@ class Observer:
         self.writers = defaultdict[str, set[int]](set)
         self.aliases: dict[str, str] = {}
 
-    def start(self, world: World) -> None:
+    def start(self, world: World[HostLoop]) -> None:
         """Take the state before the hosts boot."""
         self._cells = self._find_cells()
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
         self._countdown = SCAN_SPACING * len(self._cells)
         world.on_switch.append(self._on_switch)
 
-    def stop(self, world: World) -> None:
+    def stop(self, world: World[HostLoop]) -> None:
         """Note the last changes, and release the objects of the run."""
         world.on_switch.remove(self._on_switch)
         self._on_switch(None)
@@ -93,13 +92,13 @@ class Separator:
         self._contents: dict[HostLoop | None, list[Content]] = {}
         self._owner: HostLoop | None = None
 
-    def start(self, world: World) -> None:
+    def start(self, world: World[HostLoop]) -> None:
         """Take the state with which every program starts."""
         self._cells = [cell for cell in self._find_cells() if cell.path in self._paths]
         world.on_switch.append(self._switch)
         world.on_inspect = self._on_inspect
 
-    def stop(self, world: World) -> None:
+    def stop(self, world: World[HostLoop]) -> None:
         """Restore that state."""
         world.on_switch.remove(self._switch)
         world.on_inspect = None

@@ -1,0 +1,152 @@
+"""Draw a plan from a seed.
+
+Each plan uses a random subset of the faults and of the argument values (Groce et al., "Swarm Testing", 2012),
+and puts its steps in bursts, because most bugs need a fault in the few milliseconds that an operation takes.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import count
+from random import Random
+
+from attrs import evolve
+
+from seatrial.aio.definition import Definition
+from seatrial.aio.kernel.machine import JOB_SECONDS
+from seatrial.aio.plan import CRASHES, SLOW_JOB_SECONDS, Call, Fault, Plan, Values
+
+
+def draw_plan(definition: Definition, seed: int, values: Values) -> Plan:
+    """Return the plan of a seed. Seed 0, which Hypothesis tries first, has no faults or slow disks."""
+    planner = _Planner(definition, seed)
+    slots = planner.slots()
+    faults = [*planner.faults(slots)] if seed and definition.faults else []
+    calls = tuple(planner.calls([*slots, *planner.probes(faults, len(slots) // 2)], values))
+    faults = [planner.aim(fault, calls) for fault in faults]
+    if faults and calls:
+        faults += planner.last_crash(calls)
+    faults.sort(key=lambda fault: fault.at)
+    return Plan(
+        seed, tuple(faults), calls, planner.job_seconds() if seed else JOB_SECONDS, has_exact_timers=True
+    )
+
+
+Slot = tuple[float, str]
+"""The time and the host of a call."""
+
+
+class _Planner:
+    def __init__(self, definition: Definition, seed: int) -> None:
+        self._definition, self._random = definition, Random(seed)  # noqa: S311  # it must be reproducible
+
+    def slots(self) -> list[Slot]:
+        """Draw two thirds of the calls, in bursts."""
+        definition, random, slots = self._definition, self._random, list[Slot]()
+        total = round(definition.seconds * definition.operations_per_second * random.uniform(0.2, 1.1))
+        most = random.choice((2, 4, 8))
+        while len(slots) < max(total, len(definition.operations)):
+            burst = self._burst(random.uniform(0, definition.seconds), most)
+            slots += [(time, random.choice(definition.hosts)) for time in burst]
+        return slots
+
+    def probes(self, faults: Sequence[Fault], number: int) -> Iterator[Slot]:
+        """Draw the other calls during faults and just after their repair, where they see the damage."""
+        random = self._random
+        while faults and number > 0:
+            fault = random.choice(faults)
+            burst = self._burst(fault.at + fault.seconds * random.choice((0, random.random(), 1)), 3)
+            yield from ((time, random.choice(self._definition.hosts)) for time in burst)
+            number -= len(burst)
+
+    def calls(self, slots: Sequence[Slot], values: Values) -> Iterator[Call]:
+        definition, random, unique = self._definition, self._random, count(1)
+        names = [name for name in definition.operations if definition.weight(name)]
+        weights = [definition.weight(name) * random.choice((1, 3)) for name in names]
+        subsets = {key: random.sample(items, random.randint(1, len(items))) for key, items in values.items()}
+        for at, host in sorted(slots) if names else ():
+            (name,) = random.choices(names, weights)
+            arguments = {
+                key: random.choice(subsets[name, key]) if (name, key) in subsets else str(next(unique))
+                for key in definition.operations[name].drawn
+            }
+            yield Call(at, name, host, arguments)
+
+    def faults(self, slots: Sequence[Slot]) -> Iterator[Fault]:
+        definition, random = self._definition, self._random
+        kinds = random.choices(
+            definition.faults, [*map(definition.weight, definition.faults)], k=random.choice((1, 2, 3, 4, 8))
+        )
+        longest = definition.max_fault_seconds / random.choice((1, 1, 4))
+        for _ in range(random.randint(1, max(3, round(1.5 * definition.seconds)))):
+            start, host = random.choice(slots)
+            if (draw := random.random()) < 0.3:
+                start = random.uniform(0, definition.seconds)
+            elif draw < 0.45:  # the call meets a fault that is already there
+                start = max(0.0, start - self._log_uniform(1e-3, 0.3))
+            for index, at in enumerate(self._burst(start, 3)):
+                victim = host if index == 0 and random.random() < 0.6 else random.choice(definition.hosts)
+                seconds = round(self._log_uniform(longest / 64, longest), 4)
+                yield from self._fault(random.choice(kinds), at, victim, seconds)
+
+    def aim(self, fault: Fault, calls: Sequence[Call]) -> Fault:
+        """Make half of the crashes wait for a write, usually from the start of the latest call."""
+        random = self._random
+        if fault.kind not in CRASHES or random.random() < 0.5:
+            return fault
+        at = fault.at
+        if random.random() < 0.8:
+            at = max((call.at for call in calls if call.at <= at), default=at)
+        return evolve(fault, at=at, before_write=random.randint(1, random.choice((3, 6, 6, 12, 36))))
+
+    def last_crash(self, calls: Sequence[Call]) -> Iterator[Fault]:
+        """Sometimes crash in the last call of an operation, where no later one overwrites the damage."""
+        definition = self._definition
+        random = self._random
+        drawn = random.choices(definition.faults, [*map(definition.weight, definition.faults)], k=3)
+        kinds = [kind for kind in drawn if kind in CRASHES]
+        if kinds:
+            call = random.choice([*{call.operation: call for call in calls}.values()])
+            seconds = round(definition.max_fault_seconds * self._log_uniform(1 / 64, 1 / 4), 4)
+            for fault in self._fault(kinds[0], call.at, call.host, seconds):
+                yield evolve(fault, before_write=random.randint(2, random.choice((2, 4, 8, 16))))
+
+    def job_seconds(self) -> float:
+        return self._random.choice(SLOW_JOB_SECONDS) if self._random.random() < 0.5 else JOB_SECONDS
+
+    def _fault(self, kind: str, at: float, host: str, seconds: float) -> Iterator[Fault]:
+        definition, random = self._definition, self._random
+        others = [name for name in (definition.linked if kind == "cut" else definition.hosts) if name != host]
+        if kind == "partition":
+            yield Fault(
+                at,
+                kind,
+                (host, *random.sample(others, random.randrange(len(definition.hosts) // 2))),
+                seconds,
+            )
+        elif kind == "cut":
+            yield Fault(at, kind, tuple(random.sample([host, random.choice(others)], 2)), seconds)
+        else:
+            amount, is_everywhere = (
+                self._amount(kind),
+                kind not in {"drift", "skew"} and random.random() < 0.15,
+            )
+            for name in definition.hosts if is_everywhere else (host,):
+                yield Fault(at, kind, (name,), 0.0 if kind == "reset" else seconds, amount)
+
+    def _amount(self, kind: str) -> float:
+        definition, random = self._definition, self._random
+        if kind in {"loss", "duplicate", "split"}:
+            return random.choice((0.1, 0.3, 0.6))
+        if kind == "delay":
+            return round(definition.max_fault_seconds * self._log_uniform(1 / 400, 1 / 4), 4)
+        if kind == "drift":
+            return 1 + random.choice((-1, 1)) * definition.max_drift
+        if kind == "skew":
+            return round(random.choice((-1, 1)) * definition.max_skew * random.uniform(0.1, 1), 4)
+        return 0.0
+
+    def _burst(self, start: float, most: int) -> list[float]:
+        size = self._random.randint(1, most)
+        return [round(start + self._log_uniform(5e-4, 0.3), 4) for _ in range(size)]
+
+    def _log_uniform(self, low: float, high: float) -> float:
+        return float(low * (high / low) ** self._random.random())
