@@ -96,7 +96,11 @@ def _writev(loop: HostLoop, original: Any, file: int, buffers: Any, *rest: int) 
 
 
 def _copied(source: int, offset: int | None, size: int) -> bytes:
-    return os.pread(source, size, _start(source, size, offset))
+    position = os.lseek(source, 0, os.SEEK_CUR)
+    os.lseek(source, _start(source, size, offset), os.SEEK_SET)
+    data = os.read(source, size)
+    os.lseek(source, position, os.SEEK_SET)
+    return data
 
 
 def _sendfile(
