@@ -6,7 +6,7 @@ background task if the exception leaves a loop that was meant to go on.
 
 import asyncio
 import gc
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from inspect import currentframe
 from traceback import walk_stack, walk_tb
@@ -63,7 +63,7 @@ class BackgroundTasks:
 
     def __init__(self) -> None:
         self._latest: dict[Key, _Start] = {}
-        self._from_boot: dict[ref[Task], tuple[Key, _Start]] = {}
+        self._from_boot: dict[ref[Task], _Start] = {}
         self._deaths: dict[ref[Task], _Death] = {}
         self._may_go_on: list[ref[Task]] = []
         self._plain_names: set[str] = set()
@@ -91,7 +91,7 @@ class BackgroundTasks:
         if not IN_CHECK.get():
             start.tasks.append(ref(task))
             if start.is_from_boot:
-                self._from_boot[ref(task)] = key, start
+                self._from_boot[ref(task)] = start
 
     def _unwrap(self, task: Task, name: str) -> str:
         """Return the name of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
@@ -110,7 +110,7 @@ class BackgroundTasks:
         if parent is None or parent is loop.process.main:
             return parent is not None
         entry = self._from_boot.get(ref(parent))
-        return entry is not None and loop.world.now - entry[1].time < START_SECONDS
+        return entry is not None and loop.world.now - entry.time < START_SECONDS
 
     def on_uncaught(self, loop: HostLoop, task: Task, error: BaseException) -> None:
         """Note that an exception has ended a task, and nothing has retrieved it."""
@@ -121,12 +121,12 @@ class BackgroundTasks:
                 self._record(key, start, ref(task), part)
 
     def on_logged(self, loop: HostLoop, error: BaseException) -> None:
-        """Note an exception that may end a task from boot, whether the task or a callback logs it."""
+        """Note an exception that may end a task, whether the task or a callback logs it."""
         names = {frame.f_code.co_qualname for frame, _ in walk_tb(error.__traceback__)}
         running = asyncio.current_task(loop)
-        for reference, (key, start) in self._from_boot.items():
+        for key, start, reference in self._tasks_of((loop, name) for name in sorted(names)):
             task = reference()
-            if task is None or key[0] is not loop or key[1] not in names:
+            if task is None:
                 continue
             if task is running or (running is None and task.done()):
                 self._record(key, start, reference, error, is_caught=task is running)
@@ -134,6 +134,11 @@ class BackgroundTasks:
                 self._may_go_on.append(reference)
                 if self._forget_survivors not in loop.world.on_switch:
                     loop.world.on_switch.append(self._forget_survivors)
+
+    def _tasks_of(self, keys: Iterable[Key]) -> Iterator[tuple[Key, _Start, ref[Task]]]:
+        for key in keys:
+            if start := self._latest.get(key):
+                yield from ((key, start, reference) for reference in start.tasks)
 
     def _forget_survivors(self, _loop: HostLoop) -> None:
         """Keep only those tasks as dead that have ended right after logging an exception in their loop."""
@@ -144,7 +149,7 @@ class BackgroundTasks:
 
     def suspects(self) -> Iterator[Suspect]:
         """Yield the dead tasks. Call it after the exceptions that nothing retrieves have been reported."""
-        for reference, (key, start) in self._from_boot.items():
+        for key, start, reference in self._tasks_of(key for key in self._latest if key[0].is_alive):
             task = reference()
             if task is not None and task.done() and not task.cancelled():
                 error = task.exception()

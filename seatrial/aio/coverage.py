@@ -104,6 +104,9 @@ class Coverage:
             f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
             f"never injected: {', '.join(untried)}" if untried else "",
             f"faults that are off: {', '.join(off)}" if off else "",
+            "NOT tested under power: files that C code such as sqlite3 writes"
+            if counts["", "native files"]
+            else "",
             self.shared,
         ]
         if definition.specification is not None:

@@ -28,6 +28,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.strategies import SearchStrategy
 
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
+from seatrial.aio.kernel.machine import JOB_SECONDS
 from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, Values
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
@@ -128,6 +129,9 @@ class Definition:
         )
         self.operations_per_second = self._positive("operations_per_second")
         self.max_drift, self.max_skew = self._positive("max_drift", below=1), self._positive("max_skew")
+        self.max_job_seconds = self._positive("max_job_seconds")
+        if self.max_job_seconds < JOB_SECONDS:
+            raise self._invalid("max_job_seconds", f"use at least {JOB_SECONDS}, which is a fast disk")
         self._weights = self._read_weights(test.weights)
         impossible = {"partition": len(self.hosts) < 2, "cut": len(self.linked) < 2}
         chosen = self._names("faults", "fault", ALL_FAULTS)

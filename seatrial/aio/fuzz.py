@@ -53,6 +53,7 @@ class FuzzAsyncio(FuzzTest):
         operations_per_second: The average rate of operations.
         max_drift: By what fraction a clock runs fast or slow during a ``drift`` fault.
         max_skew: The most seconds by which a wall clock is wrong during a ``skew`` fault.
+        max_job_seconds: The longest that a job of an executor waits, in the runs with slow disks.
         specification: A class with a method for each operation, as for `check_history`. If it is set, the
             history of every run must be linearizable.
         history_key: The ``key`` function for `check_history`.
@@ -93,6 +94,7 @@ class FuzzAsyncio(FuzzTest):
     operations_per_second: ClassVar[float] = 4
     max_drift: ClassVar[float] = 0.01
     max_skew: ClassVar[float] = 1
+    max_job_seconds: ClassVar[float] = 0.05
     specification: ClassVar[type | None] = None
     history_key: ClassVar[Callable[..., Any] | None] = None
     tolerates: ClassVar[Collection[type[BaseException]]] = ()
@@ -173,7 +175,10 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
     try:
         with sandbox() as directory:
             if found := search(directory, definition, coverage, seconds):
-                raise CheckFailed(report_failure(directory, definition, *found))
+                message = report_failure(directory, definition, *found)
+                if coverage.shared:
+                    message += f"\nThe cause may be {coverage.shared}. They also outlive a run."
+                raise CheckFailed(message)
     finally:
         type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
     coverage.warn()

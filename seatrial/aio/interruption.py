@@ -8,14 +8,17 @@ whatever else it does, and what it changes in the test's own records is put back
 import sys
 from asyncio import Handle
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from inspect import currentframe
 from traceback import walk_stack
 from types import FrameType, SimpleNamespace
 from typing import Any, NoReturn
 
+from seatrial.aio.cells import Namespace
 from seatrial.aio.kernel.current import is_own, program_frames
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.registry.modules import is_installed
 
 MAX_RETRIES = 20
 """How often a dead program may catch its own death and try again, before its handler is interrupted too."""
@@ -67,8 +70,8 @@ class Interruption:
         loop = self._loop
         if self._retries > MAX_RETRIES:
             sys.settrace(self._tracer)
-        for collection, items in self._records:
-            _restore(collection, items)
+        for restore in self._records:
+            restore()
         loop.machine.on_write = None
         loop.machine.restore_disk()
         loop.world.is_stopped = False
@@ -87,11 +90,11 @@ def _items(collection: Any) -> list[Any]:
     return [*collection, *collection.values()] if isinstance(collection, dict) else [*collection]
 
 
-def _records(test: object) -> Iterator[tuple[Any, Any]]:
-    """Yield each collection of the test, of its module and of that module's objects, with a shallow copy."""
+def _records(test: object) -> Iterator[Callable[[], None]]:
+    """Yield a function that restores each collection and object of the test and of its module."""
     module = type(test).__module__
     variables = getattr(sys.modules.get(module), "__dict__", {})
-    yield variables, variables.copy()
+    yield partial(_restore, variables, variables.copy())
     pending = [test, *(value for name, value in variables.items() if not name.startswith("__"))]
     seen = set()
     while pending:
@@ -101,12 +104,21 @@ def _records(test: object) -> Iterator[tuple[Any, Any]]:
             continue
         seen.add(id(value))
         if issubclass(cls, (dict, list, set, deque)) and cls.__module__ in {"builtins", "collections"}:
-            yield value, value.copy()
+            yield partial(_restore, value, value.copy())
             pending += _items(value)
         elif cls is tuple:
             pending += value
-        elif cls is SimpleNamespace or cls.__module__ == module:
-            pending.append(getattr(value, "__dict__", None))
+        elif cls is SimpleNamespace or value is test or _is_of_user(cls):
+            namespace = Namespace("", value, bool)
+            yield partial(namespace.write, namespace.initial)
+            pending += namespace.initial
+
+
+def _is_of_user(cls: type) -> bool:
+    package = cls.__module__.partition(".")[0]
+    if package == "seatrial" or package in sys.stdlib_module_names:
+        return False
+    return not is_installed(getattr(sys.modules.get(cls.__module__), "__file__", None) or "")
 
 
 def _restore(collection: Any, saved: Any) -> None:

@@ -21,7 +21,7 @@ def decoded_text(decode: Callable[[bytes], object], data: bytes) -> str:
         text = "" if value is None else _ADDRESS.sub("…", str(value))
     except Exception as error:  # noqa: BLE001  # the test's own function
         reason = _ADDRESS.sub("…", brief(describe_exception(error)))
-        return f"{preview(data)} (describe_message raises {reason})"
+        return f"undecoded: {preview(data)} ({reason})"
     finally:
         current.loop = loop
     if len(text) > PREVIEW:

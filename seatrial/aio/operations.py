@@ -6,11 +6,13 @@ from collections import Counter
 from collections.abc import Callable
 from contextvars import ContextVar
 from inspect import signature
+from traceback import walk_tb
 from typing import Any, NamedTuple
 
 from seatrial.aio.api import Host, Rejected
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.kernel.current import locate
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.plan import CLIENT
@@ -22,6 +24,11 @@ from seatrial.core.errors import CheckFailed
 
 MAX_STATES = 100_000
 """The effort to check one history. It is not a time, so that every machine reaches the same verdict."""
+
+MAX_TIMEOUTS = 10
+"""The timeouts in a row after which a host seems stuck."""
+
+_ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
 
 _IS_NESTED = ContextVar("in an operation", default=False)
 
@@ -53,6 +60,7 @@ class Operations:
     Attributes:
         counts: The calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
         errors: For each operation, its last expected exception.
+        stalls: Timeouts that point to a deadlock, unless faults explain them.
     """
 
     def __init__(
@@ -70,6 +78,8 @@ class Operations:
         self._moments: list[tuple[float, int]] = []  # for each event of the history
         self.counts = Counter[tuple[str, str]]()
         self.errors: dict[str, str] = {}
+        self.stalls: dict[str, str] = {}
+        self._timeouts: dict[str, int] = {}  # for each host, since its last success
 
     def start(
         self, operation: Operation, host: Host, arguments: dict[str, Any]
@@ -125,12 +135,15 @@ class Operations:
         except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
             loop.require_alive()
             self._on_exception(machine, client, name, error)
+            if isinstance(error, TimeoutError):
+                self._on_timeout(name, host.name, error)
             return None, error
         loop.require_alive()  # it may have caught the exception that ends a crashed program
         if asyncio.iscoroutine(result):
             result.close()
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
+        self._timeouts[host.name] = 0
         if history is not None:
             history.returns(client, result)
             self._note_moment()
@@ -154,6 +167,16 @@ class Operations:
         else:
             self._on_error(f"the operation {name}", unexpected)
         self.errors[name] = text
+
+    def _on_timeout(self, name: str, host: str, error: TimeoutError) -> None:
+        if name in self._definition.may_hang or name in self._definition.never:
+            return
+        self._timeouts[host] = self._timeouts.get(host, 0) + 1
+        frames = [*walk_tb((error.__cause__ or error).__traceback__)]
+        if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
+            self.stalls[name] = f"{name} times out while it waits for a lock at {locate(reversed(frames))}"
+        elif self._timeouts[host] >= MAX_TIMEOUTS:
+            self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")
 
     def unfinished(self) -> list[Pending]:
         """Return the operations that still wait, although their program is running."""

@@ -33,8 +33,8 @@ ALL_FAULTS = (*FAULTS, *OPTIONAL_FAULTS)
 CRASHES = frozenset({"crash", "reboot", "power"})
 """The faults that kill a program."""
 
-SLOW_JOB_SECONDS = (0.01, 0.02, 0.05)
-"""The longest waits for a job of an executor, on the slow disks that half of the runs have."""
+SLOW_JOB_SECONDS = (0.01, 0.02)
+"""The longest waits for a job of an executor, on the slow disks below ``max_job_seconds``."""
 
 CLIENT = "client"
 """The machine that runs client operations and checks. It never fails, but its links do."""

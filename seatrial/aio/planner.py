@@ -110,7 +110,10 @@ class _Planner:
                 yield evolve(fault, before_write=random.randint(2, random.choice((2, 4, 8, 16))))
 
     def job_seconds(self) -> float:
-        return self._random.choice(SLOW_JOB_SECONDS) if self._random.random() < 0.5 else JOB_SECONDS
+        longest = self._definition.max_job_seconds
+        if self._random.random() >= 0.5:
+            return JOB_SECONDS
+        return min(self._random.choice((*SLOW_JOB_SECONDS, longest)), longest)
 
     def _fault(self, kind: str, at: float, host: str, seconds: float) -> Iterator[Fault]:
         definition, random = self._definition, self._random

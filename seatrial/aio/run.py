@@ -304,6 +304,13 @@ class _Run:
         result.counts["", "messages"] += self._network.messages
         result.errors |= self._operations.errors
         result.warnings |= self._logged.warnings
+        machines = self._network.machines.values()
+        result.counts["", "native files"] += any(machine.has_spared_native_files for machine in machines)
+        if not self._plan.faults:
+            for name, text in self._operations.stalls.items():
+                result.warnings[f"timeouts of {name} without faults"] = (
+                    f"in a run without faults, {text}. If that is no deadlock, set may_hang = [{name!r}]"
+                )
 
     def _record_events(self) -> None:
         for event in self._world.timeline or ():

@@ -4,10 +4,11 @@ import asyncio
 import gc
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from itertools import pairwise
 from linecache import getline
 from operator import attrgetter
 from pathlib import Path
-from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType, MethodType
+from types import AsyncGeneratorType, CoroutineType, FrameType, FunctionType, GeneratorType, MethodType
 from typing import Any
 
 from seatrial.aio.kernel.current import Frames, is_own, program_frames
@@ -46,13 +47,22 @@ def waiting_frames(task: asyncio.Task[Any]) -> Frames:
 
 def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
     """Yield the seconds of the ``asyncio.wait_for`` calls and ``asyncio.timeout`` blocks of a task."""
-    for coroutine, frame in awaited_coroutines(task):
+    for _, frame in awaited_coroutines(task):
         if frame.f_code is asyncio.wait_for.__code__:
             yield frame.f_locals["timeout"] or 0
-        for item in gc.get_referents(coroutine):
-            manager = item.__self__ if type(item) is MethodType else item
-            if type(manager) is asyncio.Timeout and (deadline := manager.when()) is not None:
-                yield deadline - task.get_loop().time()
+    for manager in context_managers(task):
+        if type(manager) is asyncio.Timeout and (deadline := manager.when()) is not None:
+            yield deadline - task.get_loop().time()
+
+
+def context_managers(task: asyncio.Task[Any]) -> Iterator[object]:
+    """Yield the objects of the ``async with`` statements that a task is in, or is entering."""
+    for coroutine, _ in awaited_coroutines(task):
+        for item, following in pairwise([*gc.get_referents(coroutine), None]):
+            if type(item) is MethodType and item.__name__ == "__aexit__":
+                yield item.__self__
+            elif type(item) is FunctionType and item.__name__ == "__aexit__":  # since Python 3.14
+                yield following
 
 
 def describe_tasks(loops: Iterable[HostLoop]) -> str:

@@ -20,7 +20,7 @@ _TYPES: dict[str, type | UnionType] = {
     "specification": type | None,
     "log_level": int | str,
     **dict.fromkeys(("seconds", "recovery_seconds", "max_fault_seconds", "stall_seconds"), int | float),
-    **dict.fromkeys(("operations_per_second", "max_drift", "max_skew"), int | float),
+    **dict.fromkeys(("operations_per_second", "max_drift", "max_skew", "max_job_seconds"), int | float),
 }
 
 

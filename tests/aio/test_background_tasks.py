@@ -122,6 +122,10 @@ def logged_by_a_callback(host):
     task.add_done_callback(lambda done: LOG.error("failed: %s", done.exception()))
 
 
+def logged_later(host):
+    asyncio.get_running_loop().call_later(0.2, logged_by_a_callback, host)
+
+
 def from_a_timer(host):
     asyncio.get_running_loop().call_later(0.2, forgotten, host)
 
@@ -143,6 +147,7 @@ def from_a_timer(host):
         forgotten,
         logged_by_a_callback,
         from_a_timer,
+        logged_later,
     ],
 )
 def test_a_task_that_dies_for_good_fails(start):
@@ -303,7 +308,7 @@ def test_a_test_with_only_checks_is_not_vacuous(mark):
         (lambda self, data: {"kind": data[1]}, "{'kind': 1}"),
         (lambda self, data: object(), "<object object at 0x…>"),
         (lambda self, data: None, r"(9 bytes) \x00\x01\x02alive\n"),
-        (lambda self, data: {}[1], r"(9 bytes) \x00\x01\x02alive\n (describe_message raises KeyError: 1)"),
+        (lambda self, data: {}[1], r"undecoded: (9 bytes) \x00\x01\x02alive\n (KeyError: 1)"),
     ],
 )
 def test_a_test_decodes_its_messages(decode, text):

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager, closing, suppress
 
 import pytest
 from hypothesis import strategies as st
-from simulated import fuzzed, passing, run
+from simulated import booting, fuzzed, passing, run
 
 from seatrial import CheckFailed, FuzzAsyncio, WrongUsage, after_recovery, client_operation, operation
 from seatrial.aio.plan import Call, Fault
@@ -226,3 +226,31 @@ def test_a_leaked_lock_is_found_behind_a_context_manager(kind):
             await asyncio.wait([asyncio.create_task(work(host.app))], timeout=1)
 
     assert "await lock.acquire()" in run(Leak, WRITES[0], WRITES[0]).failure.message
+
+
+def test_workers_may_take_turns_at_a_lock_but_not_take_it_twice():
+    async def work(lock, wait):
+        while True:
+            async with lock:
+                await wait(lock)
+
+    def pool(wait):
+        async def boot(self, host):
+            lock = asyncio.Lock()
+            return [asyncio.create_task(work(lock, wait)) for _ in range(3)]
+
+        return booting(boot, hosts=1)
+
+    assert {} == passing(pool(lambda lock: asyncio.Future())).warnings
+    assert "a task waits forever for a lock" == run(pool(lambda lock: work(lock, None))).failure.title
+
+
+def test_a_deadlock_that_a_timeout_ends_is_a_warning():
+    class Impatient(Transfers):
+        @operation(source=[0, 1])
+        async def transfer(self, host, source):
+            await asyncio.wait_for(Transfers.transfer(self, host, source), 1)
+
+    (warning,) = passing(Impatient, *CROSSING).warnings.values()
+    assert "transfer times out while it waits for a lock at" in warning
+    assert {} == passing(Impatient, CROSSING[0]).warnings

@@ -402,3 +402,9 @@ def test_a_time_budget_replaces_max_examples(monkeypatch):
         assert "12 runs" in fuzz(recording(log))
     finally:
         time_budget.TIME_BUDGET.reset(token)
+
+
+@pytest.mark.parametrize("longest", [0.002, 0.015, 1])
+def test_max_job_seconds_is_the_slowest_disk(longest):
+    definition = define(variant(max_job_seconds=longest)())
+    assert longest == max(draw_plan(definition, number, {}).job_seconds for number in range(40))

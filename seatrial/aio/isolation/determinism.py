@@ -68,7 +68,7 @@ def _virtual_now(original: Callable[..., datetime]) -> Callable[..., datetime]:
         loop = current.loop
         return (
             original(cls, tz)
-            if loop is None or (imports.running and imports.reads_real_value())
+            if loop is None or (imports.running and imports.running[-1])
             else cls.fromtimestamp(EPOCH + loop.machine.skew + monotonic(loop), tz)
         )
 

@@ -1,6 +1,7 @@
 """The thread pools of a program. A job runs in one piece, between two iterations of the event loop."""
 
 import asyncio
+import socket
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
@@ -44,9 +45,10 @@ def submit(loop: _Owner[Loop], executor: Any, job: Job) -> None:
     world = loop.world
     queues = loop.process.pools
     queue = None
-    if loop.machine.job_seconds > JOB_SECONDS and not loop.process.has_waited_for_disk:
+    seconds = _longest_wait(loop, job)
+    if seconds > JOB_SECONDS and not loop.process.has_waited_for_disk:
         loop.process.has_waited_for_disk = True
-        text = f"slow disk: a job of an executor waits up to {loop.machine.job_seconds:g} s"
+        text = f"slow disk: a job of an executor waits up to {seconds:g} s"
         world.note("fault", loop.machine.name, text)
     if executor is not None:
         if executor not in queues:
@@ -55,9 +57,12 @@ def submit(loop: _Owner[Loop], executor: Any, job: Job) -> None:
         if (queue := queues[executor]) is not None:
             queue.append(job)
     if queue is None or len(queue) == 1:
-        world.at(
-            world.now + loop.machine.job_seconds * loop.process.scheduling.random(), _work, loop, job, queue
-        )
+        world.at(world.now + seconds * loop.process.scheduling.random(), _work, loop, job, queue)
+
+
+def _longest_wait(loop: _Owner[Loop], job: Job) -> float:
+    _, function, _ = job
+    return JOB_SECONDS if function is socket.getaddrinfo else loop.machine.job_seconds
 
 
 def _work(loop: _Owner[Loop], job: Job, queue: deque[Job] | None) -> None:
@@ -81,7 +86,7 @@ def _work(loop: _Owner[Loop], job: Job, queue: deque[Job] | None) -> None:
             world.after_iteration()
         this_thread.loop = None
     if (draw := process.scheduling.random()) < LATE_RESULTS:
-        delay = loop.machine.job_seconds * draw / LATE_RESULTS
+        delay = _longest_wait(loop, job) * draw / LATE_RESULTS
         world.at(world.now + delay, _finish, loop, future, result, error, queue)
     else:
         _finish(loop, future, result, error, queue)

@@ -71,6 +71,7 @@ class Machine(Generic[Loop]):
         self.storage = Storage()
         self.changes: list[Change] = []
         self.can_lose_power = False
+        self.has_spared_native_files = False
         self.job_seconds = JOB_SECONDS
         self.has_exact_timers = False
         self.on_write: Callable[[str], None] | None = None
@@ -153,6 +154,7 @@ class Machine(Generic[Loop]):
             with _as_no_host():
                 root = self.storage.read_tree(self.directory, self.timestamp())
                 if power is not None:
+                    self.has_spared_native_files |= root.has_native_data()
                     for loss in dict.fromkeys(lose_unsynced(root, self.changes, power)):
                         self.world.note("fault", self.name, f"not synced, and lost: the {loss}")
             self._surviving = root

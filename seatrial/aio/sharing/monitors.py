@@ -3,10 +3,10 @@
 from collections import defaultdict
 from collections.abc import Callable, Collection
 
+from seatrial.aio.cells import Cell, Content, attributes
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
-from seatrial.aio.sharing.cells import Cell, Content, attributes
 
 SCAN_SPACING = 20
 """The switches between two comparisons of all cells, for each cell."""

@@ -4,8 +4,8 @@ import sys
 from collections.abc import Iterable
 from types import FunctionType
 
+from seatrial.aio.cells import method_codes, names_in
 from seatrial.aio.definition import Definition
-from seatrial.aio.sharing.cells import method_codes, names_in
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
 

@@ -11,11 +11,11 @@ from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
+from seatrial.aio.cells import Cell, CellFinder, program_modules
 from seatrial.aio.definition import Definition
 from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.run import run_plan
-from seatrial.aio.sharing.cells import Cell, CellFinder, program_modules
 from seatrial.aio.sharing.monitors import Observer, Separator
 from seatrial.aio.sharing.records import Records, split_path
 from seatrial.core.errors import WrongUsage

@@ -108,7 +108,7 @@ class Replica:
 
 def sync_directory(path):
     if hasattr(os, "O_DIRECTORY"):  # Windows cannot open a directory
-        descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
+        descriptor = os.open(path, os.O_RDONLY)
         try:
             os.fsync(descriptor)
         finally:
