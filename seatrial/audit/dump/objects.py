@@ -9,6 +9,7 @@ from seatrial.core.errors import WrongUsage
 
 DUMP_KINDS = (
     "nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc,"
+    "limits,priorityclasses,volumeattachments,"
     "mutatingwebhookconfigurations,validatingwebhookconfigurations"
 )
 DUMP_COMMAND = f"kubectl get {DUMP_KINDS} -A -o json"
@@ -18,16 +19,19 @@ WEBHOOK_KINDS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration
 
 GROUPS = {
     **dict.fromkeys(("Node", "Namespace", "Pod", "PersistentVolume", "PersistentVolumeClaim"), ""),
-    **dict.fromkeys(("ReplicationController", "ResourceQuota", "Service"), ""),
+    **dict.fromkeys(("ReplicationController", "ResourceQuota", "LimitRange", "Service"), ""),
     **dict.fromkeys(("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet"), "apps"),
     **dict.fromkeys(WEBHOOK_KINDS, "admissionregistration.k8s.io"),
-    "CSINode": "storage.k8s.io",
+    **dict.fromkeys(("CSINode", "VolumeAttachment"), "storage.k8s.io"),
+    "PriorityClass": "scheduling.k8s.io",
     "Job": "batch",
     "PodDisruptionBudget": "policy",
 }
 """The API group of each kind that is read. A custom resource may have the same kind in another group."""
 
-_CLUSTER_SCOPED = frozenset({"Node", "Namespace", "PersistentVolume", "CSINode", *WEBHOOK_KINDS})
+_CLUSTER_SCOPED = frozenset(
+    {"Node", "Namespace", "PersistentVolume", "CSINode", "VolumeAttachment", "PriorityClass", *WEBHOOK_KINDS}
+)
 
 Name: TypeAlias = tuple[str, str]
 """The namespace, which is empty for a node or a volume, and the name."""
@@ -93,7 +97,9 @@ def kind_named(plural: str) -> str:
     """Return the kind that a file name or a URL calls by its plural, or "" if it is not one that is read."""
     name = plural.replace("-", "").replace("_", "").lower()
     short = {"pvs": "PersistentVolume", "pvcs": "PersistentVolumeClaim", "pdbs": "PodDisruptionBudget"}
-    return short.get(name) or next((kind for kind in GROUPS if f"{kind.lower()}s" == name), "")
+    return short.get(name) or next(
+        (kind for kind in GROUPS if name in {f"{kind.lower()}s", f"{kind.lower()}es"}), ""
+    )
 
 
 def _linked_kind(listing: Fields) -> str:
