@@ -84,8 +84,10 @@ def _pin_hash_seed(definition: Definition, saved: SavedFailure) -> tuple[SavedFa
     cause = "" if own else ", or the order of a set: then run pytest with PYTHONHASHSEED=0"
     return (
         saved,
-        f"It does not replay in a new process. It may depend on a fixture or on global state (reset it in "
-        f"before_run, or use host.import_private){cause}.",
+        (
+            f"It does not replay in a new process. It may depend on a fixture or on global state (reset it "
+            f"in before_run, or use host.import_private){cause}."
+        ),
     )
 
 

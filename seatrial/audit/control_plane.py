@@ -9,13 +9,13 @@ from attrs import evolve, frozen
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster, Node, Pod
 from seatrial.audit.dump.members import Member
-from seatrial.audit.model.problem import Phase
 from seatrial.model.raft.quorum import is_quorum, majority
 from seatrial.support.text import plural
 
 _ROLE = "node-role.kubernetes.io/"
 _COMPONENTS = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
-_ALIASES = {"etcd-manager-main": "etcd", "openshift-kube-apiserver": "kube-apiserver"}
+_ALIASES = {"etcd-manager-main": "etcd", "etcd-server": "etcd", "etcd-member": "etcd"}
+_COMPONENT_LABELS = ("component", "k8s-app", "app", "app.kubernetes.io/name")
 _MICROK8S = "node.kubernetes.io/microk8s-controlplane"
 _SERVER_LABELS = (
     *(_ROLE + role for role in ("control-plane", "controlplane", "master", "api-server")),
@@ -170,14 +170,15 @@ class ControlPlane:
 
 def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> ControlPlane:
     """Locate the control plane by its pods or, where it runs as a service of the host, by node roles."""
-    labelled = {node.name: node.is_ready for node in cluster.nodes if is_server(node)}
+    labelled = {node.name: _is_up(node) for node in cluster.nodes if is_server(node)}
+    up = {node.name for node in cluster.nodes if _is_up(node)}
     hosts: dict[str, dict[str, bool]] = defaultdict(dict)  # component → node → whether it is up
     for pod in cluster.pods:
         name = _component(pod, pod.node)
         is_system = pod.workload is None or (pod.namespace == "kube-system" and pod.node in labelled)
         if name in _COMPONENTS and pod.node and is_system:
-            hosts[name][pod.node] = hosts[name].get(pod.node, False) or pod.phase == Phase.READY
-    etcd = {node.name: node.is_ready for node in cluster.nodes if _runs_etcd(node)} | hosts["etcd"]
+            hosts[name][pod.node] = hosts[name].get(pod.node, False) or (pod.is_running and pod.node in up)
+    etcd = {node.name: _is_up(node) for node in cluster.nodes if _runs_etcd(node)} | hosts["etcd"]
     apiservers = hosts["kube-apiserver"] or labelled
     servers = {
         name: frozenset(node for node, is_up in (hosts[name] or apiservers).items() if is_up)
@@ -226,25 +227,34 @@ def _runs_etcd(node: Node) -> bool:
 
 
 def _component(pod: Pod, node: str | None) -> str:
-    name = next(filter(None, map(pod.labels.get, ("component", "k8s-app", "app"))), None)
-    return _ALIASES.get(name or "", name or pod.name.removesuffix(f"-{node}"))
+    """Return the component that a pod's labels name or, for a static pod, its own name. Else return ""."""
+    names = [pod.labels[key] for key in _COMPONENT_LABELS if key in pod.labels]
+    if pod.workload is None or not names:
+        names.append(pod.name.removesuffix(f"-{node}"))
+    else:
+        del names[1:]  # a backup or an exporter may mention the component in another label
+    candidates = (_ALIASES.get(name, name.removeprefix("openshift-")) for name in names)
+    return next((name for name in candidates if name in _COMPONENTS), "")
+
+
+def _is_up(node: Node) -> bool:
+    """Return whether the services of a host run, as far as its kubelet tells."""
+    return node.is_ready or node.lacks_network
 
 
 def _with_dqlite(plane: ControlPlane, cluster: Cluster) -> ControlPlane:
     servers = [node for node in cluster.nodes if _MICROK8S in node.labels]
     if len(servers) in {1, _DQLITE_VOTERS}:
-        voters = tuple(Voter(node.name, node.name, node.is_ready) for node in servers)
+        voters = tuple(Voter(node.name, node.name, _is_up(node)) for node in servers)
         return evolve(plane, store="dqlite", voters=voters, suspects=frozenset())
-    has_all_voters = sum(node.is_ready for node in servers) >= _DQLITE_VOTERS
+    has_all_voters = sum(_is_up(node) for node in servers) >= _DQLITE_VOTERS
     return evolve(plane, store="dqlite", tolerance=int(has_all_voters)) if servers else plane
 
 
 def _voter(member: Member, node: Node | None, etcd_hosts: Mapping[str, bool]) -> Voter:
     if node is None:
         return Voter(member.name, member.name, member.is_started, is_external=True)
-    return Voter(
-        member.name, node.name, member.is_started and node.is_ready and etcd_hosts.get(node.name, True)
-    )
+    return Voter(member.name, node.name, member.is_started and etcd_hosts.get(node.name, _is_up(node)))
 
 
 def _node_of(member: Member, nodes: Sequence[Node]) -> Node | None:

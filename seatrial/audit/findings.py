@@ -9,7 +9,7 @@ from seatrial.audit.analysis.outcomes import Run
 from seatrial.audit.answers import Case, Drain, Impact, Recovery
 from seatrial.audit.cluster import Cluster
 from seatrial.audit.control_plane import ControlPlane
-from seatrial.audit.notes import notes_on
+from seatrial.audit.notes import assumptions_of_verdict, notes_on
 from seatrial.audit.scenario import trace_of
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
@@ -67,6 +67,10 @@ class Findings:
         short = (order for order in self.bad_orders() if len(order.run.steps) <= MAX_EMBEDDED_STEPS)
         return max(short, key=lambda order: order.is_avoidable, default=None)
 
+    def assumptions(self) -> list[str]:
+        """Return the assumptions on which the verdict rests, in a few words each."""
+        return [*assumptions_of_verdict(self.cluster, self.control_plane, self.cases)]
+
     def notes(self) -> Iterator[str]:
         """Yield the assumptions and gaps that a reader must know."""
         yield from notes_on(self.cluster, self.control_plane, self.cases, is_default=self.is_default)
@@ -89,6 +93,7 @@ class Findings:
                 "fatal_nodes": _listed(plane.fatal_nodes()),
                 "fatal_zones": _listed(plane.fatal_zones(self.cluster.zones)),
             },
+            "assumptions": self.assumptions(),
             "notes": list(self.notes()),
             "cases": [case.as_json() for case in self.cases],
             "trace": trace.as_json() if trace else None,

@@ -16,6 +16,7 @@ def notes_on(
     cluster: Cluster, plane: ControlPlane, cases: Sequence[Case], *, is_default: bool
 ) -> Iterator[str]:
     yield from _hints(cluster, cases)
+    yield from _on_eviction(cluster, cases)
     if is_default and len(cluster.nodes) == 1:
         yield "Losing the only node loses everything, and is not counted. A rolling drain is tried instead."
     elif is_default and (zone := only_zone(cluster)):
@@ -30,6 +31,37 @@ def notes_on(
     if not cluster.budgets and any(case.drain for case in cases):
         yield "The dump has no disruption budgets. If the cluster has some, add kubectl get pdb -A -o json."
     yield from cluster.remarks
+
+
+def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequence[Case]) -> Iterator[str]:
+    """Yield what the dump cannot show, although the verdict rests on it."""
+    if not plane.servers:
+        yield f"the control plane ({'managed' if plane.service else 'not found'}) keeps working"
+    if not cluster.budgets and any(case.drain for case in cases):
+        yield "there are no disruption budgets"
+    yield from cluster.assumptions
+
+
+def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
+    recovering = {
+        (node, answer.name)
+        for case in cases
+        if not case.failure.is_fenced
+        for answer in case.affected
+        if answer.recovery in {Recovery.ALWAYS, Recovery.SOMETIMES}
+        for node in case.failure.lost
+    }
+    delays = {
+        pod.eviction_seconds: pod.workload.name
+        for pod in cluster.pods
+        if pod.workload and pod.eviction_seconds is not None and (pod.node, pod.workload.name) in recovering
+    }
+    if delays:
+        longest = max(delays)
+        span = (
+            f"{longest:,} s" if len(delays) == 1 else f"{min(delays):,} to {longest:,} s ({delays[longest]})"
+        )
+        yield f"A lost node is noticed in about 50 s. Recovery starts after an eviction delay of {span}."
 
 
 def _hints(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:

@@ -29,7 +29,16 @@ DRAINS = {
 
 
 def headline(findings: Findings) -> str:
-    verdict, cases = findings.verdict, findings.cases
+    """Return the verdict, and the assumptions under which any failure is survived."""
+    assumptions = findings.assumptions()
+    if not assumptions or all(case.verdict is not Verdict.HOLDS for case in findings.cases):
+        return _verdict(findings)
+    return f"{_verdict(findings)}, assuming that {'; '.join(assumptions)}"
+
+
+def _verdict(findings: Findings) -> str:
+    verdict = findings.verdict
+    cases = findings.cases
     if len(cases) == 1:
         outcome = {
             Impact.DOWN: "does not survive",

@@ -28,7 +28,7 @@ def render_text(findings: Findings, *, is_complete: bool = False) -> str:
     cases = findings.cases
     sections = [
         [
-            *_wrapped(phrases.headline(findings)),
+            phrases.headline(findings),  # on one line, which a pipeline may show alone
             f"Cluster: {phrases.size(findings)}",
             *_wrapped(f"Control plane: {phrases.control_plane(findings)}"),
         ]

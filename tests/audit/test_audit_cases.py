@@ -42,6 +42,9 @@ CASES = [
     ("one-replica-budget.json --drain elm", 12, "has none to spare"),
     ("k3s-three-servers.json --lose elm,oak", 12, "writes stop"),
     ("argo-rollout.json --drain elm", 0, "3/3 always"),
+    ("bundle-with-events --drain oak", 0, "Skipped 1 unrelated file"),
+    ("bundle.tar.gz --drain oak", 0, "the drain completes"),
+    ("openshift-last-scheduler.json --lose elm", 12, "no kube-scheduler is left"),
 ]
 
 

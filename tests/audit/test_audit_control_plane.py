@@ -209,3 +209,42 @@ def test_member_whose_pod_is_gone_may_be_dead(tmp_path):
     objects.remove(find(objects, "Pod", "etcd-cp3"))
     members = member_list(tmp_path, member("cp1"), member("cp2"), member("cp3"))
     assert [None, True] == writes(tmp_path, objects, members, "cp1", "cp3")
+
+
+@pytest.mark.parametrize("has_pods", [True, False])
+@pytest.mark.parametrize(("status", "expected"), [("False", True), ("Unknown", False)])
+def test_a_control_plane_needs_no_network_plugin(tmp_path, has_pods, status, expected):
+    objects = cluster("etcd", "kube-apiserver", zones="x") if has_pods else cluster(zones="x")
+    message = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady"
+    find(objects, "Node", "cp1")["status"]["conditions"] = [
+        {"type": "Ready", "status": status, "message": message}
+    ]
+    assert [expected] == writes(tmp_path, objects, None, "b")
+
+
+def test_a_static_pod_is_known_by_its_name_whatever_its_labels(tmp_path):
+    objects = cluster("etcd", "kube-apiserver", "kube-scheduler")
+    for name in ("cp1", "cp2", "cp3"):
+        pod = find(objects, "Pod", f"kube-scheduler-{name}")
+        pod["metadata"]["labels"] = {"app": "vendor"}
+        if name != "cp1":
+            pod["status"]["conditions"] = []
+    assert "no kube-scheduler is left" == case_of(tmp_path, objects, lose="cp1").control_plane.reason
+
+
+def test_the_first_line_names_what_the_verdict_assumes(tmp_path):
+    first_line = str(audit(tmp_path, WORKERS, drain="a")).splitlines()[0]
+    for assumption in (
+        "the control plane (not found) keeps working",
+        "no disruption budgets",
+        "looks partial",
+    ):
+        assert assumption in first_line
+    assert "assuming" not in str(audit_cluster(HARBOR, drain="north-1")).splitlines()[0]
+
+
+def test_recovery_from_a_loss_states_the_eviction_delay(tmp_path):
+    toleration = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 7200}
+    objects = [node("a"), node("b"), *workload("web", ["a"], tolerations=[toleration])]
+    assert "eviction delay of 7,200 s" in str(audit(tmp_path, objects, lose="a"))
+    assert "eviction delay" not in str(audit(tmp_path, objects, drain="a"))

@@ -1,7 +1,10 @@
 """The output of ``kubectl cluster-info dump``, and the directories of support bundles."""
 
+import gzip
+import io
 import json
 import os
+import tarfile
 from copy import deepcopy
 
 import pytest
@@ -10,7 +13,7 @@ from audit_helpers import audit, summary
 from audit_objects import container, node, workload
 from console import assert_usage_error, run_in_process
 
-from seatrial import audit_cluster
+from seatrial import WrongUsage, audit_cluster
 from seatrial.audit.dump import documents
 
 MARKER = "hunter2"
@@ -153,3 +156,50 @@ def test_report_does_not_overwrite_a_file_of_the_directory(capsys, tmp_path):
 
 def test_complete_dump_gets_no_warning(tmp_path):
     assert "partial" not in str(audit(tmp_path, [*OBJECTS, *workload("dns", "a", namespace="system")]))
+
+
+def tar_of(extra=()):
+    """Return an uncompressed bundle. A file without content is a link."""
+    files = {
+        f"b/cluster-resources/{kind.lower()}s.json": json.dumps(listing(kind))
+        for kind in ("Node", "Pod", "ReplicaSet")
+    }
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w") as archive:
+        for name, text in (files | dict(extra)).items():
+            member = tarfile.TarInfo(name)
+            member.size = len(text)
+            member.type = tarfile.REGTYPE if text else tarfile.SYMTYPE
+            archive.addfile(member, io.BytesIO(text.encode()))
+    return buffer.getvalue()
+
+
+def test_an_archive_is_read_without_unpacking_it(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    events = "items:\n- involvedObject:\n    apiVersion: v1\n    kind: Pod\n"
+    path = tmp_path / "bundle"
+    path.write_bytes(gzip.compress(tar_of({"b/a.log": MARKER, "b/b.log": "", "b/my-events.yaml": events})))
+    assert "Skipped 3 unrelated files" in assert_is_read(path)
+    assert [path] == [*tmp_path.iterdir()]
+
+
+@pytest.mark.parametrize(
+    ("make", "message"),
+    [
+        (lambda: gzip.compress(tar_of())[:-4], "not a whole"),
+        (lambda: gzip.compress(tar_of())[:400], "not a whole"),
+        (lambda: gzip.compress(tar_of().replace(b"replicasets.json", b"replicasets.jsom")), "not a whole"),
+        (lambda: gzip.compress(tar_of().partition(b"b/cluster-resources/replicasets")[0]), "not a whole"),
+        (lambda: gzip.compress(b"{}"), "decompress it"),
+        (lambda: gzip.compress(tar_of({"b/pdbs.json": ""})), "pdbs.json in .* is a link"),
+        (lambda: gzip.compress(tar_of({"b/pdbs.json": " " * 20_001})), "pdbs.json in .* is larger than"),
+        (lambda: gzip.compress(tar_of({"b/a.log": " " * 400_000})), "unpacks to more than"),
+    ],
+    ids=["checksum", "cut", "header", "cut tar", "no tar", "link", "large file", "large archive"],
+)
+def test_a_damaged_or_huge_archive_is_refused(tmp_path, monkeypatch, make, message):
+    monkeypatch.setattr(documents, "MAX_BYTES", 20_000)
+    path = tmp_path / "bundle.tgz"
+    path.write_bytes(make())
+    with pytest.raises(WrongUsage, match=message):
+        audit_cluster(path)

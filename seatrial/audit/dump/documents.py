@@ -48,14 +48,19 @@ def read_source(source: Source) -> str:
                 is_too_large = Path(source).stat().st_size > MAX_BYTES
                 data = b"" if is_too_large else file.read(MAX_BYTES + 1)
             if is_too_large:
-                raise _too_large(name)
+                raise too_large(name)
         if len(data) > MAX_BYTES:
-            raise _too_large(name)
-        encoding = json.detect_encoding(data)
-        has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
-        return data.decode(encoding, "replace" if has_logs else "strict")
+            raise too_large(name)
     except OSError as error:
         raise WrongUsage(f"{name} cannot be read: {error.strerror}") from error
+    return decode(data, name)
+
+
+def decode(data: bytes, name: str) -> str:
+    """Return the text of a file, in any Unicode encoding."""
+    has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
+    try:
+        return data.decode(json.detect_encoding(data), "replace" if has_logs else "strict")
     except UnicodeDecodeError:
         raise WrongUsage(f"{name} is not UTF-8 or UTF-16 text; decompress it, or save it as UTF-8") from None
 
@@ -75,7 +80,7 @@ def without_logs(text: str) -> tuple[str, bool]:
     return "".join([*parts, text[position : farewell.start() if farewell else None]]), False
 
 
-def _too_large(name: str) -> WrongUsage:
+def too_large(name: str) -> WrongUsage:
     return WrongUsage(f"{name} is larger than {MAX_BYTES // 2**20:,} MiB; dump each kind to its own file")
 
 

@@ -64,3 +64,10 @@ def read_platform(objects: Objects) -> Platform:
 def _keys(node: Fields) -> Iterable[str]:
     taints = (taint.text("key") for taint in node["spec"].objects("taints"))
     return (*node["metadata"]["labels"].content, *node["metadata"]["annotations"].content, *taints)
+
+
+def lacks_network(node: Fields) -> bool:
+    """Return whether a node is unready for want of a network plugin, which a control plane does not need."""
+    ready = node.condition("Ready")
+    message = ready.text("message").lower().replace(" ", "")
+    return ready.text("status") == "False" and "networkplugin" in message and "runtimeisdown" not in message

@@ -16,7 +16,7 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
         yield f"The dump looks partial: {warning}."
     if absent := list(_absent_kinds(dump)):
         yield f"Not in the dump, and assumed to stop no new pod: {', '.join(absent)}."
-    if not dump.objects[Kind.JOB] and any(workload.kind == Kind.JOB for workload in cluster.workloads):
+    if _lacks_jobs(dump, cluster):
         yield f"The dump has no Jobs, so each is assumed to have {DEFAULT_BACKOFF_LIMIT} retries left."
     if unlocated_webhooks:
         yield f"Webhooks without known pods, assumed to keep answering: {some_of(unlocated_webhooks)}."
@@ -24,6 +24,22 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
         yield f"{PACKING_SCHEDULER} is assumed to differ from the default scheduler only in scoring."
     if dump.skipped:
         yield f"Skipped {plural(len(dump.skipped), 'unrelated file')}: {some_of(dump.skipped, 3)}."
+
+
+def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
+    """Yield what the first line of a report must say about its dump."""
+    if dump.warnings or any(_signs_of_a_part(cluster)):
+        yield "the dump is whole, though it looks partial"
+    # The documented command gives one list, which cannot show an empty kind. These two are never empty.
+    is_other_format = "Pod" in dump.listed or not dump.has("Namespace") or not dump.has("PriorityClass")
+    if is_other_format and any(_absent_kinds(dump)):
+        yield "kinds that were not dumped stop no pod"
+    if _lacks_jobs(dump, cluster):
+        yield "Jobs have retries left"
+
+
+def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
+    return not dump.objects[Kind.JOB] and any(workload.kind == Kind.JOB for workload in cluster.workloads)
 
 
 def _signs_of_a_part(cluster: Cluster) -> Iterator[str]:
@@ -44,6 +60,10 @@ def _absent_kinds(dump: Dump) -> Iterator[str]:
         yield "quotas"
     if not dump.has("Namespace"):
         yield "namespaces (Pod Security)"
+    if not dump.has("PriorityClass"):
+        yield "PriorityClasses"
+    if not dump.has("LimitRange") and ("Pod" in dump.listed or not dump.has("PriorityClass")):
+        yield "LimitRanges"
     if not any(map(dump.has, WEBHOOK_KINDS)):
         yield "webhooks"
     if dump.objects["PersistentVolume"] and not dump.has("CSINode"):

@@ -1,15 +1,15 @@
-"""Read the objects of files, of streams with logs, and of the directories of dumps and support bundles."""
+"""Read the objects of files, of streams with logs, and of directories and archives."""
 
-import os
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from itertools import pairwise
 from pathlib import Path
 
 from attrs import Factory, define
 
 from seatrial.audit.dump import documents
+from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import (
@@ -24,6 +24,8 @@ from seatrial.core.errors import WrongUsage
 
 _SUFFIXES = frozenset({".json", ".yaml", ".yml"})
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
+_REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
+"""Where an event or an autoscaler names the kind of another object."""
 
 _Items = list[tuple[str, Fields]]
 
@@ -55,7 +57,10 @@ def read_dump(sources: Iterable[Source]) -> Dump:
     dump = Dump()
     for source in sources:
         if source != "-" and Path(source).is_dir():
-            _read_directory(dump, Path(source))
+            _read_bundle(dump, directory_files(Path(source)), name_of(source))
+        elif is_compressed(source):
+            with archive_files(source) as files:
+                _read_bundle(dump, files, name_of(source))
         else:
             add_objects(dump.objects, _parse(dump, read_source(source), name_of(source)), name_of(source))
     return dump
@@ -69,64 +74,54 @@ def _parse(dump: Dump, text: str, file: str, implied_kind: str = "") -> _Items:
     return list(built_in_items(parse_documents(text, file), file, dump.listed, implied_kind))
 
 
-def _read_directory(dump: Dump, directory: Path) -> None:
-    found: dict[Path, _Items] = {}
+def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
+    found: dict[BundleFile, _Items] = {}
     size = 0
-    for path in _files(directory):
-        items = _read_if_related(dump, path)
+    for file in files:
+        items = _read_if_related(dump, file)
         if items is None:
-            dump.skipped.append(path.relative_to(directory).as_posix())
+            dump.skipped.append(file.name)
         elif items:
-            found[path] = items
-            size += path.stat().st_size
+            found[file] = items
+            size += file.size
             if size > documents.MAX_BYTES:
                 raise WrongUsage(
-                    f"the objects in {directory} are larger than {documents.MAX_BYTES // 2**20:,} MiB; "
+                    f"the objects in {name} are larger than {documents.MAX_BYTES // 2**20:,} MiB; "
                     "name its files or subdirectories one by one"
                 )
     # Among stored objects, those without a uid are manifests, which may never have been applied.
     has_uids = any(
         kind == "Node" and "uid" in item["metadata"] for items in found.values() for kind, item in items
     )
-    for path, items in found.items():
-        if has_uids and not any("uid" in item["metadata"] for _, item in items):
-            dump.skipped.append(path.relative_to(directory).as_posix())
+    for file in sorted(found, key=lambda file: (file.path.parent.parts, file.path.name)):
+        if has_uids and not any("uid" in item["metadata"] for _, item in found[file]):
+            dump.skipped.append(file.name)
         else:
-            add_objects(dump.objects, items, str(path))
+            add_objects(dump.objects, found[file], file.label)
 
 
-def _files(directory: Path) -> Iterator[Path]:
-    """Yield the entries below a directory in a fixed order. Links to directories are not followed."""
-
-    def refuse(error: OSError) -> None:
-        raise WrongUsage(f"{error.filename} cannot be read: {error.strerror}") from error
-
-    for parent, directories, files in os.walk(directory, onerror=refuse):
-        directories[:] = sorted(name for name in directories if not name.startswith("."))
-        links = [name for name in directories if Path(parent, name).is_symlink()]
-        yield from (Path(parent, name) for name in sorted(files + links))
-
-
-def _read_if_related(dump: Dump, path: Path) -> _Items | None:
+def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
     """Return the objects of a file, or None if it is unrelated. A damaged part of the dump is an error."""
-    if path.suffix.lower() not in _SUFFIXES or path.name.startswith(".") or not path.is_file():
+    path = file.path
+    if path.suffix.lower() not in _SUFFIXES or path.name.startswith(".") or file.read is None:
         return None
-    if ("cluster-resources", "custom-resources") in pairwise(path.absolute().parts):
+    if ("cluster-resources", "custom-resources") in pairwise(path.parts):
         return None  # a support bundle's redaction can leave these unreadable
     if path.stem.endswith("-errors") and kind_named(path.stem.removesuffix("-errors")):
-        if read_source(path).strip() not in {"", "null", "[]", "{}"}:
+        if file.read().strip() not in {"", "null", "[]", "{}"}:
             dump.is_damaged = True
             dump.warnings.append(f"its collector reported errors in {path.name}")
         return []
     # A support bundle has KIND/NAMESPACE.json, and kubectl cluster-info dump has NAMESPACE/KIND.json.
-    is_by_kind = path.absolute().parent.parent.name == "cluster-resources"
-    kind, text = kind_named(path.absolute().parent.name if is_by_kind else path.stem), ""
+    is_by_kind = path.parent.parent.name == "cluster-resources"
+    kind = kind_named(path.parent.name if is_by_kind else path.stem)
+    text = ""
     try:
-        text = read_source(path)
-        items = [] if kind and text.strip() == "null" else _parse(dump, text, str(path), kind)
+        text = file.read()
+        items = [] if kind and text.strip() == "null" else _parse(dump, text, file.label, kind)
     except WrongUsage as error:
         # Other objects, such as the definitions of custom resources, mention our kinds further inside.
-        mentioned = [match[1] for match in _KIND.finditer(text) if match[1] != "List"]
+        mentioned = [match[1] for match in _KIND.finditer(_REFERENCE.sub("", text)) if match[1] != "List"]
         if kind or not GROUPS.keys().isdisjoint(
             mentioned[:1] if isinstance(error, NotObjectsError) else mentioned
         ):
