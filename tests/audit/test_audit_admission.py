@@ -168,10 +168,16 @@ def test_budget_keeps_a_webhook_alive_in_a_rolling_drain(tmp_path):
 
 
 def test_report_says_what_it_assumes(tmp_path):
-    assert "stop no new pod: quotas, namespaces (Pod Security), webhooks." in str(
-        audit(tmp_path, two_nodes())
+    assert (
+        "stop no new pod: quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks."
+        in str(audit(tmp_path, two_nodes()))
     )
-    objects = [*guarded("ab", clientConfig={"url": "https://gate.example"}), quota({}), enforcing("baseline")]
+    objects = [
+        *guarded("ab", clientConfig={"url": "https://localhost:8443"}),
+        SYSTEM_CLASS,
+        quota({}),
+        enforcing("baseline"),
+    ]
     text = str(audit(tmp_path, objects))
     assert ("stop no new pod" in text, "assumed to keep answering: gate" in text) == (False, True)
 
@@ -308,3 +314,223 @@ def test_webhook_for_evictions(tmp_path, hosts, drain):
     rule = {"apiGroups": [""], "apiVersions": ["*"], "operations": ["*"], "resources": ["pods/eviction"]}
     case = case_of(tmp_path, guarded(hosts, rules=[rule]), drain="a")
     assert (drain, "always") == (case.drain, case.workloads["default/web"].recovery)
+
+
+def on(operation, resource, **rule):
+    return [
+        {"apiGroups": ["*"], "apiVersions": ["*"], "operations": [operation], "resources": [resource], **rule}
+    ]
+
+
+OUTSIDE_SYSTEM = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "default"}}}
+
+
+@pytest.mark.parametrize(
+    ("rules", "selectors", "passing"),
+    [
+        (on("DELETE", "pods"), ONLY_WEB, "drain rolling"),
+        (on("UPDATE", "pods/status"), ONLY_WEB, "drain rolling"),
+        (on("UPDATE", "pods/status"), {}, ""),
+        (on("UPDATE", "pods"), {}, "lose drain rolling"),
+        (on("CREATE", "pods/binding"), {}, ""),
+        (on("CREATE", "pods/eviction"), {}, "lose"),
+        (on("CONNECT", "pods/*"), {}, "lose drain rolling"),
+        (on("UPDATE", "nodes"), OUTSIDE_SYSTEM, "drain"),
+        (on("UPDATE", "nodes", scope="Namespaced"), {}, "lose drain rolling"),
+        (on("UPDATE", "*/status", scope="Cluster"), {}, "drain rolling"),
+        (on("UPDATE", "leases"), {}, ""),
+        (on("UPDATE", "leases"), OUTSIDE_SYSTEM, "lose drain rolling"),
+        (on("UPDATE", "replicasets"), {}, "lose drain rolling"),
+        (on("CREATE", "volumeattachments"), {}, "lose drain rolling"),
+        (on("CREATE", "pods") + on("UPDATE", "endpointslices"), ONLY_WEB, ""),
+    ],
+)
+def test_webhook_on_other_requests(tmp_path, rules, selectors, passing):
+    objects = guarded("a", rules=rules, **selectors)
+    failures = {"lose": "a", "drain": "a", "rolling": True}
+    assert passing.split() == [
+        verb for verb, value in failures.items() if audit(tmp_path, objects, **{verb: value})
+    ]
+    assert audit(tmp_path, guarded("ab", rules=rules, **selectors), lose="a")
+
+
+def test_drain_waits_for_a_deletion_that_a_webhook_refuses(tmp_path):
+    objects = guarded("a", {"kind": "StatefulSet"}, rules=on("DELETE", "pods"))
+    assert "unknown" == case_of(tmp_path, objects, drain="a").drain
+
+
+def test_webhook_on_attachments(tmp_path):
+    objects = [*guarded("", rules=on("CREATE", "volumeattachments")), *with_disk(csi("disk.example"))]
+    assert "unknown" == recovery(tmp_path, objects, drain="a")
+
+
+@pytest.mark.parametrize(("guards", "expected"), [(["web"], "always"), (["web", "other"], "unknown")])
+def test_webhooks_that_need_each_other(tmp_path, guards, expected):
+    selector = {"matchExpressions": [{"key": "app", "operator": "In", "values": guards}]}
+    objects = guarded("a", objectSelector=selector)
+    hooks = objects[-1]["webhooks"]
+    service = {"service": {"namespace": "default", "name": "other"}}
+    hooks.append(
+        hooks[0]
+        | {"name": "other", "clientConfig": service, "objectSelector": {"matchLabels": {"app": "gate"}}}
+    )
+    objects += workload("other", "a")
+    objects.append({"kind": "Service", "metadata": {"name": "other"}, "spec": {"selector": {"app": "other"}}})
+    assert expected == recovery(tmp_path, objects)
+
+
+def test_webhook_behind_a_url(tmp_path):
+    objects = guarded("b", clientConfig={"url": "https://gate.example"})
+    assert "unknown" == recovery(tmp_path, objects)
+    assert audit(tmp_path, objects, lose="a", accept=["webhook:gate"])
+
+
+def test_webhook_selects_the_labels_of_the_template(tmp_path):
+    objects = guarded("a", objectSelector={"matchExpressions": [{"key": "skip", "operator": "DoesNotExist"}]})
+    find(objects, "Pod", "gate-0")["metadata"]["labels"]["skip"] = "yes"
+    assert "never" == recovery(tmp_path, objects)
+
+
+def priority_class(name, value, **fields):
+    return {"kind": "PriorityClass", "metadata": {"name": name}, "value": value, **fields}
+
+
+SYSTEM_CLASS = priority_class("system-node-critical", 2_000_001_000)
+MUTATOR = {
+    "kind": "MutatingWebhookConfiguration",
+    "metadata": {"name": "inject"},
+    "webhooks": [{"name": "inject", "failurePolicy": "Ignore", "rules": on("CREATE", "pods")}],
+}
+
+
+def limit_range(name="range", kind="Container", **cpus):
+    item = {"type": kind, **{field: {"cpu": amount} for field, amount in cpus.items()}}
+    return {"kind": "LimitRange", "metadata": {"name": name}, "spec": {"limits": [item]}}
+
+
+def sized(**cpus):
+    return {"containers": [{"name": "main", "resources": {part: {"cpu": cpu} for part, cpu in cpus.items()}}]}
+
+
+@pytest.mark.parametrize(
+    ("spec", "more", "expected"),
+    [
+        (sized(requests=1), [limit_range(default="999m")], "never"),
+        (sized(requests=1), [limit_range(default=1)], "always"),
+        (sized(), [limit_range(defaultRequest=4)], "always"),
+        (sized(), [limit_range(default=5)], "never"),
+        (sized(limits=1), [limit_range(default=5)], "always"),
+        (sized(requests=1), [limit_range(min=2)], "never"),
+        (sized(limits=3), [limit_range(max=2)], "never"),
+        (sized(requests=1), [limit_range(max=2)], "always"),
+        (sized(requests=1), [limit_range(kind="Pod", max=2)], "never"),
+        (sized(requests=1, limits=2), [limit_range(maxLimitRequestRatio=2)], "always"),
+        (sized(requests=1, limits=3), [limit_range(maxLimitRequestRatio=2)], "never"),
+        (sized() | {"initContainers": [container(3)]}, [limit_range(max=2)], "never"),
+        (sized(requests=2), [limit_range(default=3), limit_range("second", default=1)], "unknown"),
+        (sized(requests=1), [limit_range(default=2), quota({"limits.cpu": 2})], "always"),
+        (sized(requests=1), [limit_range(default=3), quota({"limits.cpu": 2})], "never"),
+        (sized(), [limit_range(default=1), quota({"pods": 0}, scopes=["NotBestEffort"])], "never"),
+        ({"priorityClassName": "old"}, [], "never"),
+        ({"priorityClassName": "old"}, [priority_class("old", 5)], "always"),
+        ({"priorityClassName": "old", "priority": 4}, [priority_class("old", 5)], "never"),
+        ({}, [priority_class("new", 5, globalDefault=True), quota({"pods": 0}, **of_class("new"))], "never"),
+    ],
+)
+def test_limit_ranges_and_priority_classes(tmp_path, spec, more, expected):
+    assert expected == recovery(tmp_path, [*two_nodes(**spec), SYSTEM_CLASS, *more], drain="a")
+
+
+@pytest.mark.parametrize(
+    ("now", "expected"),
+    [({"value": 9}, "always"), ({"value": 0}, "never"), ({"value": 9, "preemptionPolicy": "Never"}, "never")],
+)
+def test_new_pod_preempts_by_its_present_class(tmp_path, now, expected):
+    objects = [
+        *two_nodes(priorityClassName="high"),
+        *workload("batch", "bbbb"),
+        priority_class("high", **now),
+    ]
+    find(objects, "Pod", "web-0")["spec"]["priority"] = 9
+    assert expected == recovery(tmp_path, objects)
+
+
+@pytest.mark.parametrize(
+    ("running", "rule"), [(secured(), enforcing("restricted")), (sized(limits=1), quota({"limits.cpu": 9}))]
+)
+@pytest.mark.parametrize(
+    ("more", "expected"), [([SYSTEM_CLASS], "never"), ([SYSTEM_CLASS, MUTATOR], "unknown"), ([], "unknown")]
+)
+def test_only_the_running_pod_complies(tmp_path, running, rule, more, expected):
+    objects = [*two_nodes(), rule, *more]
+    find(objects, "Pod", "web-0")["spec"] |= running
+    assert expected == recovery(tmp_path, objects)
+
+
+@pytest.mark.parametrize(("more", "expected"), [([], "always"), ([MUTATOR], "unknown")])
+def test_only_the_template_complies(tmp_path, more, expected):
+    objects = [*two_nodes(), enforcing("baseline"), SYSTEM_CLASS, *more]
+    find(objects, "Pod", "web-0")["spec"] |= secured(privileged=True)
+    assert expected == recovery(tmp_path, objects)
+
+
+EBS = "ebs.csi.aws.com"
+
+
+def disk(claim):
+    objects = volume(claim, mode="ReadWriteMany")
+    objects[-1]["spec"]["csi"] = {"driver": EBS, "volumeHandle": claim}
+    return objects
+
+
+def attachment(claim):
+    spec = {"attacher": EBS, "nodeName": "b", "source": {"persistentVolumeName": f"pv-{claim}"}}
+    return {"kind": "VolumeAttachment", "metadata": {"name": claim}, "spec": spec}
+
+
+@pytest.mark.parametrize(
+    ("neighbours", "needed"),
+    [
+        ([pod("x", "b", volumes=[{"name": "tmp", "ephemeral": {}}]), *disk("x-tmp")], 2),
+        ([pod("x", "b", volumes=[{"name": "old", "awsElasticBlockStore": {"volumeID": "v"}}])], 2),
+        ([pod("x", "b", volumes=[{"name": "inline", "csi": {"driver": EBS}}])], 1),
+        ([*workload("x", "bb", volumes=mount("both")), *disk("both"), attachment("both")], 2),
+        ([*disk("left"), attachment("left")], 2),
+        ([pod("x", "b", volumes=mount("data"))], 1),
+    ],
+)
+def test_attachments_of_neighbours(tmp_path, neighbours, needed):
+    def with_limit(count):
+        drivers = [{"name": EBS, "allocatable": {"count": count}}]
+        limit = {"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": drivers}}
+        return recovery(
+            tmp_path, [*two_nodes(volumes=mount("data")), *disk("data"), *neighbours, limit], drain="a"
+        )
+
+    assert ("never", "always") == (with_limit(needed - 1), with_limit(needed))
+
+
+@pytest.mark.parametrize(
+    ("spec", "status", "expected"),
+    [
+        ({"template": {"spec": {"nodeName": "a"}}}, {}, "unknown"),
+        ({"suspend": True}, {}, "unknown"),
+        ({"activeDeadlineSeconds": 60}, {}, "unknown"),
+        ({"managedBy": "example.com/queue"}, {}, "unknown"),
+        ({"managedBy": "kubernetes.io/job-controller", "suspend": False}, {}, "always"),
+        ({"parallelism": 0}, {}, "unknown"),
+        ({"parallelism": 2}, {"succeeded": 1}, "unknown"),
+        ({"parallelism": 2, "completions": 2}, {"succeeded": 1}, "always"),
+        ({}, {"conditions": [{"type": "FailureTarget", "status": "True"}]}, "unknown"),
+        ({"podReplacementPolicy": "Failed", "backoffLimit": 1}, {"terminating": 1}, "never"),
+        (
+            on_disruption("Ignore", {"action": "FailJob", "onPodConditions": [{"type": "Initialized"}]}),
+            {},
+            "unknown",
+        ),
+    ],
+)
+def test_job_that_may_create_no_pod(tmp_path, spec, status, expected):
+    objects = job(**spec)
+    find(objects, "Job", "web")["status"] |= status
+    assert expected == recovery(tmp_path, objects, drain="a")

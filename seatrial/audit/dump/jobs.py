@@ -1,12 +1,14 @@
 """Read how a Job answers the loss of a pod."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
+from seatrial.audit.cause import Doubt
 from seatrial.audit.dump.fields import Fields
 
 DEFAULT_BACKOFF_LIMIT = 6
 
 _INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count"
+_ENDINGS = ("FailureTarget", "Failed", "SuccessCriteriaMet", "Complete")
 
 
 def waits_for_old_pod(job: Fields) -> bool:
@@ -23,6 +25,8 @@ def retries_left(job: Fields, pods: Sequence[Fields]) -> int | None:
     limits[0] -= job["status"].integer("failed") + len(
         job["status"]["uncountedTerminatedPods"].texts("failed")
     )
+    if waits_for_old_pod(job):  # then a pod counts only once it has ended
+        limits[0] -= job["status"].integer("terminating")
     if "backoffLimitPerIndex" in spec:
         failures = (pod["metadata"]["annotations"].integer(_INDEX_FAILURES) for pod in pods)
         limits.append(spec.integer("backoffLimitPerIndex") - max(failures, default=0))
@@ -31,12 +35,34 @@ def retries_left(job: Fields, pods: Sequence[Fields]) -> int | None:
     return None if action == "Ignore" else max(min(limits), 0) if action == "Count" else 0
 
 
-def has_exit_code_rule(job: Fields) -> bool:
-    """Return whether a rule about exit codes may fail the Job before one about disruptions is reached."""
+def job_doubts(job: Fields, active: int) -> Iterator[Doubt]:
+    """Yield the reasons why a Job with some active pods may not replace one of them."""
+    spec = job["spec"]
+    succeeded = job["status"].integer("succeeded") + len(
+        job["status"]["uncountedTerminatedPods"].texts("succeeded")
+    )
+    if spec["template"]["spec"].text("nodeName"):
+        yield Doubt("its template sets nodeName, which bypasses the scheduler", "use a nodeSelector instead")
+    is_ending = any(job.condition(name).text("status") == "True" for name in _ENDINGS)
+    remaining = spec.integer("completions") - succeeded if "completions" in spec else active
+    if is_ending or active > min(spec.integer("parallelism", active), remaining):
+        yield Doubt("it is ending or being scaled down", "dump the cluster again when it has finished")
+    if succeeded and "completions" not in spec:
+        yield Doubt("it has no completions, so it creates no pod now that one has succeeded")
+    if _has_earlier_rule(job):  # last, so that accepting it hides no other doubt
+        yield Doubt(
+            "its podFailurePolicy depends on the exit code or another condition",
+            "put a rule for DisruptionTarget first",
+            name="job.podFailurePolicy",
+        )
+
+
+def _has_earlier_rule(job: Fields) -> bool:
+    """Return whether another rule may fail the Job before one about disruptions is reached."""
     for rule in job["spec"]["podFailurePolicy"].objects("rules"):
         if _is_about_disruptions(rule):
             break
-        if "onExitCodes" in rule and rule.text("action") != "Ignore":
+        if rule.text("action") != "Ignore":
             return True
     return False
 

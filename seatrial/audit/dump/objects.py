@@ -16,12 +16,16 @@ DUMP_COMMAND = f"kubectl get {DUMP_KINDS} -A -o json"
 DUMP_AGAIN = "dump the cluster with the command in seatrial audit --help"
 
 WEBHOOK_KINDS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
+POLICY_KINDS = ("MutatingAdmissionPolicy", "ValidatingAdmissionPolicy")
+_ADMISSION_KINDS = (*WEBHOOK_KINDS, *POLICY_KINDS, *(f"{kind}Binding" for kind in POLICY_KINDS))
 
 GROUPS = {
     **dict.fromkeys(("Node", "Namespace", "Pod", "PersistentVolume", "PersistentVolumeClaim"), ""),
-    **dict.fromkeys(("ReplicationController", "ResourceQuota", "LimitRange", "Service"), ""),
+    **dict.fromkeys(
+        ("ReplicationController", "ResourceQuota", "LimitRange", "Service", "ServiceAccount"), ""
+    ),
     **dict.fromkeys(("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet"), "apps"),
-    **dict.fromkeys(WEBHOOK_KINDS, "admissionregistration.k8s.io"),
+    **dict.fromkeys(_ADMISSION_KINDS, "admissionregistration.k8s.io"),
     **dict.fromkeys(("CSINode", "VolumeAttachment"), "storage.k8s.io"),
     "PriorityClass": "scheduling.k8s.io",
     "Job": "batch",
@@ -30,7 +34,15 @@ GROUPS = {
 """The API group of each kind that is read. A custom resource may have the same kind in another group."""
 
 _CLUSTER_SCOPED = frozenset(
-    {"Node", "Namespace", "PersistentVolume", "CSINode", "VolumeAttachment", "PriorityClass", *WEBHOOK_KINDS}
+    {
+        "Node",
+        "Namespace",
+        "PersistentVolume",
+        "CSINode",
+        "VolumeAttachment",
+        "PriorityClass",
+        *_ADMISSION_KINDS,
+    }
 )
 
 Name: TypeAlias = tuple[str, str]

@@ -1,13 +1,12 @@
-"""Find the workloads whose running pods violate the Pod Security level that their namespace now enforces."""
+"""Check a pod against the Pod Security level that its namespace enforces."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 
-from seatrial.audit.cluster import Pod, Workload
 from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
-from seatrial.audit.model.problem import Phase
+from seatrial.audit.dump.resources import containers_of
 
+_APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
 _ENFORCE = "pod-security.kubernetes.io/enforce"
 _VERSION = re.compile(r"v1\.(\d{1,4})", re.ASCII)
 _LATEST = 10_000
@@ -46,25 +45,25 @@ _SELINUX_TYPES = {
 _PROFILES = frozenset({"RuntimeDefault", "Localhost"})
 
 
-def find_insecure(
-    objects: Objects, pods: Sequence[Pod], specs: Mapping[tuple[str, str], Fields]
-) -> dict[Workload, str]:
-    """Return the level, and the first field that violates it, for each such workload."""
-    insecure: dict[Workload, str] = {}
-    for pod in (pod for pod in pods if pod.phase not in {Phase.MISSING, Phase.TERMINATING}):
-        namespace = objects["Namespace"].get(("", pod.namespace))
-        labels = namespace["metadata"]["labels"] if namespace else None
-        if labels and pod.workload and (level := labels.text(_ENFORCE)) in {"baseline", "restricted"}:
-            version = _VERSION.fullmatch(labels.text(f"{_ENFORCE}-version"))
-            spec, minor = specs[pod.namespace, pod.name], int(version[1]) if version else _LATEST
-            checks = [*_baseline(spec, minor), *(_restricted(spec, minor) if level == "restricted" else ())]
-            if field := next((name for name, is_violated in checks if is_violated), None):
-                insecure.setdefault(pod.workload, f"{level} ({field})")
-    return insecure
+def security_violation(namespace: Fields, pod: Fields) -> str:
+    """Return the level and the first field of a pod or template that violates it, or ""."""
+    labels = namespace["metadata"]["labels"]
+    level = labels.text(_ENFORCE, "privileged")
+    if level == "privileged":
+        return ""
+    version = _VERSION.fullmatch(labels.text(f"{_ENFORCE}-version"))
+    minor = int(version[1]) if version else _LATEST
+    checks = [*_baseline(pod["spec"], minor), ("AppArmor annotation", _has_unconfined_annotation(pod))]
+    if level != "baseline":  # an invalid level counts as the strictest
+        level = "restricted"
+        checks += _restricted(pod["spec"], minor)
+    return next((f"{level} ({name})" for name, is_violated in checks if is_violated), "")
 
 
-def _containers(spec: Fields) -> list[Fields]:
-    return spec.objects("initContainers") + spec.objects("containers")
+def _has_unconfined_annotation(pod: Fields) -> bool:
+    annotations = pod["metadata"]["annotations"]
+    profiles = (annotations.text(key) for key in annotations.content if key.startswith(_APPARMOR))
+    return any(profile and not profile.startswith(("runtime/default", "localhost/")) for profile in profiles)
 
 
 def _has_user_namespace(spec: Fields, minor: int) -> bool:
@@ -78,13 +77,13 @@ def _baseline(spec: Fields, minor: int) -> Iterator[tuple[str, bool]]:
     yield "hostPath", any("hostPath" in volume for volume in spec.objects("volumes"))
     for sysctl in spec["securityContext"].objects("sysctls"):
         yield "sysctls", _SYSCTLS.get(sysctl.text("name"), minor + 1) > minor
-    for container in _containers(spec):
+    for container in containers_of(spec):
         yield "hostPort", any(port.integer("hostPort") for port in container.objects("ports"))
         handlers = [container[f"{kind}Probe"] for kind in ("liveness", "readiness", "startup")]
         handlers += (container["lifecycle"]["postStart"], container["lifecycle"]["preStop"])
         hosts = (handler[kind].text("host") for handler in handlers for kind in ("httpGet", "tcpSocket"))
         yield "host of a probe", minor >= 34 and any(hosts)
-    for context in (item["securityContext"] for item in (spec, *_containers(spec))):
+    for context in (item["securityContext"] for item in (spec, *containers_of(spec))):
         options = context["seLinuxOptions"]
         yield "privileged", context.flag("privileged")
         yield "hostProcess", context["windowsOptions"].flag("hostProcess")
@@ -108,7 +107,7 @@ def _restricted(spec: Fields, minor: int) -> Iterator[tuple[str, bool]]:
             name in volume for volume in spec.objects("volumes") for name in volume.content.keys() - _VOLUMES
         ),
     )
-    for context in (container["securityContext"] for container in _containers(spec)):
+    for context in (container["securityContext"] for container in containers_of(spec)):
         yield "procMount", context.text("procMount", "Default") != "Default"
         if not _has_user_namespace(spec, minor):
             stated = [item.flag("runAsNonRoot") for item in (shared, context) if "runAsNonRoot" in item]

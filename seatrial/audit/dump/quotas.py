@@ -5,9 +5,10 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.audit.cluster import OBJECT_COUNT, Pod, Quota
 from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.new_pods import NewPod
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import is_finished
-from seatrial.audit.dump.resources import read_limits
+from seatrial.audit.dump.resources import containers_of, read_limits
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.selectors import Requirement
 
@@ -16,20 +17,30 @@ _MUST_BE_STATED = ("cpu", "memory")
 
 
 def read_quotas(
-    objects: Objects, pods: Sequence[Pod], specs: Mapping[tuple[str, str], Fields]
+    objects: Objects, new: Mapping[Pod, NewPod], specs: Mapping[tuple[str, str], Fields]
 ) -> Iterator[Quota]:
     """Yield the quotas. `specs` has the dumped spec of each pod."""
     by_namespace: dict[str, list[Pod]] = defaultdict(list)
-    for pod in pods:
+    for pod in new:
         by_namespace[pod.namespace].append(pod)
     for (namespace, name), quota in sorted(objects["ResourceQuota"].items()):
         hard, reported = _amounts(quota["spec"], "hard"), _amounts(quota["status"], "used")
-        covered = {
-            pod: spec
+        held = {
+            pod: _held(pod, spec)
             for pod in by_namespace[namespace]
             if _is_in_scope(quota, spec := specs[namespace, pod.name])
         }
-        held = {pod: _held(pod, spec) for pod, spec in covered.items()}
+        charged = {}
+        unspecified = {}
+        unsure = set()
+        for pod in by_namespace[namespace]:
+            covered = [spec for spec in new[pod].specs if _is_in_scope(quota, spec)]
+            if covered:
+                charged[pod] = _usage(pod.replacement.requests, covered)
+            if lacking := max((_unspecified(hard, spec) for spec in covered), default=""):
+                unspecified[pod] = lacking
+            if len(covered) < len(new[pod].specs) or (lacking and not new[pod].is_certain):
+                unsure.add(pod)
         used = Counter[str]()
         for amounts in held.values():
             used.update(amounts)
@@ -46,8 +57,9 @@ def read_quotas(
             hard,
             {resource: (used[resource], max(used[resource], reported.get(resource, 0))) for resource in hard},
             held,
-            {pod: _usage(pod.replacement.requests, spec) for pod, spec in covered.items()},
-            {pod: lacking for pod, spec in covered.items() if (lacking := _unspecified(hard, spec))},
+            charged,
+            unspecified,
+            frozenset(unsure),
         )
 
 
@@ -64,24 +76,23 @@ def _amounts(parent: Fields, name: str) -> dict[str, int]:
 def _held(pod: Pod, spec: Fields) -> dict[str, int]:
     if pod.phase is Phase.TERMINATING:
         return {OBJECT_COUNT: 1} if pod.takes_room else {}
-    return {} if pod.phase is Phase.MISSING else _usage(pod.spec.requests, spec)
+    return {} if pod.phase is Phase.MISSING else _usage(pod.spec.requests, [spec])
 
 
-def _usage(requests: frozenset[tuple[str, int]], spec: Fields) -> dict[str, int]:
+def _usage(requests: frozenset[tuple[str, int]], specs: Sequence[Fields]) -> dict[str, int]:
+    limits = Counter[str]()
+    for spec in specs:
+        limits |= Counter(read_limits(spec))
     return {
         "pods": 1,
         OBJECT_COUNT: 1,
         **{f"requests.{name}": amount for name, amount in requests},
-        **{f"limits.{name}": amount for name, amount in read_limits(spec).items()},
+        **{f"limits.{name}": amount for name, amount in limits.items()},
     }
 
 
 def _container_resources(spec: Fields) -> list[Fields]:
-    return [
-        container["resources"]
-        for name in ("initContainers", "containers")
-        for container in spec.objects(name)
-    ]
+    return [container["resources"] for container in containers_of(spec)]
 
 
 def _unspecified(hard: Mapping[str, int], spec: Fields) -> str:

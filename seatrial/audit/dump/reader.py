@@ -1,23 +1,26 @@
 """Build a `Cluster` from dump files."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from attrs import evolve
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import Admission, Cluster, Node
+from seatrial.audit.dump.attachments import with_attachments
 from seatrial.audit.dump.budgets import read_budgets
 from seatrial.audit.dump.documents import Source, name_of
 from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.new_pods import NewPodReader
 from seatrial.audit.dump.objects import DUMP_AGAIN, DUMP_COMMAND
-from seatrial.audit.dump.platform import read_platform
-from seatrial.audit.dump.pod_security import find_insecure
+from seatrial.audit.dump.platform import lacks_network, read_platform
+from seatrial.audit.dump.policies import read_policies
 from seatrial.audit.dump.quotas import read_quotas
-from seatrial.audit.dump.remarks import remarks_on
+from seatrial.audit.dump.remarks import assumptions_of, remarks_on
 from seatrial.audit.dump.resources import in_scheduler_units
 from seatrial.audit.dump.sources import read_dump
-from seatrial.audit.dump.volumes import attachment_limits
-from seatrial.audit.dump.webhooks import read_webhooks
+from seatrial.audit.dump.unmodelled import read_unmodelled
+from seatrial.audit.dump.webhook_rules import read_hooks
+from seatrial.audit.dump.webhooks import WebhookReader
 from seatrial.audit.dump.workloads import WorkloadReader
 from seatrial.audit.selectors import CORDON, NODE_NAME, Taint
 from seatrial.core.errors import WrongUsage
@@ -25,11 +28,8 @@ from seatrial.core.errors import WrongUsage
 MAX_NODES = 10_000
 """Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
 
-_UNLIMITED = 10**6
-"""The attachments of a node whose driver states no limit."""
 
-
-def read_cluster(sources: Sequence[Source]) -> Cluster:
+def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset()) -> Cluster:
     """Read a cluster from files or directories. Raises WrongUsage if they are malformed or have no nodes."""
     dump = read_dump(sources)
     objects = dump.objects
@@ -38,55 +38,51 @@ def read_cluster(sources: Sequence[Source]) -> Cluster:
         raise WrongUsage(f"there are no nodes in {names}; create the dump with {DUMP_COMMAND}")
     if len(objects["Node"]) > MAX_NODES:
         raise WrongUsage(f"the dump has more than {MAX_NODES:,} nodes; audit one cluster at a time")
-    nodes, gaps, limits = {}, [], attachment_limits(objects)
+    nodes = {}
+    gaps = []
     for (_, name), node in sorted(objects["Node"].items()):
         csi = objects["CSINode"].get(("", name))
         drivers = frozenset(driver.text("name") for driver in csi["spec"].objects("drivers")) if csi else None
-        nodes[name] = _node(
-            name,
-            node,
-            {resource: counts.get(name, _UNLIMITED) for resource, counts in limits.items()},
-            drivers,
-        )
+        nodes[name] = _node(name, node, drivers)
         if not node["status"] or (
             nodes[name].is_ready and not (nodes[name].allocatable and node.condition("Ready"))
         ):
             gaps.append(Doubt(f"the status of the node {name} is not in the dump", DUMP_AGAIN))
     if not objects["Pod"]:
         gaps.append(Doubt("the dump has no pods", DUMP_AGAIN))
-    reader = WorkloadReader(objects, nodes)
-    pods, specs = reader.pods, reader.pod_reader.sources
+    reader = WorkloadReader(objects, nodes, accepted)
+    limited_nodes, pods = with_attachments(objects, nodes.values(), reader.pods)
+    hooks = read_hooks(objects)
+    new = dict(map(NewPodReader(objects, hooks).read, pods))
+    pods = list(new)
     strays = [pod for pods_of_node in reader.strays.values() for pod in pods_of_node]
-    webhooks, unlocated = read_webhooks(objects, pods, reader.pod_reader.specs, "")
-    of_evictions, more_unlocated = read_webhooks(objects, pods, reader.pod_reader.specs, "eviction")
-    closing = (
-        name
-        for (_, name), item in objects["Namespace"].items()
-        if "deletionTimestamp" in item["metadata"] or item["status"].text("phase") == "Terminating"
-    )
+    budgets = tuple(read_budgets(objects, pods, reader.finished, strays))
+    webhooks = WebhookReader(objects, hooks, new, budgets)
     cluster = Cluster(
-        nodes=tuple(nodes.values()),
+        nodes=tuple(limited_nodes),
         workloads=tuple(workload for _, workload in sorted(reader.workloads.items())),
         pods=tuple(pods),
-        budgets=tuple(read_budgets(objects, pods, reader.finished, strays)),
+        budgets=budgets,
         gaps=tuple(gaps),
         is_damaged=dump.is_damaged,
         strays={node: tuple(pods_of_node) for node, pods_of_node in sorted(reader.strays.items())},
         admission=Admission(
-            tuple(read_quotas(objects, pods, specs)),
-            tuple(webhooks),
-            tuple(of_evictions),
-            find_insecure(objects, pods, specs),
-            frozenset(closing),
+            quotas=tuple(read_quotas(objects, new, reader.pod_reader.sources)),
+            webhooks=(*webhooks.webhooks, *read_policies(objects, hooks, new, budgets)),
+            refused={pod: refusal for pod in pods if (refusal := new[pod].refusal)},
         ),
+        unmodelled=read_unmodelled(objects, pods, budgets),
+        accepted=accepted,
         platform=read_platform(objects),
     )
     return evolve(
-        cluster, remarks=tuple(remarks_on(dump, cluster, list(dict.fromkeys(unlocated + more_unlocated))))
+        cluster,
+        remarks=tuple(remarks_on(dump, cluster, webhooks.local)),
+        assumptions=tuple(assumptions_of(dump, cluster)),
     )
 
 
-def _node(name: str, node: Fields, attachments: Mapping[str, int], drivers: frozenset[str] | None) -> Node:
+def _node(name: str, node: Fields, drivers: frozenset[str] | None) -> Node:
     spec, status = node["spec"], node["status"]
     taints = [
         Taint(taint.text("key"), taint.text("effect"), taint.text("value"))
@@ -99,9 +95,10 @@ def _node(name: str, node: Fields, attachments: Mapping[str, int], drivers: froz
         name=name,
         labels=node["metadata"].text_map("labels") | {NODE_NAME: name},
         taints=tuple(taint for taint in dict.fromkeys(taints) if taint.effect != "PreferNoSchedule"),
-        allocatable=allocatable and {**allocatable, **attachments},
+        allocatable=allocatable,
         readiness=node.condition("Ready").text("status", "True"),
         addresses=frozenset(address.text("address") for address in status.objects("addresses")),
         operating_system=status["nodeInfo"].text("osImage"),
         drivers=drivers,
+        lacks_network=lacks_network(node),
     )

@@ -1,10 +1,16 @@
 """Compute the resources that the scheduler reserves for a pod."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 from seatrial.audit.cluster import PORT_CAPACITY, PORT_PREFIX
 from seatrial.audit.dump.fields import Fields
+
+CONTAINER_LISTS = ("initContainers", "containers")
+
+
+def containers_of(spec: Fields) -> list[Fields]:
+    return [container for name in CONTAINER_LISTS for container in spec.objects(name)]
 
 
 def in_scheduler_units(thousandths: Mapping[str, int]) -> dict[str, int]:
@@ -17,44 +23,59 @@ def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple
 
     Until a resize has been applied, the `status` shows larger requests than the spec.
     """
-    applied = {
-        entry.text("name"): Counter(
-            entry["resources"].quantities("requests") | entry.quantities("allocatedResources")
-        )
-        for entry in (status.objects("containerStatuses") if status else ())
-    }
-    running, peak = Counter[str](), Counter[str]()
-    long_lived = spec.objects("containers")
-    for container in spec.objects("initContainers"):
-        peak |= running + _requests(container)
-        if container.text("restartPolicy") == "Always":  # a sidecar
-            running += _requests(container)
-            long_lived.append(container)
-    for container in spec.objects("containers"):
-        running += _requests(container) | applied.get(container.text("name"), Counter())
-    pod_level = spec["resources"]
-    total = Counter(pod_level.quantities("limits") | (running | peak) | pod_level.quantities("requests"))
-    requests = Counter(in_scheduler_units(total + Counter(spec.quantities("overhead"))) | {"pods": 1})
-    for container in long_lived:
+    total = Counter(pod_requests(spec, status)) + Counter(spec.quantities("overhead"))
+    requests = Counter(in_scheduler_units(total) | {"pods": 1})
+    for container in (*spec.objects("containers"), *filter(_is_sidecar, spec.objects("initContainers"))):
         requests |= Counter(dict(_host_ports(container, uses_host_network=spec.flag("hostNetwork"))))
     return frozenset(requests.items())
 
 
 def read_limits(spec: Fields) -> dict[str, int]:
-    """Return the limits of a pod, which only quotas count."""
-    running, peak = Counter[str](), Counter[str]()
-    for container in spec.objects("initContainers"):
-        limits = Counter(container["resources"].quantities("limits"))
-        peak |= running + limits
-        if container.text("restartPolicy") == "Always":
-            running += limits
-    for container in spec.objects("containers"):
-        running += Counter(container["resources"].quantities("limits"))
-    total, overhead = (
-        {**(running | peak), **spec["resources"].quantities("limits")},
-        spec.quantities("overhead"),
+    """Return the limits of a pod, as quotas count them."""
+    overhead = spec.quantities("overhead")
+    return in_scheduler_units(
+        {name: amount + overhead.get(name, 0) for name, amount in pod_limits(spec).items()}
     )
-    return in_scheduler_units({name: amount + overhead.get(name, 0) for name, amount in total.items()})
+
+
+def pod_requests(spec: Fields, status: Fields | None = None) -> dict[str, int]:
+    """Return the requests of a pod without its overhead, in thousandths."""
+    applied = {
+        entry.text("name"): Counter(
+            entry["resources"].quantities("requests") | entry.quantities("allocatedResources")
+        )
+        for name in ("initContainerStatuses", "containerStatuses")
+        for entry in (status.objects(name) if status else ())
+    }
+
+    def resized(container: Fields) -> Counter[str]:
+        return _requests(container) | applied.get(container.text("name"), Counter())
+
+    peak = _peak(spec, resized if applied else _requests)
+    return spec["resources"].quantities("limits") | peak | spec["resources"].quantities("requests")
+
+
+def pod_limits(spec: Fields) -> dict[str, int]:
+    """Return the limits of a pod without its overhead, in thousandths."""
+    peak = _peak(spec, lambda container: Counter(container["resources"].quantities("limits")))
+    return peak | spec["resources"].quantities("limits")
+
+
+def _peak(spec: Fields, amounts_of: Callable[[Fields], Counter[str]]) -> dict[str, int]:
+    """Return the most that the containers of a pod take at one time."""
+    running = Counter[str]()
+    peak = Counter[str]()
+    for container in spec.objects("initContainers"):
+        peak |= running + amounts_of(container)
+        if _is_sidecar(container):
+            running += amounts_of(container)
+    for container in spec.objects("containers"):
+        running += amounts_of(container)
+    return dict(running | peak if peak else running)
+
+
+def _is_sidecar(init_container: Fields) -> bool:
+    return init_container.text("restartPolicy") == "Always"
 
 
 def _requests(container: Fields) -> Counter[str]:

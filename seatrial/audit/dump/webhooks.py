@@ -1,59 +1,168 @@
-"""Read the admission webhooks that refuse new pods, or evictions, when they cannot be reached."""
+"""Find the pods that serve each admission webhook, and the steps of a recovery or drain that need it."""
 
-from collections.abc import Sequence
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import TypeAlias
 
-from seatrial.audit.cluster import Pod, Webhook
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
-from seatrial.audit.dump.pod_spec import SpecReader
-from seatrial.audit.dump.selectors import read_selector
+from seatrial.audit.cause import Doubt
+from seatrial.audit.cluster import DisruptionBudget, Kind, Need, Pod, Webhook
+from seatrial.audit.dump.new_pods import NewPod
+from seatrial.audit.dump.objects import Objects
+from seatrial.audit.dump.webhook_rules import CREATE_POD, Hook, Request
 from seatrial.audit.pod_index import PodIndex
-from seatrial.audit.selectors import NOTHING, Selector, equals
+from seatrial.audit.selectors import NOTHING, Selector, equals, matches
 
-_CREATION = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "apiVersions": {"v1", "*"}}
+_LOOPBACK = re.compile(r"https://(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(/.*)?")
 
-
-def read_webhooks(
-    objects: Objects, pods: Sequence[Pod], specs: SpecReader, subresource: str
-) -> tuple[list[Webhook], list[str]]:
-    """Return the webhooks for pods, or one of their subresources, and the names of those served elsewhere."""
-    index, webhooks, unlocated = PodIndex(pods), [], []
-    for kind in WEBHOOK_KINDS:
-        for _, configuration in sorted(objects[kind].items()):
-            default = "Ignore" if configuration.text("apiVersion").endswith("v1beta1") else "Fail"
-            for hook in configuration.objects("webhooks"):
-                if hook.text("failurePolicy", default) != "Fail" or not any(
-                    _covers(rule, subresource) for rule in hook.objects("rules")
-                ):
-                    continue
-                reference = hook["clientConfig"]["service"]
-                service = objects["Service"].get((reference.text("namespace"), reference.text("name")))
-                labels = service["spec"].text_map("selector") if service else {}
-                is_gone = bool(reference and objects["Service"] and not service)  # as after an uninstall
-                if not (labels or is_gone):
-                    unlocated.append(hook.text("name"))
-                    continue
-                selector = frozenset(equals(*label) for label in labels.items()) or NOTHING
-                backends = index.select(frozenset({reference.text("namespace")}), selector)
-                certain, uncertain = specs.select_namespaces(_selector(hook, "namespaceSelector"))
-                covered = {
-                    pod: pod.namespace in certain and not (is_gone or hook.objects("matchConditions"))
-                    for pod in index.select(certain | uncertain, _selector(hook, "objectSelector"))
-                }
-                webhooks.append(
-                    Webhook(hook.text("name"), tuple(sorted(backends, key=lambda pod: pod.name)), covered)
-                )
-    return webhooks, unlocated
+_Target: TypeAlias = tuple[str, Sequence[Mapping[str, str]]] | None
+"""The namespace and possible labels of the object of a request, or None if a pod needs no such request."""
 
 
-def _covers(rule: Fields, subresource: str) -> bool:
-    resources = {f"{name}/{part}".removesuffix("/") for name in ("pods", "*") for part in (subresource, "*")}
-    wanted = _CREATION | {"resources": resources}
-    return rule.text("scope") != "Cluster" and all(
-        not values.isdisjoint(rule.texts(name)) for name, values in wanted.items()
-    )
+class WebhookReader:
+    """Reads the `webhooks` that fail closed. Those in `local` run beside each API server."""
+
+    def __init__(
+        self,
+        objects: Objects,
+        hooks: Sequence[Hook],
+        new: Mapping[Pod, NewPod],
+        budgets: Sequence[DisruptionBudget],
+    ) -> None:
+        self._objects = objects
+        self._new = new
+        self._budgeted = {pod for budget in budgets for pod in budget.pods}
+        self._with_quota = {namespace for namespace, _ in objects["ResourceQuota"]}
+        self._index = PodIndex(new if hooks else ())
+        closed = [hook for hook in hooks if hook.fails_closed]
+        self._serving = {pod for hook in closed for pod in self._backends(hook)}
+        self.webhooks: list[Webhook] = []
+        self.local: list[str] = []
+        for hook in closed:
+            webhook = self._webhook(hook)
+            if not (webhook.covered or webhook.needs):
+                continue
+            if _LOOPBACK.fullmatch(hook.fields["clientConfig"].text("url")):
+                self.local.append(webhook.name)
+            else:
+                self.webhooks.append(webhook)
+
+    def _webhook(self, hook: Hook) -> Webhook:
+        name = hook.fields.text("name")
+        selector = self._selector(hook)
+        backends = self._backends(hook)
+        covered = {}
+        for pod, new in self._new.items() if hook.covers(CREATE_POD) else ():
+            if (is_called := hook.selects(pod.namespace, new.labels)) is not False:
+                covered[pod] = bool(is_called) and selector not in {None, NOTHING}
+        needs: dict[Need, dict[Pod, str]] = defaultdict(dict)
+        for need, request, target_of in self._requests():
+            description = f"{request.operation} {request.resource}"
+            for pod in self._new if hook.covers(request) else ():
+                if (target := target_of(pod)) and hook.selects(*target) is not False:
+                    needs[need].setdefault(pod, description)
+        unlocated = Doubt(
+            f"the dump does not show what serves the webhook {name}",
+            "check that it does not depend on these nodes",
+            name=f"webhook:{name}",
+        )
+        return Webhook(
+            name,
+            backends,
+            covered,
+            dict(needs),
+            is_replaceable=all(matches(selector or NOTHING, self._new[pod].labels[0]) for pod in backends),
+            doubt=None if selector else unlocated,
+        )
+
+    def _selector(self, hook: Hook) -> Selector | None:
+        """Return the selector of a webhook's Service, or None if the dump has none."""
+        reference = hook.fields["clientConfig"]["service"]
+        services = self._objects["Service"]
+        service = services.get((reference.text("namespace"), reference.text("name")))
+        if service is None:
+            return NOTHING if reference and services else None  # it is gone, as after an uninstall
+        return frozenset(equals(*label) for label in service["spec"].text_map("selector").items()) or None
+
+    def _backends(self, hook: Hook) -> tuple[Pod, ...]:
+        namespace = hook.fields["clientConfig"]["service"].text("namespace")
+        pods = self._index.select(frozenset({namespace}), self._selector(hook) or NOTHING)
+        return tuple(sorted(pods, key=lambda pod: pod.name))
+
+    def _requests(self) -> Iterator[tuple[Need, Request, Callable[[Pod], _Target]]]:
+        """Yield the requests of each step. A controller replaces pods without updating its own object."""
+        yield Need.START, Request("CREATE", "pods/binding"), self._subresource
+        yield Need.START, Request("UPDATE", "pods/status"), self._pod
+        yield Need.START, Request("CREATE", "serviceaccounts/token"), self._token
+        yield Need.START, Request("UPDATE", "resourcequotas/status"), self._quota
+        yield Need.START, Request("UPDATE", "jobs/status", "batch"), self._job
+        yield Need.START, Request("UPDATE", "pods"), self._job_pod
+        # The scheduler and the controllers stop without their leases, and nodes become unready.
+        lease = Request("UPDATE", "leases", "coordination.k8s.io")
+        yield Need.START, lease, lambda _: ("kube-system", [{}])
+        yield Need.START, lease, lambda _: ("kube-node-lease", [{}])
+        yield Need.START, Request("UPDATE", "endpoints"), self._endpoint
+        yield Need.START, Request("UPDATE", "endpointslices", "discovery.k8s.io"), self._endpoint
+        for operation in ("CREATE", "UPDATE", "DELETE"):
+            yield Need.START, Request(operation, "volumeattachments", "storage.k8s.io"), _attachment
+        yield Need.START, Request("UPDATE", "volumeattachments/status", "storage.k8s.io"), _attachment
+        yield Need.START, Request("UPDATE", "nodes/status"), _attachment
+        yield Need.TAINT, Request("UPDATE", "nodes"), self._node
+        yield Need.TAINT, Request("UPDATE", "nodes/status"), self._node
+        for need in (Need.EXPEL, Need.END):
+            yield need, Request("DELETE", "pods"), self._pod
+            yield need, Request("UPDATE", "pods/status"), self._pod
+        yield Need.END, Request("UPDATE", "pods"), self._job_pod  # removes the Job's finalizer
+        yield Need.END, Request("UPDATE", "jobs/status", "batch"), self._job
+        yield Need.CORDON, Request("UPDATE", "nodes"), _any_node
+        yield Need.EVICT, Request("CREATE", "pods/eviction"), self._subresource
+        yield Need.EVICT, Request("UPDATE", "poddisruptionbudgets/status", "policy"), self._budget
+        for operation in ("CREATE", "DELETE"):
+            yield Need.JOIN, Request(operation, "nodes"), _any_node
+        yield Need.JOIN, Request("UPDATE", "nodes/status"), _any_node
+        yield Need.JOIN, Request("CREATE", "csinodes", "storage.k8s.io"), _any_node
+
+    def _pod(self, pod: Pod) -> _Target:
+        return pod.namespace, [pod.labels, *self._new[pod].labels]
+
+    def _subresource(self, pod: Pod) -> _Target:
+        """A Binding or an Eviction is an object of its own, and need not have the pod's labels."""
+        return pod.namespace, [{}, pod.labels]
+
+    def _token(self, pod: Pod) -> _Target:
+        dumped = self._objects["Pod"].get((pod.namespace, pod.name))
+        has_token = dumped is None or any(
+            "serviceAccountToken" in source
+            for volume in dumped["spec"].objects("volumes")
+            for source in volume["projected"].objects("sources")
+        )
+        return (pod.namespace, [{}]) if has_token else None
+
+    def _quota(self, pod: Pod) -> _Target:
+        return (pod.namespace, []) if pod.namespace in self._with_quota else None
+
+    def _job(self, pod: Pod) -> _Target:
+        return (pod.namespace, []) if pod.workload and pod.workload.kind == Kind.JOB else None
+
+    def _job_pod(self, pod: Pod) -> _Target:
+        return self._pod(pod) if self._job(pod) else None
+
+    def _endpoint(self, pod: Pod) -> _Target:
+        return (pod.namespace, []) if pod in self._serving else None
+
+    def _budget(self, pod: Pod) -> _Target:
+        return (pod.namespace, []) if pod in self._budgeted else None
+
+    def _node(self, pod: Pod) -> _Target:
+        node = self._objects["Node"].get(("", pod.node or ""))
+        return ("", [node["metadata"].text_map("labels")]) if node else None
 
 
-def _selector(hook: Fields, name: str) -> Selector:
-    """Unlike most selectors, those of a webhook match everything if they are missing."""
-    return read_selector(hook, name) if name in hook else frozenset()
+def _any_node(_: Pod) -> _Target:
+    return "", []
+
+
+def _attachment(pod: Pod) -> _Target:
+    spec = pod.replacement
+    may_attach = spec.drivers or any(claim.is_attachable is not False for claim in spec.exclusive_claims)
+    return ("", []) if may_attach else None

@@ -1,0 +1,91 @@
+"""Decide which requests the API server sends to an admission webhook."""
+
+from collections.abc import Mapping, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
+from seatrial.audit.dump.selectors import read_selector
+from seatrial.audit.selectors import Selector, matches
+
+_NAMESPACE_NAME = "kubernetes.io/metadata.name"
+_CLUSTER_SCOPED = frozenset({"nodes", "csinodes", "volumeattachments"})
+
+
+class Request(NamedTuple):
+    """A kind of request to version v1 of an API group. `resource` may have a subresource."""
+
+    operation: str
+    resource: str
+    group: str = ""
+
+
+CREATE_POD = Request("CREATE", "pods")
+
+
+class Hook:
+    """One webhook of a configuration. If it `fails_closed`, it refuses requests while it is unreachable."""
+
+    def __init__(self, objects: Objects, kind: str, configuration: Fields, fields: Fields) -> None:
+        default = "Ignore" if configuration.text("apiVersion").endswith("v1beta1") else "Fail"
+        self.fields = fields
+        self.is_mutating = kind == "MutatingWebhookConfiguration"
+        self.fails_closed = fields.text("failurePolicy", default) != "Ignore"
+        self._namespaces = objects["Namespace"]
+        self._object_selector = self._selector("objectSelector")
+        self._has_conditions = bool(fields.objects("matchConditions"))
+        self._selects_namespace = cache(self._match_namespace)
+
+    def covers(self, request: Request) -> bool:
+        """Return whether one of its rules names a request."""
+        resource, _, subresource = request.resource.partition("/")
+        wanted = {
+            "operations": {request.operation, "*"},
+            "apiGroups": {request.group, "*"},
+            "resources": {
+                f"{name}/{part}".removesuffix("/") for name in (resource, "*") for part in (subresource, "*")
+            },
+        }
+        if not request.group or self.fields.text("matchPolicy") == "Exact":
+            wanted["apiVersions"] = {"v1", "*"}
+        other_scope = "Namespaced" if resource in _CLUSTER_SCOPED else "Cluster"
+        return any(
+            rule.text("scope") != other_scope
+            and all(not values.isdisjoint(rule.texts(name)) for name, values in wanted.items())
+            for rule in self.fields.objects("rules")
+        )
+
+    def selects(self, namespace: str, labels: Sequence[Mapping[str, str]]) -> bool | None:
+        """Return whether it is called for an object, or None if it may be.
+
+        The object has one of `labels`, or unknown ones if that is empty. A node's `namespace` is empty.
+        """
+        in_namespace = self._selects_namespace(namespace) if namespace else True
+        matched = {matches(self._object_selector, candidate) for candidate in labels}
+        if in_namespace is False or matched == {False}:
+            return False
+        return True if in_namespace and matched == {True} and not self._has_conditions else None
+
+    def _match_namespace(self, name: str) -> bool | None:
+        selector = self._selector("namespaceSelector")
+        labels = {_NAMESPACE_NAME: name}
+        if dumped := self._namespaces.get(("", name)):
+            return matches(selector, dumped["metadata"].text_map("labels") | labels)
+        by_name = frozenset(requirement for requirement in selector if requirement.key == _NAMESPACE_NAME)
+        if not matches(by_name, labels):
+            return False
+        return True if by_name == selector else None
+
+    def _selector(self, name: str) -> Selector:
+        """Unlike most selectors, those of a webhook match everything if they are missing."""
+        return read_selector(self.fields, name) if name in self.fields else frozenset()
+
+
+def read_hooks(objects: Objects) -> list[Hook]:
+    return [
+        Hook(objects, kind, configuration, fields)
+        for kind in WEBHOOK_KINDS
+        for _, configuration in sorted(objects[kind].items())
+        for fields in configuration.objects("webhooks")
+    ]

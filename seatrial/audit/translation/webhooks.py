@@ -1,0 +1,133 @@
+"""Decide which steps of a recovery or a drain an unreachable webhook refuses."""
+
+from collections.abc import Collection, Iterator
+
+from seatrial.audit.cause import Doubt
+from seatrial.audit.cluster import DisruptionBudget, Need, Pod, Refusal, Webhook
+from seatrial.audit.explanation import REFUSALS
+from seatrial.audit.model.masks import contains
+from seatrial.audit.model.problem import Obstacle, Phase
+from seatrial.audit.translation.situation import Situation
+
+
+class WebhookOutages:
+    """The webhooks that a failure may interrupt.
+
+    Most requests are tried again, so only a webhook that may stay down stops them. A cordon, an eviction and
+    the deletion of a pod from a tainted node are not, so any interruption can.
+    """
+
+    def __init__(self, situation: Situation) -> None:
+        self._situation = situation
+        webhooks = situation.index.cluster.admission.webhooks
+        self._interrupted = [webhook for webhook in webhooks if may_lose_all_backends(situation, webhook)]
+        accepted = situation.index.cluster.accepted
+        self._doubted = [webhook for webhook in self._interrupted if _doubt(webhook, "").name not in accepted]
+        self._lasting = set(self._doubted)
+        while returning := set(filter(self._returns, self._lasting)):
+            self._lasting -= returning
+
+    def refusals(
+        self, created: Collection[Pod], others: Collection[Pod] = ()
+    ) -> Iterator[tuple[Pod, Refusal | Doubt]]:
+        """Yield what keeps the replacements of `created`, or `others` themselves, from becoming ready."""
+        for webhook in self._interrupted:
+            is_lasting = webhook in self._lasting
+            is_dead = all(self._never_serves(webhook, pod) for pod in webhook.backends)
+            victims = self._situation.complications.exposed if is_lasting else ()
+            lowest = min(
+                (pod.spec.priority for pod in victims if _request(webhook, pod, Need.END)), default=None
+            )
+            for pod in created:
+                if is_dead and webhook.covered.get(pod):
+                    yield pod, Refusal(Obstacle.WEBHOOK, webhook.name)
+                elif request := self._refused(webhook, pod):
+                    yield pod, _doubt(webhook, request)
+                elif lowest is not None and pod.replacement.priority > lowest:
+                    yield pod, _doubt(webhook, "preemption")
+            for pod in others if is_lasting else ():
+                if request := _request(webhook, pod, Need.START):
+                    yield pod, _doubt(webhook, request)
+
+    def drain_doubts(self) -> Iterator[Doubt]:
+        """Yield a doubt for each webhook that may make the drain fail, or wait for ever."""
+        situation = self._situation
+        has_several_steps = len(situation.drain) > 1 or bool(situation.batch)
+        for webhook in self._doubted if situation.drain else ():
+            of_nodes = [Need.JOIN] if situation.surge else []
+            if has_several_steps or not any(map(situation.is_ready, webhook.backends)):
+                of_nodes.append(Need.CORDON)  # the first cordon comes before any eviction
+            requests = [min(webhook.needs[need].values()) for need in of_nodes if need in webhook.needs]
+            of_pods = (Need.EVICT, Need.END) if webhook in self._lasting else (Need.EVICT,)
+            evicted = [pod for node in situation.drain for pod in situation.index.pods_on[node]]
+            evicted += filter(situation.may_be_replaced, situation.movers)
+            requests += (_request(webhook, pod, *of_pods) for pod in evicted if not pod.is_node_bound)
+            if request := next(filter(None, requests), ""):
+                yield _doubt(webhook, request)
+
+    def _returns(self, webhook: Webhook) -> bool:
+        """A webhook comes back, unless its own pods need one that may not be there."""
+        return (
+            webhook.is_replaceable
+            and webhook not in self._situation.complications.failing
+            and any(pod.phase is Phase.READY for pod in webhook.backends)
+            and not any(self._refused(other, pod) for other in self._doubted for pod in webhook.backends)
+        )
+
+    def _refused(self, webhook: Webhook, pod: Pod) -> str:
+        """Return a request that the replacement of a pod needs, and that may never pass a webhook."""
+        is_lost = self._situation.is_evicted(pod)
+        needs = [Need.EXPEL] if is_lost else []
+        if webhook in self._lasting:
+            if pod in webhook.covered:
+                return "new pods"
+            needs.append(Need.START)
+            if is_lost:
+                needs.append(Need.TAINT)
+            if self._may_wait_for_old_pod(pod):
+                needs.append(Need.END)
+        return _request(webhook, pod, *needs)
+
+    def _may_wait_for_old_pod(self, pod: Pod) -> bool:
+        index = self._situation.index
+        return bool(
+            (pod.workload and pod.workload.waits_for_old_pod)
+            or pod.is_per_node
+            or pod.replacement.exclusive_claims
+            or pod in index.avoided
+            or self._situation.batch  # its node is not uncordoned until then
+            or any(pod in quota.held for quota in index.cluster.admission.quotas)
+        )
+
+    def _never_serves(self, webhook: Webhook, pod: Pod) -> bool:
+        """Return whether a backend is down for good, and the webhook itself refuses its replacement."""
+        is_down = contains(self._situation.down, self._situation.index.node_of(pod))
+        return bool(webhook.covered.get(pod)) and (is_down or pod.phase in {Phase.MISSING, Phase.TERMINATING})
+
+
+def _request(webhook: Webhook, pod: Pod, *needs: Need) -> str:
+    """Return a request that one of these steps sends to a webhook for a pod, or ""."""
+    return next((webhook.needs[need][pod] for need in needs if pod in webhook.needs.get(need, ())), "")
+
+
+def _doubt(webhook: Webhook, request: str) -> Doubt:
+    return webhook.doubt or Doubt(
+        f"the webhook {webhook.name} refuses {request} if none of its own pods is ready",
+        REFUSALS[Obstacle.WEBHOOK].remedy,
+        name=f"webhook:{webhook.name}",
+    )
+
+
+def may_lose_all_backends(situation: Situation, webhook: Webhook) -> bool:
+    """Return whether a webhook can be without a ready pod at some moment."""
+    exposed, backends = situation.complications.exposed, set(webhook.backends)
+
+    def keeps_one(budget: DisruptionBudget) -> bool:
+        is_firm = budget.name not in situation.complications.relaxed and exposed.isdisjoint(budget.pods)
+        return bool(budget.desired) and is_firm and backends.issuperset(budget.pods)
+
+    return not any(
+        not situation.is_displaced(pod) or any(map(keeps_one, situation.index.budgets_of.get(pod, ())))
+        for pod in webhook.backends
+        if situation.is_ready(pod) and pod not in exposed
+    )
