@@ -88,6 +88,11 @@ class Api:
             "POST", collection_path(manifest["apiVersion"], manifest["kind"], namespace), manifest
         )
 
+    def delete(self, manifest: Json) -> None:
+        metadata = manifest["metadata"]
+        collection = collection_path(manifest["apiVersion"], manifest["kind"], metadata.get("namespace"))
+        self.request("DELETE", f"{collection}/{metadata['name']}")
+
     def items(self, api_version: str, kind: str) -> list[Json]:
         """List the objects of a kind in all namespaces."""
         listed = self.request("GET", collection_path(api_version, kind))["items"]

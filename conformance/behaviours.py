@@ -1,4 +1,4 @@
-"""Behaviours of Kubernetes and etcd on which the built-in model depends, each checked on a new control plane.
+"""Behaviours of Kubernetes and etcd on which the model and the audit depend, each on a new control plane.
 
 A check's docstring is its claim. It raises `RefutedError` if the control plane behaves otherwise.
 """
@@ -11,6 +11,7 @@ from pathlib import Path
 from conformance.api import pod_path
 from conformance.controlplane import EVICTION_SECONDS, ControlPlane, control_plane
 from conformance.manifests import Workload, control_plane_node, manifest, node
+from conformance.schema import default_plugins, differences
 from conformance.settling import observe, settle
 from conformance.snapshot import is_ready, is_terminating, unreachable_effects
 from conformance.waiting import SpoiledError, pause, wait_for, within
@@ -135,6 +136,15 @@ def wiped_member_does_not_rejoin(programs: Path) -> None:
             _expect(message in plane.processes.log(follower), f"it exited without saying {message!r}")
 
 
+def every_field_is_classified(programs: Path) -> None:
+    """The audit's table has the fields of the OpenAPI schema, and the default admission plugins."""
+    with control_plane(programs) as plane:
+        openapi = json.loads(plane.processes.run("kubectl", "get", "--raw", "/openapi/v2"))
+        plugins = default_plugins(plane.processes.run("kube-apiserver", "--help"))
+    found = differences(openapi, plugins)
+    _expect(not found, "\n  ".join(found))
+
+
 Behaviour = Callable[[Path], None]
 
 BEHAVIOURS: tuple[Behaviour, ...] = (
@@ -144,4 +154,5 @@ BEHAVIOURS: tuple[Behaviour, ...] = (
     scale_down_prefers_pending,
     scheduler_exits_without_lease,
     wiped_member_does_not_rejoin,
+    every_field_is_classified,
 )

@@ -13,6 +13,7 @@ from conformance.kubelets import Kubelets
 from conformance.manifests import Json
 from conformance.processes import HOST, Processes, free_port
 from conformance.waiting import wait_for, within
+from conformance.webhook import Webhook, with_service
 from seatrial.audit.dump.objects import DUMP_KINDS
 
 GRACE_SECONDS = 16
@@ -27,6 +28,7 @@ EVICTION_SECONDS = 10
 CONTROLLERS = (
     *("daemonset", "deployment", "disruption", "node-lifecycle", "persistentvolume-binder"),
     *("pod-garbage-collector", "replicaset", "statefulset", "taint-eviction", "job", "resourcequota"),
+    *("ephemeral-volume", "persistentvolume-attach-detach"),
 )
 
 APISERVER_FLAGS = (
@@ -56,6 +58,7 @@ class ControlPlane:
         write_kubeconfig(directory / "kubeconfig", f"https://{HOST}:{self._port}", token)
         self.api = Api(self._port, directory / "cert", token)
         self.kubelets = Kubelets(self.api)
+        self.webhook = Webhook(self.api, self.kubelets, directory)
 
     def start_member(self, member: str, state: str = "new") -> None:
         client, peer = self._client_urls[member], self._peer_urls[member]
@@ -115,7 +118,7 @@ class ControlPlane:
 
     def dump(self) -> str:
         """Return the input of `seatrial audit`, produced by the documented command."""
-        return self.processes.run("kubectl", "get", DUMP_KINDS, "-A", "-o", "json")
+        return with_service(self.processes.run("kubectl", "get", DUMP_KINDS, "-A", "-o", "json"))
 
     def add_nodes(self, nodes: list[Json]) -> None:
         """Register nodes, and wait until the controller manager has removed their initial taint."""
@@ -145,6 +148,7 @@ def control_plane(programs: Path, members: int = 1) -> Iterator[ControlPlane]:
         stack.enter_context(closing(plane.api))
         stack.enter_context(closing(plane.kubelets))
         stack.enter_context(closing(plane.processes))
+        stack.enter_context(closing(plane.webhook))
         for member in plane.members:
             plane.start_member(member)
         plane.start_apiserver()

@@ -9,7 +9,7 @@ from conformance.waiting import SpoiledError, wait_for, within
 
 PROCESS = "drain"
 REFUSAL = re.compile(r'error when evicting pods/"([^"]+)" -n "([^"]+)" \(will retry')
-OVERLAPPING_BUDGETS = "more than one PodDisruptionBudget"
+FINAL_REFUSAL = re.compile(r"more than one PodDisruptionBudget|failed calling webhook")
 
 REFUSAL_SECONDS = 150
 """Longest wait for a refusal. If a budget has failed to sync, kubectl silently retries for 100 s first."""
@@ -32,7 +32,7 @@ def drain(plane: ControlPlane, node: str) -> bool:
         within(8, lambda: _has_exited(plane))
         wait_for(f"the drain of {node}", lambda: _has_exited(plane) or _is_blocked(plane, node), 600)
         code = plane.processes.exit_code(PROCESS)
-        if code and OVERLAPPING_BUDGETS not in _log(plane):
+        if code and not FINAL_REFUSAL.search(_log(plane)):
             raise SpoiledError(f"kubectl drain failed: {_log(plane).strip()[-300:]}")
         return code == 0
     finally:

@@ -83,7 +83,14 @@ def _load(plane: ControlPlane, scenario: Scenario) -> Snapshot:
         hard = {quota.resource: str(len(snapshot.pods_in(quota.namespace)) + quota.headroom)}
         plane.api.create(manifest("v1", "ResourceQuota", "cap", quota.namespace, spec={"hard": hard}))
         snapshot = settle(plane)
-    return snapshot
+    for item in scenario.added:
+        if "webhooks" in item:
+            plane.webhook.register(item)
+        else:
+            plane.api.create(item)
+    for item in scenario.deleted:
+        plane.api.delete(item)
+    return settle(plane) if scenario.added or scenario.deleted else snapshot
 
 
 def _drain_in_turn(plane: ControlPlane, nodes: list[str], *, uncordons: bool) -> list[str]:

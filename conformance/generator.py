@@ -1,11 +1,12 @@
 """Generate a small, tightly packed cluster and a failure from a seed.
 
 The kind of failure and one trait rotate with the seed, so a few dozen consecutive seeds cover them all.
+Each of OBSTACLE_SEEDS builds one of the clusters in `obstacles` instead.
 """
 
 from random import Random
 
-from attrs import frozen
+from attrs import Factory, frozen
 
 from conformance import traits
 from conformance.manifests import (
@@ -22,9 +23,11 @@ from conformance.manifests import (
     requirement,
     static_pod,
 )
+from conformance.obstacles import OBSTACLES, Setup
 from conformance.traits import NAMESPACES, PRIORITIES, TRAITS, Draft, Trait
 
-DEFAULT_SEEDS = range(1, 66)
+OBSTACLE_SEEDS = range(66, 66 + len(OBSTACLES))
+DEFAULT_SEEDS = range(1, OBSTACLE_SEEDS.stop)
 
 FAILURES = (
     *("nodes", "drain", "zone", "drains", "nodes", "drains", "most of a zone", "drain"),
@@ -72,6 +75,10 @@ class Scenario:
     rolling: bool
     """Whether each node is uncordoned after its drain."""
     quota: Quota | None
+    added: list[Json] = Factory(list)
+    """Objects that are created once the pods run."""
+    deleted: list[Json] = Factory(list)
+    """Prerequisites that are deleted once the pods run."""
 
     @property
     def lost_nodes(self) -> list[str]:
@@ -83,6 +90,30 @@ class Scenario:
 
 
 def generate(seed: int) -> Scenario:
+    return _with_obstacle(seed) if seed in OBSTACLE_SEEDS else _packed(seed)
+
+
+def _with_obstacle(seed: int) -> Scenario:
+    setup = Setup(Random(seed))
+    OBSTACLES[OBSTACLE_SEEDS.index(seed)](setup)
+    return Scenario(
+        seed=seed,
+        nodes=setup.nodes,
+        prerequisites=setup.prerequisites,
+        workloads=[workload.to_manifest() for workload in setup.workloads],
+        failing=None,
+        etcd_nodes=[],
+        lists_members=False,
+        lose=setup.lose,
+        drain=setup.drain,
+        rolling=False,
+        quota=None,
+        added=setup.added,
+        deleted=setup.deleted,
+    )
+
+
+def _packed(seed: int) -> Scenario:
     random = Random(seed)
     failure = FAILURES[seed % len(FAILURES)]
     zones = ZONES[: random.choice([2, 3, 3] if "zone" in failure else [0, 2, 3, 3])]

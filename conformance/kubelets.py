@@ -11,6 +11,7 @@ from conformance.manifests import NEVER_READY_IMAGE, Json
 from conformance.snapshot import condition, is_ready, is_terminating
 
 LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+ATTACHMENTS = "/apis/storage.k8s.io/v1/volumeattachments"
 
 PROMPTNESS = 0.7
 """Probability that a pod is handled in one pass. Uneven delays vary the order of events."""
@@ -72,7 +73,7 @@ class Kubelets:
         self._closed = threading.Event()
         self._threads = [
             threading.Thread(target=self._repeat, args=job)
-            for job in ((self._renew_leases, 2.0), (self._sync_pods, 0.7))
+            for job in ((self._renew_leases, 2.0), (self._sync_pods, 0.7), (self._attach_volumes, 1.0))
         ]
 
     def start(self) -> None:
@@ -108,6 +109,14 @@ class Kubelets:
     def _renew_leases(self) -> None:
         for node in sorted(self.alive):
             renew_lease(self._api, node)
+
+    def _attach_volumes(self) -> None:
+        """Stand in for a CSI driver's attacher."""
+        _, answer = self._api.attempt("GET", f"{ATTACHMENTS}?resourceVersion=0")
+        for item in answer.get("items", []):
+            if not item["status"]["attached"]:
+                path = f"{ATTACHMENTS}/{item['metadata']['name']}/status"
+                self._api.attempt("PATCH", path, {"status": {"attached": True}})
 
     def _sync_pods(self) -> None:
         # Version 0 reads the server's cache. Every write names the UID, so a stale pod does no harm.

@@ -1,5 +1,6 @@
 """Decide when a real cluster will change no more."""
 
+import re
 import time
 from collections.abc import Iterator
 
@@ -16,12 +17,19 @@ from conformance.waiting import SpoiledError, pause
 
 KINDS = (
     *(("v1", "Node"), ("v1", "Pod"), ("policy/v1", "PodDisruptionBudget")),
-    *(("batch/v1", "Job"), ("v1", "ResourceQuota")),
+    *(("batch/v1", "Job"), ("v1", "ResourceQuota"), ("storage.k8s.io/v1", "VolumeAttachment")),
     *(("apps/v1", kind) for kind in CONTROLLER_KINDS),
 )
 
 QUIET_POLLS = 3
 """Polls without a write after which a cluster is quiet. Polls, unlike seconds, stretch under load."""
+
+STALLED_POLLS = 20
+"""Polls without a write after which work is taken to stay undone, once admission has refused a request."""
+
+REFUSED_POD = re.compile(
+    r"no PriorityClass with name|usage per Container|must be less than or equal to \w+ limit"
+)
 
 TIMEOUT_SECONDS = 240
 
@@ -69,19 +77,28 @@ def _retry_scheduling(plane: ControlPlane, snapshot: Snapshot) -> None:
 def _await_quiet(plane: ControlPlane, deadline: float, polls: int) -> Snapshot:
     snapshot, quiet = observe(plane), 0
     taints, taints_changed = _unreachable_taints(plane, snapshot), time.monotonic()
+    stalled = 0
     while True:
         pause(1)
         previous, snapshot = snapshot, observe(plane)
         if (current := _unreachable_taints(plane, snapshot)) != taints:
             taints, taints_changed = current, time.monotonic()
         work = next(_outstanding_work(plane, snapshot), None)
-        quiet = 0 if work or previous.versions() != snapshot.versions() else quiet + 1
+        has_changed = previous.versions() != snapshot.versions()
+        quiet = 0 if work or has_changed else quiet + 1
+        stalled = stalled + 1 if not has_changed and _admission_has_refused(plane) else 0
+        if stalled >= STALLED_POLLS:
+            return snapshot
         # Whether Kubernetes spares a lost node is under test, so wait out the rate limit.
         spared = any("NoExecute" not in effects for effects in taints.values())
         if quiet >= polls and not (spared and time.monotonic() < taints_changed + 1.5 * EVICTION_SECONDS):
             return snapshot
         if time.monotonic() > deadline:
             raise SpoiledError(f"the cluster did not settle: {work or 'it keeps changing'}")
+
+
+def _admission_has_refused(plane: ControlPlane) -> bool:
+    return plane.webhook.has_failed or bool(REFUSED_POD.search(plane.processes.log("manager")))
 
 
 def _unreachable_taints(plane: ControlPlane, snapshot: Snapshot) -> dict[str, set[str]]:

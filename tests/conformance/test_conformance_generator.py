@@ -17,9 +17,11 @@ from conformance.manifests import ZONE
 from conformance.traits import TRAITS
 
 SCENARIOS = [generate(seed) for seed in DEFAULT_SEEDS]
-MANIFESTS = [json.dumps([item.nodes, item.prerequisites, item.workloads]) for item in SCENARIOS]
+MANIFESTS = [json.dumps([item.nodes, item.prerequisites, item.workloads, item.added]) for item in SCENARIOS]
 
 FRAGMENTS = [
+    *('"DELETE"', '"pods/eviction"', '"pods/binding"', '["nodes"]', '"failurePolicy": "Ignore"'),
+    *('"LimitRange"', '"CSINode"', '"ephemeral"', '"ReadWriteMany"'),
     *(f'"kind": "{kind}"' for kind in ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job")),
     *('"priorityClassName": "medium"', '"name": "urgent"', '"backoffLimit": 0', '"podReplacementPolicy"'),
     *('"name": "solo"', '"name": "etcd-cp3"', '"OrderedReady"', '"Parallel"', '"never-ready"'),
@@ -69,6 +71,7 @@ SITUATIONS = {
     ),
     "a managed control plane": lambda s: not s.etcd_nodes,
     "no zones": lambda s: all(ZONE not in node["metadata"]["labels"] for node in s.nodes),
+    "a deleted PriorityClass": lambda s: s.deleted,
     "an unready pod": lambda s: s.failing,
     "overlapping budgets in a drain": lambda s: s.drain and overlapping_budgets(s),
 }
