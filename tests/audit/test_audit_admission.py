@@ -112,7 +112,7 @@ def secured(**context):
 def test_pod_security(tmp_path, spec, refusing):
     levels = ("privileged", "baseline", "restricted")
     assert refusing == [
-        level for level in levels if recovery(tmp_path, [*two_nodes(**spec), enforcing(level)]) != "always"
+        level for level in levels if recovery(tmp_path, [*two_nodes(**spec), enforcing(level)]) == "never"
     ]
 
 
@@ -472,6 +472,7 @@ def test_only_the_template_complies(tmp_path, more, expected):
     objects = [*two_nodes(), enforcing("baseline"), SYSTEM_CLASS, *more]
     find(objects, "Pod", "web-0")["spec"] |= secured(privileged=True)
     assert expected == recovery(tmp_path, objects)
+    assert audit(tmp_path, objects, lose="a", accept=["plugin:PodSecurity"] if more else [])
 
 
 EBS = "ebs.csi.aws.com"

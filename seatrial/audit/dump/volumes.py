@@ -63,9 +63,11 @@ class VolumeReader:
     def read(self, namespace: str, spec: Fields, more_claims: Iterable[str]) -> Volumes:
         """Resolve a pod's volumes, and the claims that a StatefulSet adds to them."""
         volumes, claims = Volumes(), list(more_claims)
-        for volume in spec.objects("volumes"):
-            if "persistentVolumeClaim" in volume:
-                claims.append(volume["persistentVolumeClaim"].text("claimName"))
+        claims += (
+            volume["persistentVolumeClaim"].text("claimName")
+            for volume in spec.objects("volumes")
+            if "persistentVolumeClaim" in volume
+        )
         for name in dict.fromkeys(claims):
             claim = self._objects["PersistentVolumeClaim"].get((namespace, name))
             volume_name = claim["spec"].text("volumeName") if claim else ""

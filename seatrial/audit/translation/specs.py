@@ -206,7 +206,9 @@ class SpecBuilder:
 
     def _budget(self, budget: DisruptionBudget) -> int:
         number = self._budget_numbers.setdefault(budget, len(self.budgets))
-        if number == len(self.budgets):
+        if number == len(self.budgets) and self._situation.is_lifted(budget):
+            self.budgets.append(Budget(budget.name, desired=0, fixed=0, is_broken=False, evicts_unready=True))
+        elif number == len(self.budgets):
             self.budgets.append(
                 Budget(
                     budget.name,
