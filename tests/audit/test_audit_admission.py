@@ -168,10 +168,8 @@ def test_budget_keeps_a_webhook_alive_in_a_rolling_drain(tmp_path):
 
 
 def test_report_says_what_it_assumes(tmp_path):
-    assert (
-        "stop no new pod: quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks."
-        in str(audit(tmp_path, two_nodes()))
-    )
+    notes = " ".join(audit(tmp_path, two_nodes()).notes)
+    assert "no new pod: quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks." in notes
     objects = [
         *guarded("ab", clientConfig={"url": "https://localhost:8443"}),
         SYSTEM_CLASS,
