@@ -168,7 +168,7 @@ def test_budget_keeps_a_webhook_alive_in_a_rolling_drain(tmp_path):
 
 
 def test_report_says_what_it_assumes(tmp_path):
-    notes = " ".join(audit(tmp_path, two_nodes()).notes)
+    notes = " ".join(str(audit(tmp_path, two_nodes())).split())
     assert "no new pod: quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks." in notes
     objects = [
         *guarded("ab", clientConfig={"url": "https://localhost:8443"}),
@@ -176,7 +176,7 @@ def test_report_says_what_it_assumes(tmp_path):
         quota({}),
         enforcing("baseline"),
     ]
-    text = str(audit(tmp_path, objects))
+    text = " ".join(str(audit(tmp_path, objects)).split())
     assert ("stop no new pod" in text, "assumed to keep answering: gate" in text) == (False, True)
 
 
