@@ -1,4 +1,4 @@
-"""Predictions for three clusters, against what real Kubernetes did to them."""
+"""Predictions for recorded clusters, against what real Kubernetes did to them."""
 
 import json
 
@@ -162,6 +162,31 @@ def test_fencing_does_not_move_a_zonal_volume(tmp_path):
     dump = recorded(tmp_path, "harbor/after-first-case.json")
     (case,) = audit_cluster(dump, lose="zone=north", out_of_service=True).cases
     assert (2, 2) == summary(case.workloads["default/db"])[:2], "its volume is in the lost zone"
+
+
+@pytest.mark.parametrize(
+    ("seed", "undecided"),
+    [
+        pytest.param(69, set(), id="webhook on eviction"),
+        pytest.param(70, set(), id="preemption for an attachment"),
+        pytest.param(71, {"default/shop", "policy/gate"}, id="webhook on binding"),
+        pytest.param(72, {"default/shop", "policy/gate"}, id="webhook on nodes"),
+        pytest.param(73, set(), id="deleted PriorityClass"),
+        pytest.param(74, set(), id="shared volume"),
+        pytest.param(76, set(), id="ignored webhook"),
+        pytest.param(77, set(), id="default request"),
+        pytest.param(81, set(), id="minimum request"),
+    ],
+)
+def test_obstacle_to_recovery_has_the_real_outcome(tmp_path, seed, undecided):
+    real = json.loads(recorded(tmp_path, f"obstacles/{seed}/outcome.json").read_text(encoding="utf-8"))
+    dump = recorded(tmp_path, f"obstacles/{seed}/cluster.json")
+    (case,) = audit_cluster(dump, lose=real["lose"], drain=real["drain"]).cases
+    expected = {
+        name: (0, 1) if name in undecided else (ready, ready) for name, ready in real["ready"].items()
+    }
+    assert expected == {name: (answer.ready_min, answer.ready_max) for name, answer in case.workloads.items()}
+    assert (real["drain_result"] == "completes") == (case.drain == "completes")
 
 
 MEMBER_LISTS = {
