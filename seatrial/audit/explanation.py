@@ -56,6 +56,16 @@ REFUSALS = {
         "correct its securityContext, or the label of the namespace",
         "Pod Security refuses the new pod",
     ),
+    Obstacle.LIMIT_RANGE: Cause(
+        "the LimitRange {} refuses the new pod",
+        "set requests and limits that the LimitRange allows",
+        "a LimitRange refuses the new pod",
+    ),
+    Obstacle.PRIORITY_CLASS: Cause(
+        "the PriorityClass {}, so the new pod is refused",
+        "create the PriorityClass, or correct the template",
+        "a missing or changed PriorityClass refuses the new pod",
+    ),
     Obstacle.WEBHOOK: Cause(
         "the webhook {} has no ready pod, and refuses all new pods, even its own",
         "exempt the webhook's own namespace, and run its pods on several nodes with a disruption budget",

@@ -101,7 +101,7 @@ class _Finder:
     def _ceiling(self, replica: int, priority: int, options: Options) -> int:
         """The scheduler prefers the node with the lowest victims, so it spares higher pods if it can."""
         spec = self._problem.spec_of(replica)
-        compares_all = spec.candidates.bit_count() <= SHORTLIST and not spec.needs
+        compares_all = spec.candidates.bit_count() <= SHORTLIST and self._room.can_displace(spec)
         for level in self._index.priorities[1:] if compares_all else ():
             if level < priority and not options.may_fail(partial(self._may_fill, level, spec.requests)):
                 return level

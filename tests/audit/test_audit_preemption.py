@@ -8,7 +8,19 @@ import pytest
 from audit_differential import disagreements
 from audit_helpers import audit, case_of, find, summary
 from audit_mutation import replaced
-from audit_objects import HOST, REQUIRED, ZONE, budget, container, node, term, workload
+from audit_objects import (
+    HOST,
+    REQUIRED,
+    ZONE,
+    budget,
+    container,
+    mount,
+    node,
+    node_selector,
+    term,
+    volume,
+    workload,
+)
 from audit_oracle import Oracle
 from trace_files import edited_trace
 
@@ -164,3 +176,18 @@ def test_full_cluster_with_many_possible_victims_is_searched(tmp_path):
     answers = harmed(tmp_path, cluster(*fillers, *displaced, nodes="abcdef", cpu=1))
     assert {f"{host}4" for host in "bcdef"} == {name for name in answers if not name.startswith("low")}
     assert "unknown" not in {recovery for _, _, recovery in answers.values()}
+
+
+@pytest.mark.parametrize("max_states", [None, 1])
+@pytest.mark.parametrize(("limit", "cpu", "loser"), [(1, 1, "web"), (1, 4, "web"), (2, 4, "batch")])
+def test_preemption_frees_no_attachment(tmp_path, limit, cpu, loser, max_states):
+    drivers = [{"name": "disk.example", "allocatable": {"count": limit}}]
+    objects = [*map(node, "ab"), {"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": drivers}}]
+    for name, host, priority in (("web", "a", 10), ("batch", "b", 0)):
+        disk = volume(name, node_selector(HOST, "a", "b"))
+        (source,) = (item["spec"] for item in disk if item["kind"] == "PersistentVolume")
+        source["csi"] = {"driver": "disk.example", "volumeHandle": name}
+        objects += [*disk, *app(name, host, cpu, priority, volumes=mount(name))]
+    found = harmed(tmp_path, objects, drain="a", max_states=max_states)
+    assert 0 == found[loser][0]
+    assert max_states or {loser: LOST} == found

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from functools import cache, cached_property
 
 from seatrial.audit.analysis.capacity import Capacity, Choices, Demand
-from seatrial.audit.model.masks import contains, mask_of
+from seatrial.audit.model.masks import Mask, contains, mask_of
 from seatrial.audit.model.problem import NOWHERE, Nodes, Problem, Spec
 
 _MANY_NODES, _MANY_PODS = 16, 300
@@ -28,10 +28,7 @@ class Room:
             tally in spec.counted_in and group.tallies[tally].topology.is_total for tally in spec.avoids
         ):
             elsewhere = group.spec_counts[number]  # they repel each other
-        # Preemption removes all lower pods for its trial, and so fails if the pod needs one of them nearby.
-        priority = (
-            spec.priority if self._problem.has_preemption and spec.preempts and not spec.needs else None
-        )
+        priority = spec.priority if self._problem.has_preemption and self.can_displace(spec) else None
         capacities = self._above(priority, is_settled=True)
         if self._problem.has_preemption and len(choices) == 1 and choices[0][1] >= _MANY_NODES:
             # Hundreds of specs ask nearly the same. These two questions settle most, and are memoized.
@@ -57,26 +54,42 @@ class Room:
         problem = self._problem
         is_rival = [priority is None or spec.priority >= priority for spec in problem.specs]
         rivals = [index for index, replica in enumerate(problem.replicas) if is_rival[replica.spec]]
-        accounts = [Capacity(self._emptied, self.unusable, self._if_all_leave(rivals, is_settled=is_settled))]
+        lower = (index for index, replica in enumerate(problem.replicas) if not is_rival[replica.spec])
+        return self.capacities(released(problem, problem.nodes, lower), rivals, is_settled=is_settled)
+
+    def capacities(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool = False) -> list[Capacity]:
+        """Return accounts in which only some replicas compete. They hold at every moment, or once settled."""
+        accounts = []
+        if self._problem.reuses_room:
+            demand = self._if_all_leave(rivals, is_settled=is_settled)
+            accounts.append(Capacity(released(self._problem, nodes, rivals), self.unusable, demand))
         if self._may_count_twice(rivals):
-            lower = (index for index, replica in enumerate(problem.replicas) if not is_rival[replica.spec])
-            demand = self._if_all_stay(rivals, is_settled=is_settled)
-            accounts.append(Capacity(released(problem, problem.nodes, lower), self.unusable, demand))
+            accounts.append(Capacity(nodes, self.unusable, self._if_all_stay(rivals, is_settled=is_settled)))
         return accounts
 
-    def capacities(self, nodes: Nodes, rivals: Sequence[int]) -> list[Capacity]:
-        """Return accounts that hold at every moment, if only some replicas compete for some resources."""
-        accounts = []
-        if self._may_count_twice(rivals):
-            accounts.append(Capacity(nodes, self.unusable, self._if_all_stay(rivals, is_settled=False)))
-        if self._problem.reuses_room:
-            demand = self._if_all_leave(rivals, is_settled=False)
-            accounts.append(Capacity(released(self._problem, nodes, rivals), self.unusable, demand))
-        return accounts
+    def can_displace(self, spec: Spec) -> bool:
+        """Return whether a pod can count on the room of lower pods.
+
+        The scheduler's trial removes them all, but not their volumes. It fails if the pod needs one of them
+        nearby, or needs an attachment.
+        """
+        return (
+            spec.preempts
+            and not spec.needs
+            and not any(spec.candidates & self._scarce.get(resource, 0) for resource, _ in spec.requests)
+        )
 
     @cached_property
-    def _emptied(self) -> Nodes:
-        return released(self._problem, self._problem.nodes, range(len(self._problem.replicas)))
+    def _scarce(self) -> dict[int, Mask]:
+        """For each kind of attachment, the nodes that may run out of it."""
+        nodes = self._problem.nodes
+        scarce = {}
+        for resource in nodes.attachments:
+            demand = self._if_all_stay(range(len(self._problem.replicas)), is_settled=False)
+            most = sum(dict(requests).get(resource, 0) * count for (requests, _), count in demand.items())
+            short = mask_of(node for node, free in enumerate(nodes.free) if free[resource] < most)
+            scarce[resource] = short & ~self.unusable
+        return scarce
 
     def _may_count_twice(self, rivals: Sequence[int]) -> bool:
         """Return whether it can prove anything to count pods both where they are and where they go."""

@@ -36,6 +36,9 @@ _MAX_RUNS = 200
 _NODES_PER_STATE = 12
 """Looking for victims on this many nodes takes about as long as one state of a search."""
 
+_PRACTICAL_STATES = 1_000_000
+"""The largest search that is worth suggesting."""
+
 _ESTIMATE_SLACK = 300
 """`_seems_larger` ignores all constraints, so a search is tried up to this multiple of its limit."""
 
@@ -50,6 +53,7 @@ class Solution:
         blockers: The workloads of the groups that may block it.
         doubtful: The workloads whose runs may be impossible for reasons that are not modelled, each with
             the workloads of its group.
+        searchable: The workloads whose search was cut short, and is small enough for a higher limit.
     """
 
     possible: Summary
@@ -58,6 +62,7 @@ class Solution:
     blocked: Sequence[Run]
     blockers: Collection[str]
     doubtful: Mapping[str, Sequence[str]]
+    searchable: Collection[str]
 
 
 @frozen
@@ -77,6 +82,7 @@ class Effort:
 class _Parts:
     possible: list[Outcomes] = Factory(list)
     seen: list[Outcomes] = Factory(list)
+    searchable: set[str] = Factory(set)
 
 
 class Analysis:
@@ -168,6 +174,7 @@ class Analysis:
                 for names in ([target.name for target in part.workloads] for part, _ in doubtful)
                 for name in names
             },
+            parts.searchable,
         )
 
 
@@ -233,8 +240,21 @@ class _Refinement:
             self._sample(min(_FIRST_RUNS, runs) if problem.reuses_room else _FIRST_RUNS)
             if not (self._is_exact or self._is_only_in_doubt or self._search()):
                 self._sample(runs)
+                if self._is_within_reach:
+                    parts.searchable.update(target.name for target in problem.workloads)
             parts.seen.append(self._seen)
         parts.possible += self._possible
+
+    @property
+    def _is_within_reach(self) -> bool:
+        """Whether a higher limit is likely to let the search end, and so decide the answers."""
+        problem = self._problem
+        return not (
+            self._effort.max_states >= _PRACTICAL_STATES
+            or _has_doubt(problem)
+            or 2 ** len(problem.replicas) > _PRACTICAL_STATES  # each has moved or not, victims included
+            or _seems_larger(problem, interchangeable_nodes(problem), _PRACTICAL_STATES)
+        )
 
     @property
     def _is_harmless(self) -> bool:

@@ -256,7 +256,7 @@ class Preemption:
         is_plain: bool,
     ) -> _Choice | None:
         """Remove all lower pods, then put back as many as fit: first those that a budget protects."""
-        if not lower:
+        if not lower or self._lacks_attachments(index, node):
             return None
         slack = self._slack(index, node, lower)
         if min(slack.values()) < 0 or not (is_plain or self._admits(state, index, node, lower)):
@@ -284,6 +284,12 @@ class Preemption:
             -top.started,
         )
         return _Choice(rank, tuple(sorted(pod.replica for pod in victims if not pod.is_terminating)))
+
+    def _lacks_attachments(self, index: int, node: int) -> bool:
+        attachments = self._problem.nodes.attachments
+        return bool(attachments) and any(
+            left < 0 for resource, left in self._slack(index, node, ()).items() if resource in attachments
+        )
 
     def _protected(self, pods: Iterable[_Occupant], allowances: _Allowances) -> set[_Occupant]:
         """Return the pods whose deletion would exceed a budget, if all were deleted in this order."""

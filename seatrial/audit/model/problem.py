@@ -22,6 +22,9 @@ NOWHERE = -1
 JUST_STARTED = 2**62
 """The start time of a new pod, or of one whose start time is unknown."""
 
+ATTACHMENTS_PREFIX = "volume attachments of "
+"""Begins the name of the resource for the volumes that a CSI driver can attach to a node."""
+
 RACE_LIMIT = 2
 """How many nodes of a zone may be tainted before the node lifecycle controller stops evicting there.
 
@@ -63,6 +66,8 @@ class Obstacle(StrEnum):
     QUOTA = "quota"
     POD_SECURITY = "pod security"
     WEBHOOK = "webhook"
+    LIMIT_RANGE = "limit range"
+    PRIORITY_CLASS = "priority class"
 
 
 @frozen(cache_hash=True)
@@ -73,6 +78,13 @@ class Nodes:
     resources: tuple[str, ...]
     free: tuple[tuple[int, ...], ...]
     _room: dict[Requests, Mask] = field(init=False, eq=False, repr=False, factory=dict)
+
+    @cached_property
+    def attachments(self) -> frozenset[int]:
+        """The resources that no preemption is tried for: the scheduler still counts a victim's volumes."""
+        return frozenset(
+            number for number, name in enumerate(self.resources) if name.startswith(ATTACHMENTS_PREFIX)
+        )
 
     def with_room(self, requests: Requests) -> Mask:
         if requests not in self._room:
