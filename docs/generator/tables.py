@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from generator.api import api
+from generator.audit_fields import audit_fields
 from generator.cli import commands, json_fields
 from generator.proof import story
 
@@ -212,6 +213,7 @@ def _first_sentence(file: Path) -> str:
 
 
 TABLES: dict[str, Callable[[], Iterable[str]]] = {
+    "audit fields": audit_fields,
     "rules": rules,
     "variants": variants,
     "invariants": invariants,

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from seatrial.audit.acceptance import check_accepted
 from seatrial.audit.answers import Case, Impact
 from seatrial.audit.auditor import Auditor
 from seatrial.audit.cluster import Cluster, Workload
@@ -92,6 +93,7 @@ def audit_cluster(
     batch: int | None = None,
     surge: bool = False,
     fail_on: str = "degraded",
+    accept: str | Sequence[str] = (),
 ) -> AuditReport:
     """Predict what losing or draining nodes does to a Kubernetes cluster.
 
@@ -113,6 +115,7 @@ def audit_cluster(
         surge: Whether a rolling drain first adds a new node for each, and removes the old one.
         fail_on: ``degraded`` to fail if any workload can end with fewer ready pods, or ``down`` to fail
             only if one can end with none, the control plane stops, or a drain can block.
+        accept: Unknowns to take as harmless, by the names in their remedies, such as ``pod.readinessGates``.
 
     Returns:
         An `AuditReport`. In a test, call its ``assert_survives``.
@@ -138,7 +141,9 @@ def audit_cluster(
             f"{'--batch' if batch else '--surge'} applies only to a rolling drain; add --rolling"
         )
     members = None if etcd_members is None else read_members(etcd_members)
-    cluster = read_cluster(dumps)
+    accepted = [accept] if isinstance(accept, str) else accept
+    cluster = read_cluster(dumps, frozenset(name.strip() for names in accepted for name in names.split(",")))
+    check_accepted(cluster)
     control_plane = find_control_plane(cluster, members)
     lose, drain, ignore = (
         [names] if isinstance(names, str) else list(names) for names in (lose, drain, ignore)

@@ -5,21 +5,22 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from attrs import evolve
 
+from seatrial.audit.acceptance import with_option
 from seatrial.audit.analysis.solve import Analysis, Effort, Solution
 from seatrial.audit.answers import Answer, Case, Drain, Impact, Method, Recovery
 from seatrial.audit.cause import Cause, Doubt
-from seatrial.audit.cluster import Cluster, Kind, Workload
+from seatrial.audit.cluster import PER_NODE_KINDS, Cluster, Kind, Workload
 from seatrial.audit.control_plane import ControlPlane
-from seatrial.audit.drain_result import drain_result, endless_pods, refusing_webhooks
+from seatrial.audit.drain_result import drain_result, endless_pods, unmodelled_eviction
 from seatrial.audit.failure import Failure, with_surge_nodes
 from seatrial.audit.interpretation import Interpretation
 from seatrial.audit.model.masks import contains, mask_of, nodes_in
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.model.rules import Rules
-from seatrial.audit.translation.admission import may_lose_all_backends
 from seatrial.audit.translation.index import ClusterIndex
 from seatrial.audit.translation.replicas import Translation, translate
 from seatrial.audit.translation.situation import Complications, Situation
+from seatrial.audit.translation.webhooks import WebhookOutages, may_lose_all_backends
 from seatrial.audit.victims import with_victims
 from seatrial.checker.search.verdict import Verdict
 
@@ -95,6 +96,11 @@ class Auditor:
             causes = (_UNDUMPED,)
         elif cluster.is_damaged and not (outage or causes):
             causes = (_DAMAGED,)
+        causes = tuple(map(with_option, causes))
+        answers = [
+            evolve(answer, cause=with_option(answer.cause)) if answer.cause and answer.is_unknown else answer
+            for answer in answers
+        ]
         changed = (
             answer for answer in map(_with_last_daemon, answers) if answer != self._unaffected[answer.name]
         )
@@ -120,7 +126,8 @@ class Auditor:
             )
             if complications == situation.complications:
                 held = mask_of(situation.index.node_of(pod) for pod in endless_pods(situation))
-                held |= situation.drained if any(refusing_webhooks(situation)) else 0
+                held |= situation.drained if any(WebhookOutages(situation).drain_doubts()) else 0
+                held |= situation.drained if unmodelled_eviction(situation) else 0
                 may_stop = [number for number, stage in enumerate(problem.schedule) if stage.draining & held]
                 solution = analysis.solve(effort, may_stop)
                 complications = _revealed_by(solution, situation)
@@ -202,7 +209,7 @@ def _severity(answer: Answer) -> tuple[object, ...]:
 
 def _without_controllers(situation: Situation, unmoved: Answer) -> Answer:
     """Return the answer for a workload when pods are no longer replaced, though a drain may evict them."""
-    if unmoved.kind in {Kind.DAEMON_SET, Kind.INSTANCE_MANAGER}:
+    if unmoved.kind in PER_NODE_KINDS:
         return unmoved
     method = Method.BOUNDED if situation.drain else Method.EXHAUSTED
     answer = evolve(unmoved, ready_min=unmoved.ready_before - unmoved.lost, method=method)

@@ -1,21 +1,19 @@
 """A cluster, reduced to the facts that decide eviction and placement."""
 
-from collections.abc import Mapping
-from enum import StrEnum
+from collections.abc import Mapping, Sequence
+from enum import Enum, StrEnum, auto
+from typing import NamedTuple
 
 from attrs import Factory, frozen
 
 from seatrial.audit.cause import Doubt
-from seatrial.audit.model.problem import JUST_STARTED, Phase
+from seatrial.audit.model.problem import JUST_STARTED, Obstacle, Phase
 from seatrial.audit.selectors import CORDON, NodeSelector, Selector, Taint, Toleration
 
 TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX = "topology.kubernetes.io/", "failure-domain.beta.kubernetes.io/"
 
 OBJECT_COUNT = "count/pods"
 """Unlike the other resources of a quota, it counts a pod for as long as the object exists."""
-
-ATTACHMENTS_PREFIX = "volume attachments of "
-"""The volumes that a CSI driver can attach to a node count as a resource."""
 
 PORT_PREFIX = "host port "
 PORT_CAPACITY = 1000
@@ -35,6 +33,8 @@ class Node:
     operating_system: str = ""
     drivers: frozenset[str] | None = None
     """Its CSI drivers, if its CSINode is in the dump."""
+    lacks_network: bool = False
+    """Whether its kubelet reports that it is not ready for want of a network plugin."""
 
     @property
     def is_ready(self) -> bool:
@@ -104,6 +104,7 @@ class PodSpec:
         volume_selectors: The nodes from which each of its volumes can be reached.
         drivers: The CSI drivers of its volumes.
         doubts: Constraints that are not modelled. They may keep the pod from running anywhere.
+        system: The operating system that it names. The kubelet checks it, but the scheduler does not.
     """
 
     requests: frozenset[tuple[str, int]]
@@ -118,6 +119,7 @@ class PodSpec:
     priority: int
     may_preempt: bool
     doubts: tuple[Doubt, ...]
+    system: str = ""
 
 
 class Kind(StrEnum):
@@ -130,6 +132,11 @@ class Kind(StrEnum):
     POD = "Pod"
     INSTANCE_MANAGER = "InstanceManager"
     """Longhorn's pod for one node. A drain evicts it, and it comes back with the node."""
+    GUARD = "GuardPod"
+    """OpenShift's stand-in for a static pod in a budget. It has no owner, but comes back in the same way."""
+
+
+PER_NODE_KINDS = frozenset({Kind.DAEMON_SET, Kind.INSTANCE_MANAGER, Kind.GUARD})
 
 
 @frozen(eq=False)
@@ -145,6 +152,8 @@ class Workload:
         waits_for_old_pod: Whether it replaces a pod only once that has ended.
         retries: How many pods a Job can lose without failing, or None if there is no limit.
         is_incomplete: Whether it has ready pods that are not in the dump, on any node.
+        all_doubts: Every candidate for `doubt`, including the accepted ones.
+        template: The constraints of a DaemonSet's pod for a new node, if the dump has them.
     """
 
     name: str
@@ -156,11 +165,13 @@ class Workload:
     waits_for_old_pod: bool = False
     retries: int | None = None
     is_incomplete: bool = False
+    all_doubts: tuple[Doubt, ...] = ()
+    template: PodSpec | None = None
 
     @property
     def is_per_node(self) -> bool:
         """Whether each of its pods serves one node, and is not needed without that node."""
-        return self.kind in {Kind.DAEMON_SET, Kind.INSTANCE_MANAGER}
+        return self.kind in PER_NODE_KINDS
 
 
 @frozen(eq=False)
@@ -176,6 +187,8 @@ class Pod:
         is_overdue: Whether it is still terminating after its grace period.
         started: When it started, in seconds.
         is_unschedulable: Whether the scheduler has reported that no node fits.
+        is_running: Whether a kubelet that still answers reports it as ready, even if the node is not.
+        eviction_seconds: How long it tolerates an unreachable node, or None if it does for ever.
     """
 
     name: str
@@ -194,6 +207,8 @@ class Pod:
     is_unschedulable: bool = False
     is_overdue: bool = False
     started: int = JUST_STARTED
+    is_running: bool = False
+    eviction_seconds: int | None = 0
 
     @property
     def full_name(self) -> str:
@@ -224,6 +239,7 @@ class DisruptionBudget:
         is_broken: Whether Kubernetes cannot compute it either, and so allows no disruption.
         evicts_unready: Whether ``unhealthyPodEvictionPolicy`` is ``AlwaysAllow``.
         operator: What manages it, and so may relax it or move its pods during a drain.
+        doubts: Its fields that are not modelled.
     """
 
     name: str
@@ -234,6 +250,17 @@ class DisruptionBudget:
     is_broken: bool
     evicts_unready: bool
     operator: str = ""
+    doubts: tuple[Doubt, ...] = ()
+
+    @property
+    def doubt_name(self) -> str:
+        """The name by which a user accepts that its operator lifts it."""
+        return f"budget:{self.name}"
+
+    @property
+    def has_guards(self) -> bool:
+        """Whether it covers only OpenShift's guard pods."""
+        return {pod.workload and pod.workload.kind for pod in self.pods} == {Kind.GUARD}
 
 
 @frozen(eq=False)
@@ -245,6 +272,7 @@ class Quota:
         held: What each pod in its scope contributes to that.
         charged: What the replacement of each such pod would take.
         unspecified: For a pod that lacks a request or limit that the quota requires, its name.
+        unsure: The pods whose replacements may yet be out of its scope, or get what they lack.
     """
 
     name: str
@@ -253,19 +281,52 @@ class Quota:
     held: Mapping[Pod, Mapping[str, int]]
     charged: Mapping[Pod, Mapping[str, int]]
     unspecified: Mapping[Pod, str]
+    unsure: frozenset[Pod] = frozenset()
+
+
+class Refusal(NamedTuple):
+    """What certainly refuses a new pod, and its name."""
+
+    obstacle: Obstacle
+    name: str
+
+
+class Need(Enum):
+    """A step of a recovery or a drain, other than creating a pod, that sends requests to the API server."""
+
+    START = auto()
+    """Bind and start a new pod."""
+    TAINT = auto()
+    """Mark and taint a lost node."""
+    EXPEL = auto()
+    """Delete a pod from a tainted node. It is not tried again."""
+    CORDON = auto()
+    """Cordon or uncordon a node. It is not tried again."""
+    EVICT = auto()
+    """Evict a pod in a drain. It is not tried again."""
+    END = auto()
+    """Remove a pod that was evicted or preempted."""
+    JOIN = auto()
+    """Add a surge node, and remove the old one."""
 
 
 @frozen(eq=False)
 class Webhook:
-    """A webhook that refuses new pods unless one of its `backends` is ready.
+    """A webhook that refuses requests unless one of its `backends` is ready.
 
     Attributes:
         covered: The pods whose replacements it may be called for, each with whether it certainly is.
+        needs: The other steps that may call it, with the pods that they concern and one request for each.
+        is_replaceable: Whether its Service also selects the replacements of its backends.
+        doubt: Why its backends are not known.
     """
 
     name: str
     backends: tuple[Pod, ...]
     covered: Mapping[Pod, bool]
+    needs: Mapping[Need, Mapping[Pod, str]] = Factory(dict)
+    is_replaceable: bool = True
+    doubt: Doubt | None = None
 
 
 @frozen(eq=False)
@@ -273,15 +334,21 @@ class Admission:
     """What can refuse a new pod, or an eviction.
 
     Attributes:
-        insecure: The Pod Security level that a workload's pods violate.
-        closing: The namespaces that are being deleted.
+        refused: The pods whose replacements a built-in admission plugin refuses, whatever the failure.
     """
 
     quotas: tuple[Quota, ...] = ()
     webhooks: tuple[Webhook, ...] = ()
-    eviction_webhooks: tuple[Webhook, ...] = ()
-    insecure: Mapping[Workload, str] = Factory(dict)
-    closing: frozenset[str] = frozenset()
+    refused: Mapping[Pod, Refusal | Doubt] = Factory(dict)
+
+
+@frozen(eq=False)
+class Unmodelled:
+    """What the model leaves out about the replacements of pods, about their evictions, and about nodes."""
+
+    pods: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
+    evictions: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
+    nodes: Mapping[str, Sequence[Doubt]] = Factory(dict)
 
 
 @frozen
@@ -302,6 +369,8 @@ class Cluster:
         is_damaged: Whether it is known to lack whole lists, so that no failure is known to be survived.
         strays: The pods of each node that is not in the dump.
         remarks: What was skipped or assumed in reading the dump.
+        assumptions: Those remarks on which a verdict rests, in a few words each.
+        accepted: The names of the doubts that the user takes to be harmless.
     """
 
     nodes: tuple[Node, ...]
@@ -312,8 +381,11 @@ class Cluster:
     is_damaged: bool = False
     strays: Mapping[str, tuple[Pod, ...]] = Factory(dict)
     admission: Admission = Admission()
+    unmodelled: Unmodelled = Unmodelled()
     platform: Platform = Platform()
     remarks: tuple[str, ...] = ()
+    assumptions: tuple[str, ...] = ()
+    accepted: frozenset[str] = frozenset()
     zones: Mapping[str, tuple[str, ...]] = Factory(lambda self: _zones(self.nodes), takes_self=True)
 
 

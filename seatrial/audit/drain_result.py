@@ -6,15 +6,15 @@ from attrs import evolve
 
 from seatrial.audit.analysis.solve import Solution
 from seatrial.audit.answers import Drain
-from seatrial.audit.cause import TOO_MANY_ORDERS, Cause, Doubt
+from seatrial.audit.cause import SEARCH_CUT_SHORT, TOO_MANY_ORDERS, Cause, Doubt, first_open
 from seatrial.audit.cluster import Pod
 from seatrial.audit.explanation import why_blocked
 from seatrial.audit.interpretation import doubt_about
 from seatrial.audit.model.rules import Rules
-from seatrial.audit.translation.admission import may_lose_all_backends
 from seatrial.audit.translation.doubts import stuck_terminating
 from seatrial.audit.translation.replicas import Translation
 from seatrial.audit.translation.situation import Situation
+from seatrial.audit.translation.webhooks import WebhookOutages
 
 
 def drain_result(
@@ -32,7 +32,9 @@ def drain_result(
         return Drain.MAY_BLOCK, causes
     doubt: Cause | None = next(_doubts_outside_the_model(situation), None)
     if doubt is None and solution.possible.can_block:
-        doubt = next(_doubts_about_budgets(situation, translation, solution), TOO_MANY_ORDERS)
+        is_searchable = any(name in solution.searchable for name in solution.blockers)
+        undecided = SEARCH_CUT_SHORT if is_searchable else TOO_MANY_ORDERS
+        doubt = next(_doubts_about_budgets(situation, translation, solution), undecided)
     return (Drain.UNKNOWN, (doubt,)) if doubt else (Drain.COMPLETES, ())
 
 
@@ -42,15 +44,19 @@ def endless_pods(situation: Situation) -> Iterator[Pod]:
     return (pod for pod in pods if pod.may_never_end and not pod.is_node_bound)
 
 
-def refusing_webhooks(situation: Situation) -> Iterator[str]:
-    """Yield the names of the webhooks that may refuse one of the evictions."""
-    for webhook in situation.index.cluster.admission.eviction_webhooks:
-        evicted = filter(situation.is_displaced, situation.movers)
-        if may_lose_all_backends(situation, webhook) and not webhook.covered.keys().isdisjoint(evicted):
-            yield webhook.name
+def unmodelled_eviction(situation: Situation) -> Doubt | None:
+    """Return a doubt about a drained node, or the eviction of a pod that is or may come to be on one."""
+    index = situation.index
+    doubts = [doubt for doubt, nodes in index.doubted.items() if nodes & situation.drained]
+    for pod in situation.movers if situation.drain else ():
+        if situation.may_be_replaced(pod):
+            doubts += index.cluster.unmodelled.evictions.get(pod, ())
+    return first_open(doubts, index.cluster.accepted)
 
 
 def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
+    if doubt := unmodelled_eviction(situation):
+        yield doubt
     reason = "{} has a finalizer, and the drain waits for its removal"
     for pod in endless_pods(situation):
         if pod.has_finalizer:
@@ -60,11 +66,7 @@ def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
     for budget in situation.index.cluster.budgets:
         if any(pod.workload and pod.workload.is_incomplete for pod in budget.pods):
             yield Doubt(f"the budget {budget.name} covers pods that are not in the dump, on any node")
-    for name in refusing_webhooks(situation):
-        yield Doubt(
-            f"the webhook {name} refuses evictions if none of its pods is ready",
-            "run its pods on several nodes with a disruption budget",
-        )
+    yield from WebhookOutages(situation).drain_doubts()
 
 
 def _doubts_about_budgets(
@@ -72,9 +74,14 @@ def _doubts_about_budgets(
 ) -> Iterator[Doubt]:
     problem, remedy = translation.problem, "see how the operator handles a cordoned node"
     for managed in situation.index.cluster.budgets:
-        if managed.name in situation.complications.relaxed:
+        if managed.name in situation.complications.relaxed and not situation.is_lifted(managed):
             condition = f"blocks the drain unless {managed.operator} steps in"
-            yield Doubt(f"the budget {managed.name} {condition}", remedy, f"a budget {condition}")
+            yield Doubt(
+                f"the budget {managed.name} {condition}",
+                remedy,
+                f"a budget {condition}",
+                name=managed.doubt_name,
+            )
     for budget in problem.budgets:
         if budget.is_uncertain:
             yield Doubt(f"the number of pods that the budget {budget.name} expects is uncertain")

@@ -95,7 +95,11 @@ def with_surge_nodes(cluster: Cluster, replaced: Collection[str]) -> Cluster:
         for pod in cluster.pods
         if pod.node and pod.node in replaced and pod.is_per_node
     )
-    return evolve(cluster, nodes=(*cluster.nodes, *nodes), pods=(*cluster.pods, *pods))
+    # The guard pods of the new nodes would count towards their budget, which is not modelled.
+    budgets = tuple(
+        evolve(budget, operator="OpenShift") if budget.has_guards else budget for budget in cluster.budgets
+    )
+    return evolve(cluster, nodes=(*cluster.nodes, *nodes), pods=(*cluster.pods, *pods), budgets=budgets)
 
 
 def surge_name(node: str) -> str:

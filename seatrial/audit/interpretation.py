@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.audit.analysis.outcomes import Range, Run
 from seatrial.audit.analysis.solve import Solution
 from seatrial.audit.answers import Answer, Method, Recovery
-from seatrial.audit.cause import TOO_MANY_ORDERS, Cause, Doubt
+from seatrial.audit.cause import SEARCH_CUT_SHORT, TOO_MANY_ORDERS, Cause, Doubt
 from seatrial.audit.cluster import Workload
 from seatrial.audit.explanation import TOLERATES_LOSS, why_not_ready
 from seatrial.audit.model.masks import contains
@@ -19,7 +19,7 @@ from seatrial.audit.translation.situation import Situation
 
 _MAY_BE_PREEMPTED = Cause(
     "pods of higher priority may preempt it, though they did not in the sampled orders",
-    "keep spare capacity for pods of high priority, or raise --max-states",
+    "keep spare capacity for pods of high priority",
 )
 _RETURNS = Cause(
     "it tolerates the cordon, so the new pod can run on the drained node again, and is lost with it",
@@ -99,11 +99,10 @@ class Interpretation:
         if low >= needed:
             return evolve(answer, recovery=Recovery.ALWAYS)
         if high >= needed and (seen is None or seen.low >= needed):
-            return evolve(
-                answer,
-                recovery=Recovery.UNKNOWN,
-                cause=doubt or (TOO_MANY_ORDERS if is_displaced else _MAY_BE_PREEMPTED),
-            )
+            cause = TOO_MANY_ORDERS if is_displaced else _MAY_BE_PREEMPTED
+            if name in self._solution.searchable:
+                cause = Cause(cause.reason, SEARCH_CUT_SHORT.remedy)
+            return evolve(answer, recovery=Recovery.UNKNOWN, cause=doubt or cause)
         may_recover = Recovery.SOMETIMES if seen and seen.high >= needed else Recovery.NOT_ALWAYS
         is_outage = (seen.low if seen else high) == 0
         return self._explain(
@@ -159,4 +158,6 @@ def doubt_about(name: str, translation: Translation, solution: Solution) -> Doub
     other = next((other for other in solution.doubtful[name] if other in doubts), None)
     if other is None:
         return Doubt("it is uncertain how many evictions its disruption budget allows")
-    return Doubt(f"it depends on {other}: {doubts[other].reason}", doubts[other].remedy)
+    return Doubt(
+        f"it depends on {other}: {doubts[other].reason}", doubts[other].remedy, name=doubts[other].name
+    )

@@ -55,6 +55,9 @@ SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
     metavar="WORKLOADS",
     help="Leave kind=KIND or NAMESPACE/NAME (with *) out of the verdict.",
 )
+@click.option(
+    "--accept", multiple=True, metavar="NAME", help="Take an unknown as harmless. Its remedy gives the NAME."
+)
 @click.option("--max-states", type=COUNT, help="Sample the orders of any search with more than N states.")
 @click.option("--all", "is_complete", is_flag=True, help="Print every case and workload.")
 @click.option(
@@ -75,6 +78,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     form: str | None,
     output: Path | None,
     *,
+    accept: tuple[str, ...],
     sample: bool,
     rolling: bool,
     batch: int | None,
@@ -89,9 +93,10 @@ def audit(  # noqa: PLR0917  # click passes every option by name
 
     \b
       kubectl get nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc,\\
+    limits,priorityclasses,volumeattachments,\\
     mutatingwebhookconfigurations,validatingwebhookconfigurations -A -o json
 
-    It can also be the output of kubectl cluster-info dump, or the directory of a support bundle.
+    It can also be the output of kubectl cluster-info dump, or a support bundle as a directory or .tar.gz.
 
     By default, it tries the loss of each node and each zone, and the drain of each node.
 
@@ -128,6 +133,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
             drain=drain,
             out_of_service=out_of_service,
             ignore=ignore,
+            accept=accept,
             max_states=max_states,
             rolling=rolling,
             batch=batch,

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 
 from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, Workload
+from seatrial.audit.dump.field_check import unread_fields
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects, is_built_in
 from seatrial.audit.dump.selectors import read_selector
@@ -45,13 +46,15 @@ def read_budgets(
             is_broken=expected == 0,
             evicts_unready=spec.text("unhealthyPodEvictionPolicy") == "AlwaysAllow",
             operator=_operator(budget, covered),
+            doubts=tuple(doubt for doubt, _ in unread_fields(spec, "PodDisruptionBudgetSpec", "budget")),
         )
 
 
 def _operator(budget: Fields, pods: Sequence[Pod]) -> str:
     """Return the name of what manages a budget, or "" if it only changes when someone edits it."""
-    if "longhorn.io/component" in budget["spec"]["selector"]["matchLabels"]:  # its budgets have no owner
-        return "Longhorn"
+    has_managers = {pod.workload and pod.workload.kind for pod in pods} == {Kind.INSTANCE_MANAGER}
+    if has_managers or "longhorn.io/component" in budget["spec"]["selector"]["matchLabels"]:
+        return "Longhorn"  # its budgets have no owner
     for owner in budget["metadata"].objects("ownerReferences"):
         if owner.text("apiVersion").startswith("postgresql.cnpg.io/"):
             # With one instance there is no replica to switch over to.
@@ -66,7 +69,7 @@ def _expected_pods(budget: Fields, owners: Collection[Workload | None]) -> int |
     has_failed = budget.condition("DisruptionAllowed").text("reason") == "SyncFailed"
     if has_failed or any(owner is None or owner.kind in {Kind.DAEMON_SET, Kind.JOB} for owner in owners):
         return 0
-    controllers = [owner for owner in owners if owner and owner.kind != Kind.POD]
+    controllers = [owner for owner in owners if owner and owner.kind not in {Kind.POD, Kind.GUARD}]
     if all(controller.has_scale for controller in controllers):
         return sum(controller.wanted for controller in controllers)
     return budget["status"].integer("expectedPods") or None

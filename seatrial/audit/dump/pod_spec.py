@@ -30,12 +30,6 @@ _NAMESPACE_NAME = "kubernetes.io/metadata.name"
 PACKING_SCHEDULER = "gke.io/optimize-utilization-scheduler"
 """GKE's profile that prefers full nodes. Scoring is not modelled, so it counts as the default one."""
 
-_UNSUPPORTED = {
-    "resourceClaims": "dynamic resource allocation is not modelled",
-    "schedulingGates": "scheduling gates are not modelled",
-    "workloadRef": "gang scheduling is not modelled",
-}
-
 
 class SpecReader:
     """Reads pod specs, resolving their claims and namespace selectors in a dump."""
@@ -57,8 +51,9 @@ class SpecReader:
             for name in ("podAffinity", "podAntiAffinity")
         )
         volumes = self._volumes.read(namespace, spec, claims)
+        inline = {volume["csi"].text("driver") for volume in spec.objects("volumes") if "csi" in volume}
         result = PodSpec(
-            requests=read_requests(spec) | frozenset(volumes.requests.items()),
+            requests=read_requests(spec),
             node_selectors=frozenset(_node_selectors(spec)),
             tolerations=tuple(map(_toleration, spec.objects("tolerations"))),
             affinity=affinity,
@@ -66,15 +61,15 @@ class SpecReader:
             spread=frozenset(
                 _spread(constraint, labels)
                 for constraint in spec.objects("topologySpreadConstraints")
-                if constraint.choice("whenUnsatisfiable", "DoNotSchedule", "ScheduleAnyway")
-                == "DoNotSchedule"
+                if constraint.text("whenUnsatisfiable", "DoNotSchedule") == "DoNotSchedule"
             ),
             volume_selectors=frozenset(volumes.selectors),
             exclusive_claims=frozenset(volumes.exclusive_claims),
-            drivers=frozenset(volumes.drivers),
+            drivers=frozenset(volumes.drivers | inline),
             priority=spec.integer("priority"),
             may_preempt=spec.text("preemptionPolicy") != "Never",
-            doubts=(*volumes.doubts, *_unsupported(spec)),
+            doubts=tuple(volumes.doubts),
+            system=spec["os"].text("name"),
         )
         return self._interned.setdefault(result, result)
 
@@ -157,8 +152,8 @@ def _spread(constraint: Fields, labels: Mapping[str, str]) -> SpreadConstraint:
         selector=_pod_selector(constraint, labels),
         max_skew=constraint.integer("maxSkew", 1),
         min_domains=constraint.integer("minDomains", 1),
-        honors_affinity=constraint.choice("nodeAffinityPolicy", "Honor", "Ignore") == "Honor",
-        honors_taints=constraint.choice("nodeTaintsPolicy", "Ignore", "Honor") == "Honor",
+        honors_affinity=constraint.text("nodeAffinityPolicy") != "Ignore",
+        honors_taints=constraint.text("nodeTaintsPolicy") == "Honor",
     )
 
 
@@ -169,14 +164,3 @@ def _pod_selector(term: Fields, labels: Mapping[str, str]) -> Selector:
         for key in term.texts(name)
         if key in labels
     }
-
-
-def _unsupported(spec: Fields) -> Iterator[Doubt]:
-    scheduler = spec.text("schedulerName", "default-scheduler")
-    if scheduler not in {"default-scheduler", PACKING_SCHEDULER}:
-        yield Doubt(f"the scheduler {scheduler} is not modelled")
-    if any(
-        entry.text("operator", "Equal") not in {"Equal", "Exists"} for entry in spec.objects("tolerations")
-    ):
-        yield Doubt("tolerations that compare numbers are not modelled")
-    yield from (Doubt(reason) for name, reason in _UNSUPPORTED.items() if spec.content.get(name))

@@ -5,12 +5,13 @@ from functools import cached_property
 
 from attrs import evolve
 
-from seatrial.audit.cluster import ATTACHMENTS_PREFIX, Node, Pod, Workload
+from seatrial.audit.cluster import Kind, Node, Pod, Workload
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pod_spec import SpecReader, replacement_of
 from seatrial.audit.dump.resources import read_requests
 from seatrial.audit.model.problem import JUST_STARTED, Phase
+from seatrial.audit.selectors import CORDON, Toleration
 
 _JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 _CONTROLLER_LABELS = frozenset({
@@ -58,8 +59,12 @@ class PodReader:
                 spec, self.specs.read(template["spec"], namespace, labels, claims_of(controller, name))
             )
             template_labels = template["metadata"].text_map("labels") or labels
-        attachments = {request for request in spec.requests if request[0].startswith(ATTACHMENTS_PREFIX)}
-        if (requests := read_requests(pod["spec"], pod["status"]) | attachments) != spec.requests:
+        if node and workload and workload.kind == Kind.GUARD:
+            # Its operator binds it whatever the taints, but waits while the node is cordoned.
+            taints = (taint for taint in node.taints if taint != CORDON and node.is_ready)
+            tolerations = tuple(Toleration(taint.key, taint.effect, None, expires=False) for taint in taints)
+            replacement = evolve(spec, tolerations=tolerations)
+        if (requests := read_requests(pod["spec"], pod["status"])) != spec.requests:
             spec = evolve(spec, requests=requests)  # it is being resized
         deadline = pod["metadata"].time("deletionTimestamp")
         is_overdue = bool(node and node.is_ready and deadline is not None and deadline < self._time_of_dump)
@@ -82,6 +87,8 @@ class PodReader:
             is_unschedulable=pod.condition("PodScheduled").text("reason") == "Unschedulable",
             is_overdue=is_overdue,
             started=pod["status"].time("startTime") or JUST_STARTED,
+            is_running=bool(node and node.readiness != "Unknown" and _is_reported_ready(pod)),
+            eviction_seconds=_eviction_seconds(pod["spec"]),
         )
 
     @cached_property
@@ -92,6 +99,21 @@ class PodReader:
         for condition in (entry for item in items for entry in item["status"].objects("conditions")):
             times += (condition.time("lastHeartbeatTime"), condition.time("lastTransitionTime"))
         return max(filter(None, times), default=0)
+
+
+def _is_reported_ready(pod: Fields) -> bool:
+    return pod.condition("Ready").text("status") == "True" and not is_terminating(pod)
+
+
+def _eviction_seconds(spec: Fields) -> int | None:
+    for toleration in spec.objects("tolerations"):
+        has_key = toleration.text("key") in {"", "node.kubernetes.io/unreachable"}
+        if has_key and toleration.text("effect") in {"", "NoExecute"}:
+            if "tolerationSeconds" not in toleration:
+                return None
+            seconds = str(toleration.content["tolerationSeconds"])
+            return int(seconds) if seconds.isdecimal() and len(seconds) < 20 else 0  # a negative one means 0
+    return 0
 
 
 def _phase(pod: Fields, node: Node | None) -> Phase:

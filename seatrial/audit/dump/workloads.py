@@ -1,13 +1,13 @@
 """Group pods into workloads, and add the replicas that their controllers have yet to create."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import TypeAlias
 
 from attrs import evolve
 
-from seatrial.audit.cause import Doubt
-from seatrial.audit.cluster import Kind, Node, Pod, Workload
+from seatrial.audit.cause import Doubt, first_open
+from seatrial.audit.cluster import Kind, Node, Pod, PodSpec, Workload
 from seatrial.audit.dump import jobs
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import DUMP_AGAIN, Objects, is_built_in
@@ -20,6 +20,7 @@ from seatrial.audit.dump.pods import (
     with_predicted_readiness,
 )
 from seatrial.audit.model.problem import Phase
+from seatrial.audit.selectors import NODE_NAME, equals
 
 MAX_MISSING = 1000
 """The number of uncreated replicas of a workload that are modelled, since ``replicas`` may be huge."""
@@ -46,7 +47,8 @@ class WorkloadReader:
         strays: The pods of each node that is not in the dump.
     """
 
-    def __init__(self, objects: Objects, nodes: Mapping[str, Node]) -> None:
+    def __init__(self, objects: Objects, nodes: Mapping[str, Node], accepted: Collection[str] = ()) -> None:
+        self._accepted = accepted
         self._objects, self.pod_reader = objects, PodReader(objects, nodes)
         self.workloads: dict[str, Workload] = {}
         self.pods: list[Pod] = []
@@ -77,6 +79,8 @@ class WorkloadReader:
                 self.strays[pod["spec"].text("nodeName")].append(self.pod_reader.read(pod, workload, None))
 
     def _owner(self, pod: Fields, namespace: str) -> _Owner:
+        if _is_guard(pod, namespace):
+            return Kind.GUARD, namespace, pod["metadata"].text("name")
         kind, name = _controller_of(pod)
         if kind == Kind.REPLICA_SET:
             replica_set = self._objects[kind].get((namespace, name))
@@ -123,7 +127,8 @@ class WorkloadReader:
         if key in self.workloads:
             key = f"{namespace}/{kind.lower()}/{name}"
         is_incomplete = fields["status"].integer("readyReplicas") > len(dumped) + len(strays)
-        doubt = _controller_doubt(kind, controller, dumped, wanted)
+        doubts = tuple(_controller_doubts(kind, controller, dumped, wanted))
+        doubt = first_open(doubts, self._accepted)
         if kind == Kind.JOB and not (doubt or controller) and self._objects[kind]:
             doubt = Doubt("its Job is not in the dump", DUMP_AGAIN)
         elif is_incomplete:
@@ -143,7 +148,22 @@ class WorkloadReader:
             or (kind == Kind.JOB and jobs.waits_for_old_pod(fields)),
             retries=jobs.retries_left(fields, active) if kind == Kind.JOB else None,
             is_incomplete=is_incomplete,
+            all_doubts=doubts,
+            template=self._template(fields["spec"]["template"], namespace)
+            if kind == Kind.DAEMON_SET
+            else None,
         )
+
+    def _template(self, template: Fields, namespace: str) -> PodSpec | None:
+        if not template["spec"]:
+            return None
+        spec = self.pod_reader.specs.read(
+            template["spec"], namespace, template["metadata"].text_map("labels")
+        )
+        if node := template["spec"].text("nodeName"):
+            pinned = frozenset({frozenset({equals(NODE_NAME, node)})})
+            return evolve(spec, node_selectors=spec.node_selectors | {pinned})
+        return spec
 
     def _missing(self, controller: Fields, namespace: str, workload: Workload, pods: list[Pod]) -> list[Pod]:
         """Return the replicas that a controller has yet to create."""
@@ -201,13 +221,23 @@ def _is_static(pod: Fields) -> bool:
     return "kubernetes.io/config.mirror" in pod["metadata"]["annotations"] or _controller_of(pod)[0] == "Node"
 
 
-def _controller_doubt(
+def _is_guard(pod: Fields, namespace: str) -> bool:
+    metadata = pod["metadata"]
+    return (
+        namespace.startswith("openshift-")
+        and metadata["labels"].text("app") == "guard"
+        and "-guard-" in metadata.text("name")
+        and not metadata.objects("ownerReferences")
+    )
+
+
+def _controller_doubts(
     kind: str, controller: Fields | None, dumped: list[Fields], wanted: int
-) -> Doubt | None:
-    """Return why a controller may not simply replace each pod by one like it."""
+) -> Iterator[Doubt]:
+    """Yield the reasons why a controller may not simply replace each pod by one like it."""
     owners = [owner for pod in dumped[:1] for owner in pod["metadata"].objects("ownerReferences")]
     if kind == Kind.POD and owners:
-        return Doubt(
+        yield Doubt(
             f"its owner, of the kind {owners[0].text('kind')}, is not its controller but may replace it",
             "leave it out with --ignore",
         )
@@ -215,22 +245,24 @@ def _controller_doubt(
     if kind not in _KINDS or (
         kind in _ANY_GROUP and not any(version.startswith(_ANY_GROUP[kind]) for version in versions)
     ):
-        return Doubt(f"its controller, of the kind {kind}, is not modelled", "leave it out with --ignore")
-    if controller and kind != Kind.DAEMON_SET and "deletionTimestamp" in controller["metadata"]:
-        return Doubt("it is being deleted")
-    if kind == Kind.JOB and controller and jobs.has_exit_code_rule(controller):
-        return Doubt("its podFailurePolicy depends on the exit code", "put a rule for DisruptionTarget first")
-    if kind not in _SCALED or (controller is None and kind == Kind.STATEFUL_SET):
-        return None
-    active = [pod for pod in dumped if not is_terminating(pod)]
-    return (
-        _unrest(kind, controller, active, wanted)
-        if controller
-        else Doubt(f"its {kind} is not in the dump", DUMP_AGAIN)
-    )
+        yield Doubt(
+            f"its controller, of the kind {kind}, is not modelled",
+            "leave it out with --ignore",
+            name=f"controller:{kind}",
+        )
+    if controller is None:
+        if kind in _SCALED and kind != Kind.STATEFUL_SET:
+            yield Doubt(f"its {kind} is not in the dump", DUMP_AGAIN)
+        return
+    if kind != Kind.DAEMON_SET and "deletionTimestamp" in controller["metadata"]:
+        yield Doubt("it is being deleted")
+    if kind == Kind.JOB:
+        yield from jobs.job_doubts(controller, wanted)
+    if kind in _SCALED:
+        yield from _unrest(kind, controller, [pod for pod in dumped if not is_terminating(pod)], wanted)
 
 
-def _unrest(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> Doubt | None:
+def _unrest(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> Iterator[Doubt]:
     update = controller["status"].text("updateRevision")
     revisions = {pod["metadata"]["labels"].text("controller-revision-hash", update) for pod in pods}
     is_rolling_out = len({_controller_of(pod) for pod in pods}) > 1 or (update and revisions - {update})
@@ -243,4 +275,4 @@ def _unrest(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> D
             controller["spec"]["template"]["spec"].text("nodeName")
         ),
     }
-    return next((doubt for doubt, applies in doubts.items() if applies), None)
+    return (doubt for doubt, applies in doubts.items() if applies)

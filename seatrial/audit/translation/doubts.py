@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Doubt
+from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Doubt, first_open
 from seatrial.audit.cluster import Kind, Pod
-from seatrial.audit.model.masks import mask_of
-from seatrial.audit.selectors import matches
+from seatrial.audit.model.masks import contains, mask_of
+from seatrial.audit.selectors import NODE_NAME, matches, tolerates
 from seatrial.audit.translation.situation import Situation
 
 
@@ -17,6 +17,7 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
         yield workload.doubt
     if workload.kind == Kind.POD and pod.node:
         return
+    yield from index.cluster.unmodelled.pods.get(pod, ())
     yield from spec.doubts
     if pod in index.maybe_repelled or any(
         index.pods.select(term.uncertain, term.selector) for term in spec.affinity
@@ -46,7 +47,7 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
 
 def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     spec, index = pod.replacement, situation.index
-    if not (spec.tolerations or spec.drivers):  # then no tainted node admits it
+    if not (spec.tolerations or spec.drivers or spec.system or index.doubted):
         return
     admitting = index.matching(spec.node_selectors) & ~situation.untolerated(spec.tolerations)
     if admitting & situation.evicting(spec.tolerations):
@@ -56,12 +57,66 @@ def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     usable = (
         admitting & index.matching(spec.volume_selectors) & ~(0 if situation.batch else situation.drained)
     )
+    for doubt, nodes in index.doubted.items():
+        if nodes & usable or contains(nodes, index.node_of(pod)):
+            yield doubt
+    if spec.system and not pod.is_per_node and usable & ~index.systems[spec.system]:
+        yield Doubt(
+            "it may be bound to a node that does not run its pod.os",
+            "select kubernetes.io/os in its nodeSelector",
+        )
     for driver in sorted(spec.drivers) if situation.may_be_replaced(pod) else ():
         if usable & index.lacking(driver):
             yield Doubt(
                 f"it may be bound to a node without the CSI driver {driver}",
                 "run the driver on every node that it can use",
             )
+
+
+def stranded_daemons(situation: Situation) -> dict[str, Doubt]:
+    """Return the DaemonSets that may get no ready pod on a surge node, by name."""
+    index = situation.index
+    stranded = {}
+    for old, new in zip(situation.drain, situation.surge, strict=False):
+        for pod in index.pods_on[old]:
+            if pod.workload and pod.is_node_bound:
+                doubt = first_open(_surge_doubts(pod, new, situation), index.cluster.accepted)
+                if doubt:
+                    stranded[pod.workload.name] = doubt
+    return stranded
+
+
+def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
+    assert pod.workload is not None
+    index = situation.index
+    template = pod.workload.template
+    if template is None:
+        yield Doubt(
+            "its DaemonSet is not in the dump, and may not select a new node", "add ds to kubectl get"
+        )
+        return
+    # The controller ties each pod to its node by name. Any other selector may come from admission.
+    added = {
+        selector
+        for selector in pod.spec.node_selectors
+        if all(wanted.key != NODE_NAME for term in selector for wanted in term)
+    }
+    if not contains(index.matching(template.node_selectors | added | template.volume_selectors), node):
+        yield Doubt(
+            "its node selector or its volume rules out the node that replaces its own",
+            "select nodes by a label that new nodes have too",
+        )
+    if not all(tolerates(template.tolerations, taint) for taint in index.cluster.nodes[node].taints):
+        yield Doubt("its template does not tolerate a taint of the new node", "add the toleration")
+    reserved = dict(pod.spec.requests)
+    if any(amount > reserved.get(name, 0) for name, amount in template.requests):
+        yield Doubt(
+            "its template requests more than its pods do", "finish the rollout, and dump the cluster again"
+        )
+    if template.affinity or template.spread:
+        yield Doubt("the pod affinity and topology spread of a DaemonSet are not modelled on a new node")
+    yield from template.doubts
+    yield from index.cluster.unmodelled.pods.get(pod, ())
 
 
 def stuck_terminating(pod: Pod) -> Doubt:

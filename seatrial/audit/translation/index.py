@@ -6,6 +6,7 @@ from functools import cache
 
 from attrs import evolve
 
+from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import (
     PORT_CAPACITY,
     PORT_PREFIX,
@@ -29,7 +30,12 @@ class ClusterIndex:
         self.number = {node.name: number for number, node in enumerate(cluster.nodes)}
         self.all_nodes: Mask = (1 << len(cluster.nodes)) - 1
         self.tainted: dict[Taint, Mask] = defaultdict(int)
+        self.doubted: dict[Doubt, Mask] = defaultdict(int)
+        self.systems: dict[str, Mask] = defaultdict(int)
         for number, node in enumerate(cluster.nodes):
+            self.systems[node.labels.get("kubernetes.io/os", "linux")] |= 1 << number
+            for doubt in cluster.unmodelled.nodes.get(node.name, ()):
+                self.doubted[doubt] |= 1 << number
             for taint in node.taints:
                 self.tainted[taint] |= 1 << number
 

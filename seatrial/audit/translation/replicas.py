@@ -5,8 +5,8 @@ from collections.abc import Collection, Mapping
 
 from attrs import frozen
 
-from seatrial.audit.cause import Doubt
-from seatrial.audit.cluster import Kind, Pod, Workload
+from seatrial.audit.cause import Doubt, first_open
+from seatrial.audit.cluster import Kind, Pod, Refusal, Workload
 from seatrial.audit.explanation import BACKOFF
 from seatrial.audit.model.masks import contains
 from seatrial.audit.model.problem import (
@@ -19,8 +19,8 @@ from seatrial.audit.model.problem import (
     Spec,
     Target,
 )
-from seatrial.audit.translation.admission import Refusal, refusals, refused_daemons
-from seatrial.audit.translation.doubts import doubts_about
+from seatrial.audit.translation.admission import refusals, refused_daemons
+from seatrial.audit.translation.doubts import doubts_about, stranded_daemons
 from seatrial.audit.translation.situation import Situation
 from seatrial.audit.translation.specs import SpecBuilder
 
@@ -61,7 +61,7 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
             if (
                 doubt := refusal
                 if isinstance(refusal, Doubt)
-                else next(doubts_about(pod, situation), fallback)
+                else first_open(doubts_about(pod, situation), index.cluster.accepted) or fallback
             ):
                 doubts.setdefault(workload.name, doubt)
                 optional.add(pod)
@@ -100,7 +100,9 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
         situation.surge,
         has_preemption=bool(situation.complications.exposed),
     )
-    return Translation(problem, doubts, failing_jobs | refused_daemons(situation))
+    return Translation(
+        problem, doubts, failing_jobs | stranded_daemons(situation) | refused_daemons(situation)
+    )
 
 
 def _may_fail(situation: Situation, job: Workload, moving: Collection[Pod]) -> Doubt | None:

@@ -6,7 +6,7 @@ from functools import cache
 
 from attrs import frozen
 
-from seatrial.audit.cluster import Kind, Pod, Webhook
+from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, Webhook
 from seatrial.audit.failure import Failure, halted_zones, surge_name
 from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
 from seatrial.audit.model.problem import Phase
@@ -86,6 +86,10 @@ class Situation:
     def is_cut_off(self, node: int) -> bool:
         """Return whether the pods of a node never finish terminating."""
         return contains(self.down & ~self.fenced, node)
+
+    def is_lifted(self, budget: DisruptionBudget) -> bool:
+        """Return whether a budget would block the drain, and the user accepts that its operator lifts it."""
+        return budget.name in self.complications.relaxed and budget.doubt_name in self.index.cluster.accepted
 
     def is_ready(self, pod: Pod) -> bool:
         return pod.phase is Phase.READY and not contains(self.down, self.index.node_of(pod))

@@ -1,0 +1,51 @@
+"""The names of the unknowns that a user can accept."""
+
+from collections.abc import Iterator
+from shlex import quote
+
+from attrs import evolve
+
+from seatrial.audit.cause import Cause, Doubt
+from seatrial.audit.cluster import Cluster
+from seatrial.core.errors import unknown_name
+
+
+def check_accepted(cluster: Cluster) -> None:
+    """Raise WrongUsage if an accepted name refers to nothing in the cluster."""
+    names = set(filter(None, _names(cluster))) if cluster.accepted else set()
+    if unmatched := cluster.accepted - names:
+        raise unknown_name(
+            "unknown to --accept named",
+            min(unmatched),
+            sorted(names),
+            "the report's remedies",
+            owner="the dump",
+        )
+
+
+def with_option(cause: Cause) -> Cause:
+    """Add to the remedy of a named doubt how to accept it."""
+    if not (isinstance(cause, Doubt) and cause.name):
+        return cause
+    option = f"if it is harmless, pass --accept {quote(cause.name)}"
+    return evolve(cause, remedy=f"{cause.remedy}; {option}" if cause.remedy else option)
+
+
+def _names(cluster: Cluster) -> Iterator[str]:
+    unmodelled = cluster.unmodelled
+    for doubts in (
+        *unmodelled.pods.values(),
+        *unmodelled.evictions.values(),
+        *unmodelled.nodes.values(),
+        *(pod.replacement.doubts for pod in cluster.pods),
+        *(workload.all_doubts for workload in cluster.workloads),
+        cluster.admission.refused.values(),
+    ):
+        yield from (doubt.name for doubt in doubts if isinstance(doubt, Doubt))
+    for webhook in cluster.admission.webhooks:
+        yield webhook.doubt.name if webhook.doubt else f"webhook:{webhook.name}"
+    yield from (budget.doubt_name for budget in cluster.budgets if budget.operator or budget.has_guards)
+    if any(pod.spec.priority != pod.replacement.priority for pod in cluster.pods):
+        yield "plugin:Priority"
+    if cluster.admission.quotas:
+        yield "plugin:ResourceQuota"

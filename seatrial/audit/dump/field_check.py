@@ -1,0 +1,44 @@
+"""Look the fields of an object up in the table of what the audit understands."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from seatrial.audit.cause import Doubt
+from seatrial.audit.dump.classification import Row, Treatment, entries
+from seatrial.audit.dump.fields import Fields
+
+
+class Unread(NamedTuple):
+    """A field that is present and not modelled. `row` is None if the table does not have it either."""
+
+    doubt: Doubt
+    row: Row | None
+
+
+def unread_fields(item: Fields, type_name: str, path: str) -> Iterator[Unread]:
+    """Yield the fields within an object that are not modelled. A pod and its template share their names."""
+    known = entries(type_name)
+    for field, value in item.content.items():
+        if value in (None, "", []):
+            continue
+        entry = known.get(field)
+        if entry is None:
+            name = f"{path}.{field}".encode(errors="replace").decode()  # JSON can hold unpaired surrogates
+            yield Unread(Doubt(f"the field {name} is not known", name=name), None)
+        elif entry.type:
+            inner = "pod" if entry.type == "PodSpec" else f"{path}.{field}"
+            for child in item.objects(field) if isinstance(value, list) else [item[field]]:
+                yield from unread_fields(child, entry.type, inner)
+        elif entry.values:
+            for text in item.texts(field) if isinstance(value, list) else [item.text(field)]:
+                row = entry.values.get(text.lower() if text in {"True", "False"} else text, entry.row)
+                if row is None or row.treatment is Treatment.NOT_MODELLED:
+                    yield _unread(path, field, text, row)
+        elif entry.row and entry.row.treatment is Treatment.NOT_MODELLED:
+            yield _unread(path, field, "", entry.row)
+
+
+def _unread(path: str, field: str, value: str, row: Row | None) -> Unread:
+    name = f"{path}.{field}"
+    reason = row.reason.format(field=field, value=value) if row else f"the value of {name} is not known"
+    return Unread(Doubt(reason, name=name), row)

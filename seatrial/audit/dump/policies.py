@@ -1,0 +1,68 @@
+"""Read admission policies, and webhooks with unknown fields.
+
+Either may refuse any request that it matches, so each counts as a webhook whose pods are not known.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, TypeAlias
+
+from attrs import evolve
+
+from seatrial.audit.cause import Doubt
+from seatrial.audit.cluster import DisruptionBudget, Pod, Webhook
+from seatrial.audit.dump.field_check import unread_fields
+from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.new_pods import NewPod
+from seatrial.audit.dump.objects import POLICY_KINDS, Objects
+from seatrial.audit.dump.webhook_rules import Hook
+from seatrial.audit.dump.webhooks import WebhookReader
+
+_SELECTORS = ("namespaceSelector", "objectSelector")
+_EVERY_REQUEST = [{"operations": ["*"], "apiGroups": ["*"], "apiVersions": ["*"], "resources": ["*/*"]}]
+
+_Match: TypeAlias = tuple[Doubt, Fields]
+"""A doubt, and the rules and selectors of the requests that it applies to."""
+
+
+def read_policies(
+    objects: Objects, hooks: Sequence[Hook], new: Mapping[Pod, NewPod], budgets: Sequence[DisruptionBudget]
+) -> Iterator[Webhook]:
+    doubts = {}
+    stand_ins = []
+    for doubt, match in (*_bindings(objects), *_unread_webhooks(hooks)):
+        doubts[doubt.name] = doubt
+        fields = Fields({**match.content, "name": doubt.name}, match.path)
+        stand_ins.append(Hook(objects, "ValidatingWebhookConfiguration", Fields({}, ""), fields))
+    for webhook in WebhookReader(objects, stand_ins, new, budgets).webhooks:
+        yield evolve(webhook, doubt=doubts[webhook.name])
+
+
+def _bindings(objects: Objects) -> Iterator[_Match]:
+    """A request must match both the policy and its binding, so either gives an upper bound."""
+    for kind in POLICY_KINDS:
+        for (_, name), binding in sorted(objects[f"{kind}Binding"].items()):
+            actions = set(binding["spec"].texts("validationActions"))
+            if actions and actions <= {"Warn", "Audit"}:
+                continue
+            policy = objects[kind].get(("", binding["spec"].text("policyName")), Fields({}, ""))
+            match: dict[str, Any] = {"rules": _EVERY_REQUEST}
+            for source in (policy["spec"]["matchConstraints"], binding["spec"]["matchResources"]):
+                match |= {key: source[key].content for key in _SELECTORS if source[key]}
+                match["rules"] = source.content.get("resourceRules") or match["rules"]
+            doubt = Doubt(
+                f"the {kind} of the binding {name} is not modelled",
+                "try the request with --dry-run=server",
+                name=f"policy:{name}",
+            )
+            yield doubt, Fields(match, binding.path)
+
+
+def _unread_webhooks(hooks: Sequence[Hook]) -> Iterator[_Match]:
+    for hook in hooks:
+        type_name = "MutatingWebhook" if hook.is_mutating else "ValidatingWebhook"
+        for doubt, _ in unread_fields(hook.fields, type_name, "webhook"):
+            understood = (
+                key for key in ("rules", *_SELECTORS) if not doubt.name.startswith(f"webhook.{key}.")
+            )
+            match = {"rules": _EVERY_REQUEST} | {key: hook.fields.content.get(key) for key in understood}
+            yield doubt, Fields(match, hook.fields.path)
