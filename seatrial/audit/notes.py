@@ -40,6 +40,8 @@ def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequenc
     if not cluster.budgets and any(case.drain for case in cases):
         yield "there are no disruption budgets"
     yield from cluster.assumptions
+    if cluster.accepted:
+        yield f"the accepted unknowns do no harm ({', '.join(sorted(cluster.accepted))})"
 
 
 def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from seatrial.audit.answers import Answer, Case, Drain, Impact, Method, Recovery
 from seatrial.audit.cause import Doubt
-from seatrial.audit.cluster import Kind
+from seatrial.audit.cluster import PER_NODE_KINDS
 from seatrial.audit.findings import Findings
 from seatrial.audit.listing import some_of
 from seatrial.audit.model.problem import Phase
@@ -132,11 +132,7 @@ def lost(answer: Answer) -> str:
 
 
 def recovery(answer: Answer) -> str:
-    if (
-        answer.kind in {Kind.DAEMON_SET, Kind.INSTANCE_MANAGER}
-        and answer.lost
-        and answer.recovery is Recovery.UNAFFECTED
-    ):
+    if answer.kind in PER_NODE_KINDS and answer.lost and answer.recovery is Recovery.UNAFFECTED:
         return "with its nodes"
     is_wide = answer.method is Method.BOUNDED and answer.is_violation
     remarks = {

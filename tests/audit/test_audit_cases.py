@@ -45,6 +45,18 @@ CASES = [
     ("bundle-with-events --drain oak", 0, "Skipped 1 unrelated file"),
     ("bundle.tar.gz --drain oak", 0, "the drain completes"),
     ("openshift-last-scheduler.json --lose elm", 12, "no kube-scheduler is left"),
+    ("webhook-on-delete.json --lose elm", 20, "--accept webhook:"),
+    ("webhook-control.json --lose elm", 0, "1/1 always"),
+    ("limit-range.json --drain elm", 12, "LimitRange"),
+    ("priority-class-deleted.json --drain elm", 12, "0/1 never"),
+    ("attach-ephemeral-neighbour.json --drain elm", 12, "short of volume attachments"),
+    ("preempt-for-attachment.json --drain elm --ignore default/batch", 12, "default/wiki 1 (all) 0/1 never"),
+    ("job-node-name.json --lose elm", 20, "nodeName"),
+    ("openshift-guards.json --rolling", 0, "the drain completes"),
+    ("not-ready-server.json --drain oak", 20, "writes continue"),
+    ("surge-pinned-daemon.json --rolling --surge", 20, "default/gateway"),
+    ("longhorn.json --drain elm --ignore kind=InstanceManager", 20, "--accept budget:default/im-elm"),
+    ("longhorn.json --drain elm --accept budget:default/im-elm", 0, "do no harm (budget:default/im-elm)"),
 ]
 
 

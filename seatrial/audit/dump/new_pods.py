@@ -22,8 +22,8 @@ _MAX_RANGES = 4
 
 _PLUGINS = {
     Obstacle.POD_SECURITY: ("PodSecurity", "the Pod Security level {} may refuse the new pod"),
-    "limit range": ("LimitRanger", "the LimitRange {} may refuse the new pod"),
-    "priority class": ("Priority", "the PriorityClass {}, so the new pod may be refused"),
+    Obstacle.LIMIT_RANGE: ("LimitRanger", "the LimitRange {} may refuse the new pod"),
+    Obstacle.PRIORITY_CLASS: ("Priority", "the PriorityClass {}, so the new pod may be refused"),
 }
 _TRY_IT = "create a pod from its template with kubectl create --dry-run=server"
 _CLOSING = Doubt("its namespace is being deleted, and admits no new pod", "leave it out with --ignore")
