@@ -29,9 +29,9 @@ DRAINS = {
 
 
 def headline(findings: Findings) -> str:
-    """Return the verdict, and the assumptions under which any failure is survived."""
+    """Return the verdict, with its assumptions unless it is a violation."""
     assumptions = findings.assumptions()
-    if not assumptions or all(case.verdict is not Verdict.HOLDS for case in findings.cases):
+    if not assumptions or findings.verdict is Verdict.VIOLATED:
         return _verdict(findings)
     return f"{_verdict(findings)}, assuming that {'; '.join(assumptions)}"
 

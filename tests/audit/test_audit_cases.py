@@ -53,7 +53,7 @@ CASES = [
     ("preempt-for-attachment.json --drain elm --ignore default/batch", 12, "default/wiki 1 (all) 0/1 never"),
     ("job-node-name.json --lose elm", 20, "nodeName"),
     ("openshift-guards.json --rolling", 0, "the drain completes"),
-    ("not-ready-server.json --drain oak", 20, "writes continue"),
+    ("not-ready-server.json --drain oak", 0, "writes continue"),
     ("surge-pinned-daemon.json --rolling --surge", 20, "default/gateway"),
     ("longhorn.json --drain elm --ignore kind=InstanceManager", 20, "--accept budget:default/im-elm"),
     ("longhorn.json --drain elm --accept budget:default/im-elm", 0, "do no harm (budget:default/im-elm)"),

@@ -240,7 +240,9 @@ def test_the_first_line_names_what_the_verdict_assumes(tmp_path):
         "looks partial",
     ):
         assert assumption in first_line
-    assert "assuming" not in str(audit_cluster(HARBOR, drain="north-1")).splitlines()[0]
+    assumptions = " ".join(audit_cluster(HARBOR, drain="north-1").as_json()["assumptions"])
+    assert "control plane" not in assumptions
+    assert "budgets" not in assumptions
 
 
 def test_recovery_from_a_loss_states_the_eviction_delay(tmp_path):
