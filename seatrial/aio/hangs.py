@@ -91,8 +91,16 @@ def _lock_waits(
             yield wait, not wait.may_be_signal
             continue
         holders = [task for task in tasks if _holds(task, waits.get(task), wait.lock)]
-        if all(holder in waits for holder in holders):
-            yield wait, bool(holders)
+        if not holders:
+            locks = {other.lock for other in waits.values() if isinstance(other.lock, asyncio.Lock)}
+            yield wait, wait.lock in locks and len(locks) > 1
+        elif all(holder in waits for holder in holders):
+            yield wait, not any(waits[holder].may_be_signal for holder in holders)
+        elif not any(
+            service_loop_at(frame.f_code.co_filename, frame.f_lineno)
+            for _, frame in awaited_coroutines(wait.task)
+        ):
+            yield wait, False
 
 
 def _holds(task: asyncio.Task[Any], wait: _Wait | None, lock: object) -> bool:

@@ -229,6 +229,8 @@ def _runs_etcd(node: Node) -> bool:
 def _component(pod: Pod, node: str | None) -> str:
     """Return the component that a pod's labels name or, for a static pod, its own name. Else return ""."""
     names = [pod.labels[key] for key in _COMPONENT_LABELS if key in pod.labels]
+    if pod.workload and pod.labels.keys().isdisjoint(("component", "k8s-app", "app")):
+        names = []  # a Helm chart's etcd is not the cluster's
     if pod.workload is None or not names:
         names.append(pod.name.removesuffix(f"-{node}"))
     else:

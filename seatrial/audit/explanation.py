@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from attrs import evolve
 
 from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause
+from seatrial.audit.cluster import ATTACHMENTS_PREFIX
 from seatrial.audit.model import scheduler
 from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.problem import Obstacle, Phase, Replica, Spec
@@ -203,7 +204,9 @@ def _why_pending(rules: Rules, spec: Spec) -> Cause:
         last = scheduler.VOLUME
     phrase = "out of the volume's reach" if last == scheduler.VOLUME else _filter(last).reason.format(short)
     summary = f"{NO_NODE_FITS}: the nodes that are otherwise suitable are {phrase}"
-    return Cause(f"{NO_NODE_FITS}: {counts}", _filter(last).remedy, summary)
+    lacks_attachments = last == scheduler.RESOURCES and ATTACHMENTS_PREFIX in short
+    remedy = "add a node, or use fewer volumes" if lacks_attachments else _filter(last).remedy
+    return Cause(f"{NO_NODE_FITS}: {counts}", remedy, summary)
 
 
 def _filter(name: str) -> Cause:

@@ -254,3 +254,16 @@ def test_a_deadlock_that_a_timeout_ends_is_a_warning():
     (warning,) = passing(Impatient, *CROSSING).warnings.values()
     assert "transfer times out while it waits for a lock at" in warning
     assert {} == passing(Impatient, CROSSING[0]).warnings
+
+
+def test_background_tasks_must_not_acquire_locks_in_opposite_orders():
+    async def work(first, second):
+        await first.acquire()
+        await asyncio.sleep(0.1)
+        await second.acquire()
+
+    async def boot(self, host):
+        locks = asyncio.Lock(), asyncio.Lock()
+        return [asyncio.create_task(work(*order)) for order in (locks, reversed(locks))]
+
+    assert "a task waits forever for a lock" == run(booting(boot, hosts=1)).failure.title

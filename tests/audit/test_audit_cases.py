@@ -57,6 +57,13 @@ CASES = [
     ("surge-pinned-daemon.json --rolling --surge", 20, "default/gateway"),
     ("longhorn.json --drain elm --ignore kind=InstanceManager", 20, "--accept budget:default/im-elm"),
     ("longhorn.json --drain elm --accept budget:default/im-elm", 0, "do no harm (budget:default/im-elm)"),
+    ("attach-limit.json --drain elm", 12, "use fewer volumes"),
+    ("quota-scope.json --lose a", 20, "may not admit all new pods"),
+    ("quota-exceeded.json --lose a --accept plugin:ResourceQuota", 20, "may not admit all new pods"),
+    ("application-etcd.json --lose m1", 12, "etcd has 1 of 3 voters left"),
+    ("daemon-limit-range.json --rolling --surge", 20, "requests more than its pods do"),
+    ("openshift-host-pid.json --lose a", 12, "baseline (hostPID)"),
+    ("five-limit-ranges.json --lose a", 12, "LimitRange"),
 ]
 
 

@@ -29,3 +29,8 @@ def test_a_run_that_ends_before_the_harm_is_no_counterexample(tmp_path):
 
 def test_a_pod_that_an_uncertain_budget_may_keep_is_not_known_to_return(tmp_path):
     assert [] == compare("tangled", 514, tmp_path, Counter())
+
+
+@pytest.mark.slow
+def test_the_bound_on_the_priority_of_victims_is_not_too_tight(tmp_path):
+    assert [] == compare("crowded", 70, tmp_path, Counter())

@@ -67,6 +67,13 @@ def controller_of(objects: Objects, pod: Pod) -> Fields:
     return objects[pod.workload.kind].get((pod.namespace, name), _EMPTY)
 
 
+def _with_contexts(source: Fields, running: Fields) -> Fields:
+    """Return the running pod, with the access to its host that a template asks for."""
+    names = ("hostIPC", "hostNetwork", "hostPID", "volumes")
+    spec = {**running["spec"].content, **{name: source["spec"].content.get(name) for name in names}}
+    return Fields({**running.content, "spec": spec}, running.path)
+
+
 class NewPodReader:
     """Runs templates through the built-in admission plugins.
 
@@ -101,13 +108,15 @@ class NewPodReader:
         # OpenShift's own admission plugin fills in the securityContext.
         is_openshift = "openshift.io/scc" in running["metadata"]["annotations"]
         sources = [template] if template["spec"] else []
-        if not sources or (running and may_change):
+        if not sources or (running and (may_change or not self._has_ranges)):
             sources.append(running)
         specs = []
         verdicts = []
         for source in sources:
             submitted = self._submitted(source["spec"], running["spec"], is_running=source is running)
-            for spec, refusals in self._admit(pod.namespace, submitted, running if is_openshift else source):
+            for spec, refusals in self._admit(
+                pod.namespace, submitted, _with_contexts(source, running) if is_openshift else source
+            ):
                 specs.append(spec)
                 verdicts.append(refusals)
         refusal = verdicts[0][0] if all(verdicts) else None
@@ -133,7 +142,7 @@ class NewPodReader:
         spec, bad_class = self._priorities.resolve(spec)
         insecure = security_violation(self._namespace(namespace), secured)
         ranges = self._ranges[namespace]
-        for order in permutations(ranges if len(ranges) <= _MAX_RANGES else ()):
+        for order in permutations(ranges) if len(ranges) <= _MAX_RANGES else (ranges, list(reversed(ranges))):
             filled = with_defaults(spec, order)
             refusals = [Refusal(Obstacle.PRIORITY_CLASS, bad_class)] if bad_class else []
             refusals += (Refusal(Obstacle.LIMIT_RANGE, rule) for rule in range_violations(filled, order))

@@ -102,7 +102,7 @@ def _by_quota(
                 pod,
                 Doubt(
                     reason,
-                    f"set {lacking}",
+                    f"set {lacking}, or add limits,priorityclasses to kubectl get",
                     "a quota requires a request or limit that its pods lack",
                     name="plugin:ResourceQuota",
                 ),
@@ -120,7 +120,6 @@ def _by_quota(
                         reason,
                         REFUSALS[Obstacle.QUOTA].remedy,
                         "a quota may not admit all new pods",
-                        name="plugin:ResourceQuota",
                     ),
                 )
 

@@ -109,7 +109,7 @@ def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
     if not all(tolerates(template.tolerations, taint) for taint in index.cluster.nodes[node].taints):
         yield Doubt("its template does not tolerate a taint of the new node", "add the toleration")
     reserved = dict(pod.spec.requests)
-    if any(amount > reserved.get(name, 0) for name, amount in template.requests):
+    if any(amount > reserved.get(name, 0) for name, amount in template.requests | pod.replacement.requests):
         yield Doubt(
             "its template requests more than its pods do", "finish the rollout, and dump the cluster again"
         )
