@@ -5,10 +5,9 @@ from collections.abc import Iterator
 from attrs import evolve
 
 from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause
-from seatrial.audit.cluster import ATTACHMENTS_PREFIX
 from seatrial.audit.model import scheduler
 from seatrial.audit.model.masks import Mask, contains, nodes_in
-from seatrial.audit.model.problem import Obstacle, Phase, Replica, Spec
+from seatrial.audit.model.problem import ATTACHMENTS_PREFIX, Obstacle, Phase, Replica, Spec
 from seatrial.audit.model.rules import Rules
 from seatrial.support.text import plural
 
