@@ -15,7 +15,7 @@ from seatrial.support.text import plural
 _ROLE = "node-role.kubernetes.io/"
 _COMPONENTS = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
 _ALIASES = {"etcd-manager-main": "etcd", "etcd-server": "etcd", "etcd-member": "etcd"}
-_COMPONENT_LABELS = ("component", "k8s-app", "app", "app.kubernetes.io/name")
+_COMPONENT_LABELS = ("component", "k8s-app", "app")
 _MICROK8S = "node.kubernetes.io/microk8s-controlplane"
 _SERVER_LABELS = (
     *(_ROLE + role for role in ("control-plane", "controlplane", "master", "api-server")),
@@ -229,12 +229,11 @@ def _runs_etcd(node: Node) -> bool:
 def _component(pod: Pod, node: str | None) -> str:
     """Return the component that a pod's labels name or, for a static pod, its own name. Else return ""."""
     names = [pod.labels[key] for key in _COMPONENT_LABELS if key in pod.labels]
-    if pod.workload and pod.labels.keys().isdisjoint(("component", "k8s-app", "app")):
-        names = []  # a Helm chart's etcd is not the cluster's
-    if pod.workload is None or not names:
-        names.append(pod.name.removesuffix(f"-{node}"))
-    else:
-        del names[1:]  # a backup or an exporter may mention the component in another label
+    own_name = pod.name.removesuffix(f"-{node}")
+    if pod.workload is None:
+        names += [pod.labels.get("app.kubernetes.io/name", ""), own_name]
+    else:  # a backup, an exporter or a Helm chart's etcd may mention the component in another label
+        names = [names[0] if names else own_name]
     candidates = (_ALIASES.get(name, name.removeprefix("openshift-")) for name in names)
     return next((name for name in candidates if name in _COMPONENTS), "")
 
