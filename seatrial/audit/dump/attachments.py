@@ -37,7 +37,7 @@ def with_attachments(
 
     A volume counts once on a node. A new pod is charged for all of its volumes, even if it shares them.
     """
-    limits = _limits(objects)
+    limits = driver_limits(objects)
     if not limits:
         return list(nodes), list(pods)
     volumes = {
@@ -77,7 +77,7 @@ def _requesting(spec: PodSpec, volumes: Iterable[_Volume]) -> PodSpec:
     return evolve(spec, requests=spec.requests.union(counts.items()))
 
 
-def _limits(objects: Objects) -> Mapping[str, Mapping[str, int]]:
+def driver_limits(objects: Objects) -> Mapping[str, Mapping[str, int]]:
     """Return how many volumes each driver can attach to each node."""
     limits: dict[str, dict[str, int]] = defaultdict(dict)
     for (_, node), item in objects["CSINode"].items():

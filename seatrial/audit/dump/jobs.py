@@ -49,7 +49,7 @@ def job_doubts(job: Fields, active: int) -> Iterator[Doubt]:
         yield Doubt("it is ending or being scaled down", "dump the cluster again when it has finished")
     if succeeded and "completions" not in spec:
         yield Doubt("it has no completions, so it creates no pod now that one has succeeded")
-    if _has_earlier_rule(job):  # last, so that accepting it hides no other doubt
+    if has_earlier_rule(job):  # last, so that accepting it hides no other doubt
         yield Doubt(
             "its podFailurePolicy depends on the exit code or another condition",
             "put a rule for DisruptionTarget first",
@@ -57,7 +57,7 @@ def job_doubts(job: Fields, active: int) -> Iterator[Doubt]:
         )
 
 
-def _has_earlier_rule(job: Fields) -> bool:
+def has_earlier_rule(job: Fields) -> bool:
     """Return whether another rule may fail the Job before one about disruptions is reached."""
     for rule in job["spec"]["podFailurePolicy"].objects("rules"):
         if _is_about_disruptions(rule):
