@@ -188,7 +188,6 @@ class Pod:
         started: When it started, in seconds.
         is_unschedulable: Whether the scheduler has reported that no node fits.
         is_running: Whether a kubelet that still answers reports it as ready, even if the node is not.
-        eviction_seconds: How long it tolerates an unreachable node, or None if it does for ever.
     """
 
     name: str
@@ -208,7 +207,6 @@ class Pod:
     is_overdue: bool = False
     started: int = JUST_STARTED
     is_running: bool = False
-    eviction_seconds: int | None = 0
 
     @property
     def full_name(self) -> str:

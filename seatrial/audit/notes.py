@@ -10,6 +10,7 @@ from seatrial.audit.explanation import NO_NODE_FITS
 from seatrial.audit.failure import only_zone
 from seatrial.audit.listing import some_of
 from seatrial.audit.model.problem import Phase
+from seatrial.audit.selectors import UNREACHABLE, Taint, tolerated_seconds
 
 
 def notes_on(
@@ -54,9 +55,10 @@ def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
         for node in case.failure.lost
     }
     delays = {
-        pod.eviction_seconds: pod.workload.name
+        seconds: pod.workload.name
         for pod in cluster.pods
-        if pod.workload and pod.eviction_seconds is not None and (pod.node, pod.workload.name) in recovering
+        if pod.workload and (pod.node, pod.workload.name) in recovering
+        if (seconds := tolerated_seconds(pod.spec.tolerations, Taint(UNREACHABLE, "NoExecute"))) is not None
     }
     if delays:
         longest = max(delays)

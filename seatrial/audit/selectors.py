@@ -71,12 +71,13 @@ OUT_OF_SERVICE = Taint("node.kubernetes.io/out-of-service", "NoExecute", "nodesh
 
 @frozen(cache_hash=True)
 class Toleration:
-    """An empty `key` or `effect`, or a `value` of None, matches any. `expires` stands for a time limit."""
+    """An empty `key` or `effect`, or a `value` of None, matches any. If it `expires`, it lasts `seconds`."""
 
     key: str
     effect: str
     value: str | None
     expires: bool
+    seconds: int = 0
 
     def tolerates(self, taint: Taint) -> bool:
         return (
@@ -92,6 +93,13 @@ def tolerates(tolerations: Iterable[Toleration], taint: Taint) -> bool:
 
 
 def is_evicted_by(tolerations: Iterable[Toleration], taint: Taint) -> bool:
-    """Return whether a taint evicts a pod sooner or later. Only the first matching toleration counts."""
+    """Return whether a taint evicts a pod sooner or later."""
+    return taint.effect == "NoExecute" and tolerated_seconds(tolerations, taint) is not None
+
+
+def tolerated_seconds(tolerations: Iterable[Toleration], taint: Taint) -> int | None:
+    """Return how long a pod tolerates a taint, or None if for ever. Only the first match counts."""
     first = next((toleration for toleration in tolerations if toleration.tolerates(taint)), None)
-    return taint.effect == "NoExecute" and (first is None or first.expires)
+    if first is None:
+        return 0
+    return first.seconds if first.expires else None

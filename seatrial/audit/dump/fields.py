@@ -36,6 +36,8 @@ class Fields:
         return WrongUsage(f"{self.path}{name} must be {expected}; correct it, or dump the cluster again")
 
     def objects(self, name: str) -> list["Fields"]:
+        if self.content.get(name) is None:
+            return []
         return [self._object(f"{name}[{index}]", item) for index, item in enumerate(self._list(name))]
 
     def text(self, name: str, default: str = "") -> str:
@@ -45,6 +47,8 @@ class Fields:
         return [self._text(name, item) for item in self._list(name)]
 
     def text_map(self, name: str) -> dict[str, str]:
+        if self.content.get(name) is None:
+            return {}
         mapping = self[name]
         return {key: mapping.text(key) for key in mapping.content}
 
@@ -94,19 +98,21 @@ class Fields:
         return next((entry for entry in conditions if entry.text("type") == kind), Fields({}, self.path))
 
     def _object(self, name: str, value: object) -> "Fields":
-        if not isinstance(value, dict | None):
+        if value is not None and not isinstance(value, dict):
             raise self.invalid(name, "an object")
         return Fields(value or {}, f"{self.path}{name}.")
 
     def _list(self, name: str) -> list[Any]:
         value = self.content.get(name)
-        if not isinstance(value, list | None):
+        if value is not None and not isinstance(value, list):
             raise self.invalid(name, "a list")
         return value or []
 
     def _text(self, name: str, value: object) -> str:
+        if value is None:
+            return ""
+        if isinstance(value, str):  # JSON can hold unpaired surrogates
+            return value if value.isascii() else value.encode(errors="replace").decode()
         if isinstance(value, dict | list):
             raise self.invalid(name, "a single value")
-        if isinstance(value, str) and not value.isascii():
-            return value.encode(errors="replace").decode()  # JSON can hold unpaired surrogates
-        return "" if value is None else str(value)
+        return str(value)

@@ -9,7 +9,7 @@ from seatrial.audit.cluster import Kind, Node, Pod, Workload
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pod_spec import SpecReader, replacement_of
-from seatrial.audit.dump.resources import read_requests
+from seatrial.audit.dump.resources import read_requests, reports_resources
 from seatrial.audit.model.problem import JUST_STARTED, Phase
 from seatrial.audit.selectors import CORDON, Toleration
 
@@ -64,7 +64,10 @@ class PodReader:
             taints = (taint for taint in node.taints if taint != CORDON and node.is_ready)
             tolerations = tuple(Toleration(taint.key, taint.effect, None, expires=False) for taint in taints)
             replacement = evolve(spec, tolerations=tolerations)
-        if (requests := read_requests(pod["spec"], pod["status"])) != spec.requests:
+        if (
+            reports_resources(pod["status"])
+            and (requests := read_requests(pod["spec"], pod["status"])) != spec.requests
+        ):
             spec = evolve(spec, requests=requests)  # it is being resized
         deadline = pod["metadata"].time("deletionTimestamp")
         is_overdue = bool(node and node.is_ready and deadline is not None and deadline < self._time_of_dump)
@@ -88,7 +91,6 @@ class PodReader:
             is_overdue=is_overdue,
             started=pod["status"].time("startTime") or JUST_STARTED,
             is_running=bool(node and node.readiness != "Unknown" and _is_reported_ready(pod)),
-            eviction_seconds=_eviction_seconds(pod["spec"]),
         )
 
     @cached_property
@@ -103,17 +105,6 @@ class PodReader:
 
 def _is_reported_ready(pod: Fields) -> bool:
     return pod.condition("Ready").text("status") == "True" and not is_terminating(pod)
-
-
-def _eviction_seconds(spec: Fields) -> int | None:
-    for toleration in spec.objects("tolerations"):
-        has_key = toleration.text("key") in {"", "node.kubernetes.io/unreachable"}
-        if has_key and toleration.text("effect") in {"", "NoExecute"}:
-            if "tolerationSeconds" not in toleration:
-                return None
-            seconds = str(toleration.content["tolerationSeconds"])
-            return int(seconds) if seconds.isdecimal() and len(seconds) < 20 else 0  # a negative one means 0
-    return 0
 
 
 def _phase(pod: Fields, node: Node | None) -> Phase:

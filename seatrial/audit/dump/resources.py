@@ -7,6 +7,7 @@ from seatrial.audit.cluster import PORT_CAPACITY, PORT_PREFIX
 from seatrial.audit.dump.fields import Fields
 
 CONTAINER_LISTS = ("initContainers", "containers")
+_STATUS_LISTS = ("initContainerStatuses", "containerStatuses")
 
 
 def containers_of(spec: Fields) -> list[Fields]:
@@ -30,6 +31,12 @@ def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple
     return frozenset(requests.items())
 
 
+def reports_resources(status: Fields) -> bool:
+    """Return whether the status of a pod can show a resize."""
+    entries = (entry for name in _STATUS_LISTS for entry in status.objects(name))
+    return any("resources" in entry or "allocatedResources" in entry for entry in entries)
+
+
 def read_limits(spec: Fields) -> dict[str, int]:
     """Return the limits of a pod, as quotas count them."""
     overhead = spec.quantities("overhead")
@@ -44,7 +51,7 @@ def pod_requests(spec: Fields, status: Fields | None = None) -> dict[str, int]:
         entry.text("name"): Counter(
             entry["resources"].quantities("requests") | entry.quantities("allocatedResources")
         )
-        for name in ("initContainerStatuses", "containerStatuses")
+        for name in _STATUS_LISTS
         for entry in (status.objects(name) if status else ())
     }
 
