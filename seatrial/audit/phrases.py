@@ -1,7 +1,7 @@
 """The wording that the text and HTML reports share."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from seatrial.audit.answers import Answer, Case, Drain, Impact, Method, Recovery
 from seatrial.audit.cause import Doubt
@@ -30,13 +30,16 @@ DRAINS = {
 
 def headline(findings: Findings) -> str:
     """Return the verdict, with its assumptions unless it is a violation."""
-    assumptions = findings.assumptions()
-    if not assumptions or findings.verdict is Verdict.VIOLATED:
-        return _verdict(findings)
-    return f"{_verdict(findings)}, assuming that {'; '.join(assumptions)}"
+    if assumptions := stated_assumptions(findings):
+        return f"{short_headline(findings)}, assuming that {'; '.join(assumptions)}"
+    return short_headline(findings)
 
 
-def _verdict(findings: Findings) -> str:
+def stated_assumptions(findings: Findings) -> Sequence[str]:
+    return () if findings.verdict is Verdict.VIOLATED else findings.assumptions()
+
+
+def short_headline(findings: Findings) -> str:
     verdict = findings.verdict
     cases = findings.cases
     if len(cases) == 1:
