@@ -173,11 +173,8 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
     labelled = {node.name: _is_up(node) for node in cluster.nodes if is_server(node)}
     up = {node.name for node in cluster.nodes if _is_up(node)}
     hosts: dict[str, dict[str, bool]] = defaultdict(dict)  # component → node → whether it is up
-    for pod in cluster.pods:
-        name = _component(pod, pod.node)
-        is_system = pod.workload is None or (pod.namespace == "kube-system" and pod.node in labelled)
-        if name in _COMPONENTS and pod.node and is_system:
-            hosts[name][pod.node] = hosts[name].get(pod.node, False) or (pod.is_running and pod.node in up)
+    for name, host, pod in _component_pods(cluster, labelled):
+        hosts[name][host] = hosts[name].get(host, False) or (pod.is_running and host in up)
     etcd = {node.name: _is_up(node) for node in cluster.nodes if _runs_etcd(node)} | hosts["etcd"]
     apiservers = hosts["kube-apiserver"] or labelled
     servers = {
@@ -212,6 +209,26 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
     return ControlPlane(
         servers, tuple(listed), learners, suspects, service=service, is_incomplete=is_incomplete
     )
+
+
+def _component_pods(cluster: Cluster, servers: Collection[str]) -> list[tuple[str, str, Pod]]:
+    """Return the pods of the control plane, each after its component and its node.
+
+    A workload counts only if the hosts do not run the component. Otherwise it is an application's own etcd,
+    or a second scheduler.
+    """
+    found = [
+        (name, pod.node, pod)
+        for pod in cluster.pods
+        if pod.workload is None or (pod.namespace == "kube-system" and pod.node in servers)
+        if pod.node and (name := _component(pod, pod.node))
+    ]
+    on_hosts = {name for name, _, pod in found if pod.workload is None}
+    if "kube-apiserver" in on_hosts or any(
+        _runs_etcd(node) or _MICROK8S in node.labels for node in cluster.nodes
+    ):
+        on_hosts.add("etcd")
+    return [(name, host, pod) for name, host, pod in found if pod.workload is None or name not in on_hosts]
 
 
 def is_server(node: Node) -> bool:

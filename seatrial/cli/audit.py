@@ -92,11 +92,15 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     Each FILE, or standard input, is JSON or YAML from:
 
     \b
-      kubectl get nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc,\\
-    limits,priorityclasses,volumeattachments,\\
-    mutatingwebhookconfigurations,validatingwebhookconfigurations -A -o json
+      kinds=nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc
+      kinds=$kinds,limits,priorityclasses,volumeattachments
+      kinds=$kinds,mutatingwebhookconfigurations,validatingwebhookconfigurations
+      kinds=$kinds,validatingadmissionpolicies,validatingadmissionpolicybindings
+      kubectl get $kinds -A -o json
 
-    It can also be the output of kubectl cluster-info dump, or a support bundle as a directory or .tar.gz.
+    Before Kubernetes 1.30, leave out the last two kinds.
+
+    A FILE can also be the output of kubectl cluster-info dump, or a support bundle (directory or .tar.gz).
 
     By default, it tries the loss of each node and each zone, and the drain of each node.
 

@@ -169,7 +169,10 @@ def test_budget_keeps_a_webhook_alive_in_a_rolling_drain(tmp_path):
 
 def test_report_says_what_it_assumes(tmp_path):
     notes = " ".join(str(audit(tmp_path, two_nodes())).split())
-    assert "no new pod: quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks." in notes
+    assert (
+        "quotas, namespaces (Pod Security), PriorityClasses, LimitRanges, webhooks, admission policies."
+        in notes
+    )
     objects = [
         *guarded("ab", clientConfig={"url": "https://localhost:8443"}),
         SYSTEM_CLASS,
@@ -177,7 +180,10 @@ def test_report_says_what_it_assumes(tmp_path):
         enforcing("baseline"),
     ]
     text = " ".join(str(audit(tmp_path, objects)).split())
-    assert ("stop no new pod" in text, "assumed to keep answering: gate" in text) == (False, True)
+    assert ("stop no new pod: admission policies." in text, "assumed to keep answering: gate" in text) == (
+        True,
+        True,
+    )
 
 
 def with_disk(source, attached=None):

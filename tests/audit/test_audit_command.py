@@ -11,10 +11,11 @@ import pytest
 from audit_helpers import HARBOR, audit, two_nodes
 from audit_mutation import paths, replaced
 from audit_objects import HOST, REQUIRED, budget, container, node, term, workload, write_dump
-from console import assert_usage_error, run_in_process, start_subprocess, wait_for_exit
+from console import ROOT, assert_usage_error, run_in_process, start_subprocess, wait_for_exit
 from trace_files import edited_trace
 
 from seatrial import CheckFailed, NotPossible, WrongUsage, audit_cluster, replay
+from seatrial.audit.dump.objects import DUMP_COMMAND
 
 TRACE_FORMATS = ("text", "json", "markdown", "mermaid", "itf", "shiviz", "dot", "pytest", "html")
 MARKER = "hunter2"
@@ -273,3 +274,36 @@ def test_report_does_not_depend_on_the_hash_seed():
     first, second = (wait_for_exit(start_subprocess(*arguments, PYTHONHASHSEED=seed)) for seed in "12")
     assert first == second
     assert audit_cluster(HARBOR, lose="east-1", drain="north-1,north-2").trace.id == first.json["trace"]["id"]
+
+
+def test_help_and_guide_give_the_dump_command(capsys):
+    assert "validatingadmissionpolicies,validatingadmissionpolicybindings" in DUMP_COMMAND
+    guide = (ROOT / "docs/guides/audit.md").read_text(encoding="utf-8")
+    kinds = re.findall(r"kinds=(?:\$kinds)?(.*)", run_in_process(capsys, "audit", "--help").out)
+    assert f"kubectl get {''.join(kinds)} -A -o json" == DUMP_COMMAND
+    assert DUMP_COMMAND in guide.replace("\\\n", "")  # as a shell joins the lines
+
+
+def test_page_states_assumptions_below_its_heading(tmp_path, capsys):
+    page = run_in_process(capsys, "audit", write_dump(tmp_path, two_nodes()), "--format", "html").out
+    assert "<h1>HOLDS: 4 failures tried: 4 survived, with assumptions</h1>" in page
+    assert "Assuming that</b> the control plane (not found) keeps working" in page
+
+
+def tightly_packed(directory, nodes, **options):
+    """Return the answer for pods that always fit, which only a complete search shows."""
+    objects = [node("a", cpu=999), *(node(f"n{number}", cpu=5) for number in range(nodes))]
+    objects += workload("small", "a" * nodes, containers=[container(2)])
+    objects += workload("large", "a" * nodes, containers=[container(3)])
+    return audit(directory, objects, lose="a", **options).cases[0].workloads["default/small"]
+
+
+def test_more_states_are_suggested_where_they_decide(tmp_path):
+    assert "raise --max-states" == tightly_packed(tmp_path, 3, max_states=1).remedy
+    assert "always" == tightly_packed(tmp_path, 3).recovery
+
+
+def test_more_states_are_not_suggested_for_a_search_beyond_reach(tmp_path):
+    answer = tightly_packed(tmp_path, 24, max_states=1)
+    assert "too many orders" in answer.reason
+    assert "--max-states" not in answer.remedy

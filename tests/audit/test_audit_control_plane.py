@@ -250,3 +250,16 @@ def test_recovery_from_a_loss_states_the_eviction_delay(tmp_path):
     objects = [node("a"), node("b"), *workload("web", ["a"], tolerations=[toleration])]
     assert "eviction delay of 7,200 s" in str(audit(tmp_path, objects, lose="a"))
     assert "eviction delay" not in str(audit(tmp_path, objects, drain="a"))
+
+
+@pytest.mark.parametrize("label", ["app", "component", "k8s-app"])
+@pytest.mark.parametrize("component", ["etcd", "kube-scheduler"])
+def test_workload_does_not_stand_in_for_a_static_pod(tmp_path, component, label):
+    everywhere = {"etcd", "kube-apiserver"} - {component}
+    objects = [
+        *control_plane("m1", components=[component, *everywhere]),
+        *control_plane("m2", components=everywhere),
+        *control_plane("m3", components=everywhere),
+        *workload("other", ["m2", "m3"], namespace="kube-system", labels={label: component}),
+    ]
+    assert "down" == case_of(tmp_path, objects, lose="m1").impact

@@ -194,3 +194,8 @@ def test_comparison_with_a_schema_finds_each_kind_of_difference():
     ] == [line for line in found if line.startswith("Taint:")]
     assert "Admission plugins: Novel is not in the table" in found
     assert "Admission plugins: Priority is not in Kubernetes" not in found
+
+
+def test_admission_policy_whose_bindings_were_not_dumped(tmp_path):
+    _, unbound = policy("pods")
+    assert_named(tmp_path, [*two_nodes(), unbound], "policy:p")

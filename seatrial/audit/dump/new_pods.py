@@ -11,6 +11,7 @@ from seatrial.audit.cluster import Kind, Pod, Refusal
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.limit_ranges import range_violations, with_defaults
 from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
+from seatrial.audit.dump.openshift import constraint_of, ungranted_field, with_granted_contexts
 from seatrial.audit.dump.pod_security import security_violation
 from seatrial.audit.dump.priorities import Priorities
 from seatrial.audit.dump.resources import read_requests
@@ -26,6 +27,7 @@ _PLUGINS = {
     Obstacle.PRIORITY_CLASS: ("Priority", "the PriorityClass {}, so the new pod may be refused"),
 }
 _TRY_IT = "create a pod from its template with kubectl create --dry-run=server"
+_REVIEW_IT = "check that its service account may use a security context constraint that allows it"
 _CLOSING = Doubt("its namespace is being deleted, and admits no new pod", "leave it out with --ignore")
 _MANY_RANGES = Doubt(
     f"more than {_MAX_RANGES} LimitRanges in a namespace are not modelled",
@@ -67,13 +69,6 @@ def controller_of(objects: Objects, pod: Pod) -> Fields:
     return objects[pod.workload.kind].get((pod.namespace, name), _EMPTY)
 
 
-def _with_contexts(source: Fields, running: Fields) -> Fields:
-    """Return the running pod, with the access to its host that a template asks for."""
-    names = ("hostIPC", "hostNetwork", "hostPID", "volumes")
-    spec = {**running["spec"].content, **{name: source["spec"].content.get(name) for name in names}}
-    return Fields({**running.content, "spec": spec}, running.path)
-
-
 class NewPodReader:
     """Runs templates through the built-in admission plugins.
 
@@ -91,7 +86,10 @@ class NewPodReader:
         for (namespace, _), limit_range in sorted(objects["LimitRange"].items()):
             self._ranges[namespace].append(limit_range)
         self._has_rules = (
-            self._has_webhooks or self._has_ranges or bool(objects["Namespace"] or objects["ResourceQuota"])
+            self._has_webhooks
+            or self._has_ranges
+            or bool(objects["Namespace"] or objects["ResourceQuota"])
+            or any(map(constraint_of, objects["Pod"].values()))
         )
 
     def read(self, pod: Pod) -> tuple[Pod, NewPod]:
@@ -105,8 +103,6 @@ class NewPodReader:
         may_change = not self._has_webhooks or any(
             hook.selects(pod.namespace, [labels]) is not False for hook in self._mutators
         )
-        # OpenShift's own admission plugin fills in the securityContext.
-        is_openshift = "openshift.io/scc" in running["metadata"]["annotations"]
         sources = [template] if template["spec"] else []
         if not sources or (running and (may_change or not self._has_ranges)):
             sources.append(running)
@@ -115,7 +111,7 @@ class NewPodReader:
         for source in sources:
             submitted = self._submitted(source["spec"], running["spec"], is_running=source is running)
             for spec, refusals in self._admit(
-                pod.namespace, submitted, _with_contexts(source, running) if is_openshift else source
+                pod.namespace, submitted, with_granted_contexts(source, running)
             ):
                 specs.append(spec)
                 verdicts.append(refusals)
@@ -127,6 +123,9 @@ class NewPodReader:
             refusal or (_CLOSING if self._is_closing(pod.namespace) else None),
         )
         doubts = () if refusal else tuple(self._doubts(pod.namespace, specs, verdicts))
+        if not refusal and (field := ungranted_field(template, running)):
+            reason = f"its template asks for more than OpenShift granted its running pod ({field})"
+            doubts += (Doubt(reason, _REVIEW_IT, name="plugin:SecurityContextConstraint"),)
         return self._updated(pod, new, doubts), new
 
     def _submitted(self, spec: Fields, running: Fields, *, is_running: bool) -> Fields:

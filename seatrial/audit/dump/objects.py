@@ -10,7 +10,8 @@ from seatrial.core.errors import WrongUsage
 DUMP_KINDS = (
     "nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc,"
     "limits,priorityclasses,volumeattachments,"
-    "mutatingwebhookconfigurations,validatingwebhookconfigurations"
+    "mutatingwebhookconfigurations,validatingwebhookconfigurations,"
+    "validatingadmissionpolicies,validatingadmissionpolicybindings"
 )
 DUMP_COMMAND = f"kubectl get {DUMP_KINDS} -A -o json"
 DUMP_AGAIN = "dump the cluster with the command in seatrial audit --help"
@@ -109,9 +110,11 @@ def kind_named(plural: str) -> str:
     """Return the kind that a file name or a URL calls by its plural, or "" if it is not one that is read."""
     name = plural.replace("-", "").replace("_", "").lower()
     short = {"pvs": "PersistentVolume", "pvcs": "PersistentVolumeClaim", "pdbs": "PodDisruptionBudget"}
-    return short.get(name) or next(
-        (kind for kind in GROUPS if name in {f"{kind.lower()}s", f"{kind.lower()}es"}), ""
-    )
+    return short.get(name) or next((kind for kind in GROUPS if name in _plurals(kind.lower())), "")
+
+
+def _plurals(noun: str) -> set[str]:
+    return {f"{noun}s", f"{noun}es", f"{noun.removesuffix('y')}ies"}
 
 
 def _linked_kind(listing: Fields) -> str:

@@ -13,7 +13,7 @@ from seatrial.audit.cluster import DisruptionBudget, Pod, Webhook
 from seatrial.audit.dump.field_check import unread_fields
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import NewPod
-from seatrial.audit.dump.objects import POLICY_KINDS, Objects
+from seatrial.audit.dump.objects import POLICY_KINDS, Name, Objects
 from seatrial.audit.dump.webhook_rules import Hook
 from seatrial.audit.dump.webhooks import WebhookReader
 
@@ -40,7 +40,9 @@ def read_policies(
 def _bindings(objects: Objects) -> Iterator[_Match]:
     """A request must match both the policy and its binding, so either gives an upper bound."""
     for kind in POLICY_KINDS:
-        for (_, name), binding in sorted(objects[f"{kind}Binding"].items()):
+        for (_, name), binding in sorted(
+            (objects[f"{kind}Binding"] or _assumed_bindings(objects, kind)).items()
+        ):
             actions = set(binding["spec"].texts("validationActions"))
             if actions and actions <= {"Warn", "Audit"}:
                 continue
@@ -50,11 +52,19 @@ def _bindings(objects: Objects) -> Iterator[_Match]:
                 match |= {key: source[key].content for key in _SELECTORS if source[key]}
                 match["rules"] = source.content.get("resourceRules") or match["rules"]
             doubt = Doubt(
-                f"the {kind} of the binding {name} is not modelled",
+                f"the {kind} {binding['spec'].text('policyName')} is not modelled",
                 "try the request with --dry-run=server",
                 name=f"policy:{name}",
             )
             yield doubt, Fields(match, binding.path)
+
+
+def _assumed_bindings(objects: Objects, kind: str) -> dict[Name, Fields]:
+    """A dump with policies but no binding at all has probably left the bindings out."""
+    return {
+        (namespace, name): Fields({"spec": {"policyName": name}}, policy.path)
+        for (namespace, name), policy in objects[kind].items()
+    }
 
 
 def _unread_webhooks(hooks: Sequence[Hook]) -> Iterator[_Match]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.dump.jobs import DEFAULT_BACKOFF_LIMIT
-from seatrial.audit.dump.objects import POLICY_KINDS, WEBHOOK_KINDS
+from seatrial.audit.dump.objects import WEBHOOK_KINDS
 from seatrial.audit.dump.pod_spec import PACKING_SCHEDULER
 from seatrial.audit.dump.sources import Dump
 from seatrial.audit.listing import some_of
@@ -18,8 +18,6 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
         yield f"Not in the dump, and assumed to stop no new pod: {', '.join(absent)}."
     if _lacks_jobs(dump, cluster):
         yield f"The dump has no Jobs, so each is assumed to have {DEFAULT_BACKOFF_LIMIT} retries left."
-    if not any(map(dump.has, POLICY_KINDS)):
-        yield "The dump has no admission policies. If the cluster has some, add them with their bindings."
     if unlocated_webhooks:
         yield f"Webhooks without known pods, assumed to keep answering: {some_of(unlocated_webhooks)}."
     if any(pod["spec"].text("schedulerName") == PACKING_SCHEDULER for pod in dump.objects["Pod"].values()):
@@ -68,5 +66,7 @@ def _absent_kinds(dump: Dump) -> Iterator[str]:
         yield "LimitRanges"
     if not any(map(dump.has, WEBHOOK_KINDS)):
         yield "webhooks"
+    if not dump.has("ValidatingAdmissionPolicyBinding"):
+        yield "admission policies"
     if dump.objects["PersistentVolume"] and not dump.has("CSINode"):
         yield "CSINodes (attachment limits)"

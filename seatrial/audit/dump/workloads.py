@@ -95,11 +95,12 @@ class WorkloadReader:
         kind, namespace, name = owner
         controller = None if kind == Kind.POD else self._objects[kind].get((namespace, name))
         workload, pods = self._workload(owner, controller, dumped), []
+        follows_template = workload.has_scale or kind == Kind.JOB
         for pod in dumped:
             replica_set = self._objects[Kind.REPLICA_SET].get((namespace, _controller_of(pod)[1]))
             source = replica_set if kind == Kind.DEPLOYMENT else None
             pods.append(
-                self.pod_reader.read(pod, workload, source or (controller if workload.has_scale else None))
+                self.pod_reader.read(pod, workload, source or (controller if follows_template else None))
             )
         if controller and workload.has_scale:
             pods += self._missing(controller, namespace, workload, pods)

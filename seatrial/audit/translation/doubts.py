@@ -113,6 +113,11 @@ def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
         yield Doubt(
             "its template requests more than its pods do", "finish the rollout, and dump the cluster again"
         )
+    if template.anti_affinity - pod.spec.anti_affinity:
+        yield Doubt(
+            "its template has an anti-affinity that its pods lack",
+            "finish the rollout, and dump the cluster again",
+        )
     if template.affinity or template.spread:
         yield Doubt("the pod affinity and topology spread of a DaemonSet are not modelled on a new node")
     yield from template.doubts
