@@ -24,29 +24,51 @@ from seatrial.audit.translation.situation import Complications, Situation
 def with_victims(situation: Situation, problem: Problem, analysis: Analysis, limit: int) -> Complications:
     """Return the complications of a situation, with the pods that its movers may preempt.
 
-    If those are more than `limit`, it saves the further rounds, and exposes all pods that could ever be.
+    If those are more than `limit`, it saves the further rounds, and exposes all pods of the lowest priority,
+    or else all that could ever be preempted.
     """
     known = situation.complications
-    if known.is_coarse or not (finder := _Finder(situation, problem, analysis)).ceilings:
+    if known.is_coarse and known.ceiling is None:
+        return known
+    if known.ceiling is not None:
+        # A bound on the preemptions also means that no victim preempts, so the finder sees all that do.
+        is_closed = analysis.room.preemptions is not None and _Finder(situation, problem, analysis).spares(
+            known.ceiling
+        )
+        return known if is_closed else _coarse(situation, None)
+    finder = _Finder(situation, problem, analysis)
+    if not finder.ceilings:
         return known
     exposed = {*known.exposed, *finder.arrivals(), *finder.in_conflict()}
     exposed.update(islice(finder.crowded_out(), limit + 1))
     exposed.update(list(finder.sharing_budgets(exposed)))
     if len(exposed) > limit:
-        return _coarse(situation)
+        return _coarse(situation, finder.likely_ceiling())
     hindered = known.hindered.union(finder.hindered(exposed))
     # A pod that is already terminating is no replica. If it matters, it hinders the preemptor.
     living = frozenset(pod for pod in exposed if pod.phase is not Phase.TERMINATING or pod in finder.movers)
     return evolve(known, exposed=living, hindered=hindered)
 
 
-def _coarse(situation: Situation) -> Complications:
+def keeps_partners(situation: Situation) -> bool:
+    """Return whether no mover has an affinity for a pod that it could preempt."""
+    specs = {pod.replacement for pod in situation.movers if pod.replacement.affinity}
+    return all(
+        min(partner.spec.priority, partner.replacement.priority) >= spec.priority
+        for spec in specs
+        for term in spec.affinity
+        for partner in situation.index.pods.select(term.namespaces, term.selector)
+    )
+
+
+def _coarse(situation: Situation, ceiling: int | None) -> Complications:
     index, movers = situation.index, set(situation.movers)
     top = max(pod.replacement.priority for pod in movers if pod.replacement.may_preempt)
     lower = [pod for pod in index.cluster.pods if pod.workload and pod.spec.priority < top]
     exposed = frozenset(
         pod
         for pod in lower
+        if ceiling is None or pod.spec.priority < ceiling
         if pod in movers
         or not (pod.phase is Phase.TERMINATING or contains(situation.down, index.node_of(pod)))
     )
@@ -57,7 +79,9 @@ def _coarse(situation: Situation) -> Complications:
         for pod in exposed | movers
         if pod.replacement.priority > endless or cut_off & ~situation.untolerated(pod.replacement.tolerations)
     )
-    return evolve(situation.complications, exposed=exposed, hindered=hindered, is_coarse=True)
+    return evolve(
+        situation.complications, exposed=exposed, hindered=hindered, is_coarse=True, ceiling=ceiling
+    )
 
 
 class _Finder:
@@ -106,6 +130,20 @@ class _Finder:
             if level < priority and not options.may_fail(partial(self._may_fill, level, spec.requests)):
                 return level
         return priority
+
+    def spares(self, priority: int) -> bool:
+        """Return whether all victims are below a priority."""
+        return all(ceiling <= priority for ceiling in self.ceilings.values())
+
+    def likely_ceiling(self) -> int | None:
+        """Return the second lowest priority, if it is worth trying to prove that all victims are below it."""
+        replacements = [pod.replacement for pod in self._situation.movers]
+        top = max(spec.priority for spec in replacements)
+        ceiling = self._index.priorities[1]
+        is_undisturbed = all(replacements[replica].priority == top for replica in self.ceilings)
+        # A victim whose template has another priority could take part in further preemptions.
+        is_uniform = all(pod.spec.priority == pod.replacement.priority for pod in self._index.cluster.pods)
+        return ceiling if ceiling < top and is_undisturbed and is_uniform and self.spares(ceiling) else None
 
     def _may_fill(self, level: int, requests: Requests, choices: Choices) -> bool:
         return all(capacity.may_fill(requests, choices) for capacity in self._capacities(level))

@@ -142,6 +142,38 @@ class Generator(Random):
         self.rank(objects)
         return objects, self.choice([{"lose": names[:1]}, {"drain": names[:1]}, self.failure(objects, names)])
 
+    def displacing(self):
+        """Large pods must preempt, and small nodes have room for only some of the possible victims."""
+        names = [f"n{index}" for index in range(self.randint(4, 5))]
+        sizes = dict.fromkeys(names, 6) | {
+            f"spare{index}": self.randint(3, 5) for index in range(self.randint(1, 3))
+        }
+        objects = [
+            node(name, self.choice("xy"), cpu=cpu, labels={"disk": "s"}) for name, cpu in sizes.items()
+        ]
+        spec = self.constraints("a", "a", 0.1) | {"containers": [container(6)], "priority": 2}
+        objects += workload("a", ["n0", *[None] * self.chance(0.4)], **spec)
+        for app, cpu, count in (("b", self.randint(2, 4), len(names) - 1), ("c", 2, self.randint(1, 2))):
+            spec = self.constraints(app, app, 0.08) | {"containers": [container(cpu)]}
+            spec["priority"] = self.choice([0, 1, 1])
+            objects += workload(app, self.sample(names[1:], count), kind=self.choice(KINDS[:8]), **spec)
+        objects += self.budgets("abc")
+        return objects, self.choice([{"lose": ["n0"]}, {"drain": ["n0"]}])
+
+    def layered(self):
+        """As `displacing`, with three priorities, of which the ranking may spare the middle one."""
+        names = [f"n{index}" for index in range(self.randint(4, 5))]
+        objects = [node(name, self.choice("xy"), cpu=6) for name in names]
+        objects += [node(f"s{index}", self.choice("xy"), cpu=self.randint(2, 5)) for index in range(3)]
+        layers = [("a", 6, 2, ["n0"]), ("b", self.randint(2, 4), 0, names[2:]), ("c", 3, 1, ["n1"])]
+        if self.chance(0.6):
+            layers.append(("d", self.randint(1, 3), self.randint(0, 2), [None]))
+        for app, cpu, priority, nodes in layers:
+            spec = self.constraints(app, "abc", 0.06) | {"containers": [container(cpu)], "priority": priority}
+            objects += workload(app, nodes, **spec)
+        objects += self.budgets("abc") if self.chance(0.4) else []
+        return objects, self.choice([{"lose": ["n0"]}, {"drain": ["n0"]}])
+
     def rolling(self):
         """Nodes are drained and uncordoned, or replaced, one or two at a time."""
         objects, failure = self.choice([self.tangled, self.guarded, self.guarded, self.crowded])()
@@ -299,6 +331,8 @@ SHAPES = (
     "damaged",
     "ranked",
     "crowded",
+    "displacing",
+    "layered",
     "rolling",
     "doubtful",
 )

@@ -1,8 +1,9 @@
 """Prove by counting that a pod always finds room, or that not all pods can."""
 
 from collections import Counter
+from collections.abc import Sequence
 from functools import cache, lru_cache
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,13 +21,41 @@ _MARGIN = 1 + 1e-9
 """Keeps rounding errors on the safe side."""
 
 
-class Capacity:
-    """Free resources, and the `demand` of all pods that may take them. `may_fill` is memoized."""
+class Victims(NamedTuple):
+    """Pods that need room only if they are preempted.
 
-    def __init__(self, nodes: Nodes, unusable: Mask, demand: Demand) -> None:
+    Attributes:
+        by_node: The demand of each node's pods.
+        preemptions: From how many of those nodes, at most, they are taken.
+        skips_preempted: Whether to count on no room there. Nothing leaves the other nodes, so these hold
+            neither terminating pods nor reservations, and take only pods that fit from the start.
+    """
+
+    by_node: Sequence[Demand]
+    preemptions: int
+    skips_preempted: bool = False
+
+
+_NO_VICTIMS = Victims((), 0)
+
+
+class Capacity:
+    """Free resources, and the `demand` of all pods that may take them. `may_fill` is memoized.
+
+    `victims` add to that demand.
+    """
+
+    def __init__(self, nodes: Nodes, unusable: Mask, demand: Demand, victims: Victims = _NO_VICTIMS) -> None:
         self._nodes, self._unusable, self._demand = nodes, unusable, demand
         self._free = _as_array(nodes)
-        self._kinds = {requests: row for row, requests in enumerate(dict.fromkeys(key[0] for key in demand))}
+        kinds = dict.fromkeys(requests for part in (demand, *victims.by_node) for requests, _ in part)
+        self._kinds = {requests: row for row, requests in enumerate(kinds)}
+        self._preemptions = victims.preemptions
+        self._skips_preempted = victims.skips_preempted
+        self._victims = np.zeros((len(victims.by_node), len(kinds)))
+        for row, part in enumerate(victims.by_node):
+            for (requests, _), count in part.items():
+                self._victims[row, self._kinds[requests]] += count
         self._amounts = np.zeros((len(self._kinds), len(nodes.resources)))
         for requests, row in self._kinds.items():
             for resource, amount in requests:
@@ -52,30 +81,49 @@ class Capacity:
         usable = self._nodes.with_room(requests) & ~self._unusable
         choices = [(nodes & usable, count - (nodes & ~usable).bit_count()) for nodes, count in offered]
         choices = [choice for choice in choices if choice[1] > 0]
-        if not choices:
+        needed = sum(count for _, count in choices)
+        if self._skips_preempted:
+            needed -= self._preemptions
+        if needed <= 0:
             return True
         copies = self._competitors(sum(nodes for nodes, _ in choices)).copy()
-        if requests in self._kinds:
+        if requests in self._kinds and not self._victims.size:  # victims are not among the copies
             copies[self._kinds[requests]] = max(copies[self._kinds[requests]] - elsewhere, 0)
-        if sum(count for _, count in choices) > copies.sum():
+        if needed > self._most(copies, np.ones(len(copies))):
             return False
         resources, amounts = map(list, zip(*requests, strict=True))
         taken = self._amounts[:, resources]
+        if self._skips_preempted:
+            largest = self._free[self._indexes(sum(nodes for nodes, _ in choices))].max(axis=0)
+            fits = (self._amounts <= np.maximum(largest, 0)).all(axis=1)
+            taken = taken * fits[:, None]
         slack = [self._free[self._indexes(nodes)][:, resources] - amounts + 1 for nodes, _ in choices]
         prices = _discounts(len(resources)) / np.concatenate(slack).sum(axis=0)  # a row for each attempt
-        slack = [np.where(part > (copies @ taken) * _MARGIN, np.inf, part) for part in slack]
+        most = self._most(copies, taken)
+        slack = [np.where(part > most * _MARGIN, np.inf, part) for part in slack]
         cheapest = (
             np.sort((part * prices[:, None]).min(axis=2))[:, :count]
             for part, (_, count) in zip(slack, choices, strict=True)
         )
-        costs, worth = np.sort(np.hstack(list(cheapest))), (taken * prices[:, None]).max(axis=2)
+        costs = np.sort(np.hstack(list(cheapest)))[:, :needed]
+        worth = (taken * prices[:, None]).max(axis=2)
         # A pod helps to fill only one node, so capping both sides at any amount keeps the argument valid.
         count = costs.shape[1]
         return not any(
             np.isinf(cap).any()
-            or (np.minimum(costs, cap).sum(axis=1) > np.minimum(worth, cap) @ copies * _MARGIN).any()
+            or (
+                np.minimum(costs, cap).sum(axis=1) > self._most(copies, np.minimum(worth, cap).T) * _MARGIN
+            ).any()
             for cap in (costs[:, -1:], (costs[:, (count - 1) // 2, None] + costs[:, count // 2, None]) / 2)
         )
+
+    def _most(self, copies: NDArray[np.float64], values: NDArray[np.float64]) -> NDArray[np.float64]:
+        """Return the highest total of each column of `values`, which has a row for each kind of requests."""
+        total = copies @ values
+        if self._preemptions:
+            descending = -np.sort(-self._victims @ values, axis=0)
+            total += descending[: self._preemptions].sum(axis=0)
+        return total
 
     def _competitors_on(self, nodes: Mask) -> NDArray[np.float64]:
         """Return how many pods with each kind of requests may be bound to some nodes."""

@@ -13,7 +13,7 @@ from seatrial.audit.analysis.capacity import Choices
 from seatrial.audit.analysis.outcomes import Outcomes, Range, Stage
 from seatrial.audit.analysis.room import Room
 from seatrial.audit.model.masks import Mask, contains
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Replica, Spec, Tally
+from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Replica, Spec
 from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.scheduler import counted_nodes, has_too_few_domains
 
@@ -64,15 +64,22 @@ class Counting:
         @cache
         def recovers(number: int) -> bool:
             spec = problem.specs[number]
-            is_worth_trying = spec.preempts or not spec.reads  # the others can rarely count on room
+            # A pod that is confined to one domain can rarely count on room, unless it preempts
+            # or few pods move.
+            has_few_victims = self._room.preemptions is not None
+            is_worth_trying = spec.preempts or has_few_victims or not (spec.spreads or spec.needs)
             return is_worth_trying and self._fits(number, stage, NOWHERE, 0)
 
-        for replica in map(problem.replicas.__getitem__, replicas):
+        sure = set[int]()
+        for index in sorted(replicas, key=lambda index: len(problem.replicas[index].after)):
+            replica = problem.replicas[index]
             high[replica.workload] += 1
             is_exposed = problem.specs[replica.spec].is_exposed
-            low[replica.workload] += not is_exposed or (
-                not replica.after and self._is_ready_if_bound(replica) and recovers(replica.spec)
-            )
+            if not is_exposed or (
+                sure.issuperset(replica.after) and self._is_ready_if_bound(replica) and recovers(replica.spec)
+            ):
+                sure.add(index)
+                low[replica.workload] += 1
         targets = ((problem.workloads[workload], low[workload], count) for workload, count in high.items())
         ranges = {
             target.name: Range(target.fixed + least, target.fixed + most) for target, least, most in targets
@@ -205,7 +212,7 @@ class Counting:
                 by_domain.append((domains, len(domains) - 1))
         for number in avoided:
             tally = problem.tallies[number]
-            nodes &= ~_occupied(tally)
+            nodes &= ~tally.occupied
             if tally.topology.is_per_node:
                 blocked += max(rivals(number), 0)
             elif rivals(number) > 0:
@@ -214,8 +221,8 @@ class Counting:
                 )
         for number in spec.needs:
             tally = problem.tallies[number]
-            if _occupied(tally):
-                nodes &= _occupied(tally)
+            if tally.occupied:
+                nodes &= tally.occupied
             elif spec.may_be_first and len(spec.needs) == 1 and not stage.absent:
                 domains = list(tally.topology.members.values())
                 by_domain.append((domains, len(domains) - 1))
@@ -271,9 +278,3 @@ class Counting:
                 if healthy < budget.desired or (not is_ready and healthy == budget.desired == 0):
                     return True
         return False
-
-
-def _occupied(tally: Tally) -> Mask:
-    """Return the nodes whose domain has a counted pod that never leaves."""
-    domains = {tally.topology.domains[node] for node, count in tally.fixed if count}
-    return sum(tally.topology.members.get(domain, 0) for domain in domains)

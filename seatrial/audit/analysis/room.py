@@ -1,22 +1,39 @@
 """Decide which pods compete for which resources, if pods have priorities or nodes come back."""
 
-from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cache, cached_property
 
-from seatrial.audit.analysis.capacity import Capacity, Choices, Demand
+from seatrial.audit.analysis.capacity import Capacity, Choices, Demand, Victims
+from seatrial.audit.analysis.nominations import max_preemptions
 from seatrial.audit.model.masks import Mask, contains, mask_of
-from seatrial.audit.model.problem import NOWHERE, Nodes, Problem, Spec
+from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Problem, Replica, Spec
 
 _MANY_NODES, _MANY_PODS = 16, 300
 """The sizes from which shortcuts are used. They affect speed and precision, but not soundness."""
 
 
 class Room:
-    """Proves that pods find room. `demand` is that of the whole problem, and unused if it reuses room."""
+    """Proves that pods find room, for as long as only the `preemptors` have preempted.
 
-    def __init__(self, problem: Problem, demand: Demand) -> None:
+    `demand` is that of the whole problem, and unused if it reuses room. `keeps_partners` says that no pod
+    has an affinity for a lower one. `preemptions` is the most that can happen, or None if that is unknown.
+    """
+
+    def __init__(
+        self,
+        problem: Problem,
+        demand: Demand,
+        preemptors: Collection[int] | None = None,
+        *,
+        keeps_partners: bool = False,
+    ) -> None:
+        self._keeps_partners = keeps_partners
         self._problem = problem
+        if preemptors is None:
+            preemptors = [index for index in range(len(problem.replicas)) if problem.spec_of(index).preempts]
+        self._preemptors = preemptors
+        self.preemptions = max_preemptions(problem, preemptors) if problem.has_preemption else None
         self.unusable = problem.down | (0 if problem.batch else mask_of(problem.drain))
         self.plain = None if problem.reuses_room else Capacity(problem.nodes, self.unusable, demand)
         self._above = cache(self._capacities_above)
@@ -59,7 +76,7 @@ class Room:
 
     def capacities(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool = False) -> list[Capacity]:
         """Return accounts in which only some replicas compete. They hold at every moment, or once settled."""
-        accounts = []
+        accounts = list(self._if_few_leave(nodes, rivals, is_settled=is_settled))
         if self._problem.reuses_room:
             demand = self._if_all_leave(rivals, is_settled=is_settled)
             accounts.append(Capacity(released(self._problem, nodes, rivals), self.unusable, demand))
@@ -75,7 +92,7 @@ class Room:
         """
         return (
             spec.preempts
-            and not spec.needs
+            and (self._keeps_partners or not spec.needs)
             and not any(spec.candidates & self._scarce.get(resource, 0) for resource, _ in spec.requests)
         )
 
@@ -95,6 +112,39 @@ class Room:
         """Return whether it can prove anything to count pods both where they are and where they go."""
         return not (self._problem.batch or (self._problem.has_preemption and len(rivals) > _MANY_PODS))
 
+    def _if_few_leave(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool) -> Iterator[Capacity]:
+        """Yield accounts that hold if the preemptions that can move the rivals are few.
+
+        A preemption takes its victims from one node. The rivals that the failure spares therefore stay where
+        they are, except on that many nodes. A rival ends with one new pod at most, however often it moves.
+        """
+        problem = self._problem
+        if not problem.has_preemption:
+            return
+        moving = []
+        resting = defaultdict(list)
+        for index in rivals:
+            replica = problem.replicas[index]
+            if stays_unless_preempted(problem, replica):
+                resting[replica.node].append(index)
+            else:
+                moving.append(index)
+        if not resting:
+            return
+        lowest = min(problem.spec_of(index).priority for replicas in resting.values() for index in replicas)
+        higher = (index for index in self._preemptors if problem.spec_of(index).priority > lowest)
+        preemptions = max_preemptions(problem, higher)
+        if preemptions is None or preemptions >= len(resting):
+            return
+        victims = [self._if_all_stay(replicas, is_settled=True) for replicas in resting.values()]
+        demand = self._if_all_stay(moving, is_settled=True)
+        if is_settled:
+            yield Capacity(nodes, self.unusable, demand, Victims(victims, preemptions))
+        if self.preemptions is not None:
+            yield Capacity(
+                nodes, self.unusable, demand, Victims(victims, self.preemptions, skips_preempted=True)
+            )
+
     def _if_all_stay(self, rivals: Sequence[int], *, is_settled: bool) -> Demand:
         """Return the demand of the new pods of some replicas."""
         problem, demand = self._problem, Demand()
@@ -112,6 +162,10 @@ class Room:
             if node != NOWHERE and (replica.first_requests is not None or not spec.candidates >> node & 1):
                 demand[replica.first_requests or spec.requests, 1 << node] += 1
         return demand
+
+
+def stays_unless_preempted(problem: Problem, replica: Replica) -> bool:
+    return replica.phase is Phase.READY and replica.node not in problem.drain
 
 
 def released(problem: Problem, nodes: Nodes, replicas: Iterable[int]) -> Nodes:

@@ -21,11 +21,11 @@ from seatrial.audit.analysis.capacity import Demand
 from seatrial.audit.analysis.counting import Counting, Options
 from seatrial.audit.analysis.groups import connected, related_replicas, restrict
 from seatrial.audit.analysis.outcomes import Outcomes, Run, Stage, Summary, combine
-from seatrial.audit.analysis.room import Room
+from seatrial.audit.analysis.room import Room, stays_unless_preempted
 from seatrial.audit.analysis.sampling import Plan, sample, steer
 from seatrial.audit.analysis.search import Visit, explore, interchangeable_nodes
 from seatrial.audit.model.masks import mask_of, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Replica
+from seatrial.audit.model.problem import NOWHERE, Problem, Replica
 
 _FIRST_RUNS = 6
 """The runs to try before a search: one cycle of `steer`, with its two directions and three group sizes."""
@@ -88,10 +88,11 @@ class _Parts:
 class Analysis:
     """The groups of a problem and their bounds. `solve` narrows them.
 
-    If it `is_coarse`, the many groups that only preemption can harm get quick, looser bounds.
+    If it `is_coarse`, the many groups that only preemption can harm get quick, looser bounds. `Room` explains
+    `keeps_partners`.
     """
 
-    def __init__(self, problem: Problem, *, is_coarse: bool = False) -> None:
+    def __init__(self, problem: Problem, *, is_coarse: bool = False, keeps_partners: bool = False) -> None:
         self._problem, self._members, self._bystanders = problem, list[list[int]](), list[int]()
         for replicas in related_replicas(problem) or [[]]:
             if (
@@ -106,9 +107,23 @@ class Analysis:
         demand = Demand()
         for group in () if problem.reuses_room else self._groups:
             demand.update(group.demand())
-        self.room = Room(problem, demand)
-        enters_cordons = any(spec.preempts and spec.tolerates_cordon for spec in problem.specs)
-        self._bounds = [group.bounds(self.room, enters_cordons=enters_cordons) for group in self._groups]
+        self._room_if = partial(Room, problem, demand, keeps_partners=keeps_partners)
+        self.room = self._room_if()
+        if problem.has_preemption and not any(spec.is_exposed and spec.preempts for spec in problem.specs):
+            self._narrow_preemptors()
+
+    def _narrow_preemptors(self) -> None:
+        """Find a set of replicas such that, while only they have preempted, all others have room."""
+        preemptors = frozenset[int]()
+        while True:
+            self.room = self._room_if(preemptors)
+            if self.room.preemptions is None:
+                self.room = self._room_if()
+                return
+            found = preemptors.union(*(replicas for replicas, _ in self.waits()))
+            if found == preemptors:
+                return
+            preemptors = found
 
     def waits(self) -> Iterator[tuple[list[int], Options]]:
         """Yield sets of like replicas that may fit nowhere at some moment and preempt, with their options."""
@@ -127,7 +142,11 @@ class Analysis:
 
     def solve(self, effort: Effort, may_stop: Collection[int] = ()) -> Solution:
         """Return the solution. The drain `may_stop` at some stages, for reasons outside the problem."""
-        problem, groups, bounds, parts = self._problem, self._groups, self._bounds, _Parts()
+        problem = self._problem
+        groups = self._groups
+        enters_cordons = any(spec.preempts and spec.tolerates_cordon for spec in problem.specs)
+        bounds = [group.bounds(self.room, enters_cordons=enters_cordons) for group in groups]
+        parts = _Parts()
         if problem.reuses_room:
             possible = [bound.possible for bound in bounds]
             if self._bystanders:
@@ -183,11 +202,7 @@ def _is_bystander(problem: Problem, replica: Replica) -> bool:
     is_certain = not (
         spec.is_optional or any(problem.budgets[budget].is_uncertain for budget in spec.budgets)
     )
-    return is_certain and _stays_unless_preempted(problem, replica)
-
-
-def _stays_unless_preempted(problem: Problem, replica: Replica) -> bool:
-    return replica.phase is Phase.READY and replica.node not in problem.drain
+    return is_certain and stays_unless_preempted(problem, replica)
 
 
 def _has_doubt(problem: Problem) -> bool:
@@ -350,7 +365,7 @@ def _seems_larger(problem: Problem, classes: Sequence[int], limit: int) -> bool:
     moving = (
         replica
         for replica in problem.replicas
-        if not (replica.obstacle or _stays_unless_preempted(problem, replica))
+        if not (replica.obstacle or stays_unless_preempted(problem, replica))
     )
     counts = Counter((replica.workload, replica.spec) for replica in moving)
     ways, total = 1, counts.total()

@@ -137,6 +137,12 @@ class Tally:
     fixed: tuple[tuple[int, int], ...]
     counts_terminating: bool
 
+    @property
+    def occupied(self) -> Mask:
+        """The nodes whose domain has a counted pod that never leaves."""
+        domains = {self.topology.domains[node] for node, count in self.fixed if count}
+        return sum(self.topology.members.get(domain, 0) for domain in domains)
+
 
 @frozen
 class Spread:

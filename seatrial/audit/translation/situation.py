@@ -29,6 +29,7 @@ class Complications:
     Attributes:
         exposed: The pods that may be preempted, or whose replacements may.
         is_coarse: Whether that is simply every pod below some priority, since there are too many to tell.
+        ceiling: That priority, if the scheduler's ranking is expected to spare the others below a preemptor.
         hindered: The pods that may preempt one that never ends, and so wait for ever.
         relaxed: The names of the budgets that would block the drain, unless their operators step in.
         failing: The webhooks whose pods may not recover.
@@ -36,6 +37,7 @@ class Complications:
 
     exposed: frozenset[Pod] = frozenset()
     is_coarse: bool = False
+    ceiling: int | None = None
     hindered: frozenset[Pod] = frozenset()
     relaxed: frozenset[str] = frozenset()
     failing: frozenset[Webhook] = frozenset()
