@@ -21,7 +21,7 @@ from seatrial.audit.translation.index import ClusterIndex
 from seatrial.audit.translation.replicas import Translation, translate
 from seatrial.audit.translation.situation import Complications, Situation
 from seatrial.audit.translation.webhooks import WebhookOutages, may_lose_all_backends
-from seatrial.audit.victims import with_victims
+from seatrial.audit.victims import keeps_partners, with_victims
 from seatrial.checker.search.verdict import Verdict
 
 _STATES_PER_VICTIM, _MIN_VICTIMS = 30, 200
@@ -120,7 +120,9 @@ class Auditor:
         while True:
             translation = translate(situation, self._unexplained)
             problem = translation.problem
-            analysis = Analysis(problem, is_coarse=situation.complications.is_coarse)
+            analysis = Analysis(
+                problem, is_coarse=situation.complications.is_coarse, keeps_partners=keeps_partners(situation)
+            )
             complications = with_victims(
                 situation, problem, analysis, max(max_states // _STATES_PER_VICTIM, _MIN_VICTIMS)
             )

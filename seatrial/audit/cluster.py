@@ -317,6 +317,7 @@ class Webhook:
         needs: The other steps that may call it, with the pods that they concern and one request for each.
         is_replaceable: Whether its Service also selects the replacements of its backends.
         doubt: Why its backends are not known.
+        is_unserved: Whether its Service selects no pod, and no condition can spare a request.
     """
 
     name: str
@@ -325,6 +326,7 @@ class Webhook:
     needs: Mapping[Need, Mapping[Pod, str]] = Factory(dict)
     is_replaceable: bool = True
     doubt: Doubt | None = None
+    is_unserved: bool = False
 
 
 @frozen(eq=False)

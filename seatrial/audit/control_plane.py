@@ -173,8 +173,8 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
     labelled = {node.name: _is_up(node) for node in cluster.nodes if is_server(node)}
     up = {node.name for node in cluster.nodes if _is_up(node)}
     hosts: dict[str, dict[str, bool]] = defaultdict(dict)  # component → node → whether it is up
-    for name, host, pod in _component_pods(cluster, labelled):
-        hosts[name][host] = hosts[name].get(host, False) or (pod.is_running and host in up)
+    for name, server, pod in _component_pods(cluster, labelled):
+        hosts[name][server] = hosts[name].get(server, False) or (pod.is_running and server in up)
     etcd = {node.name: _is_up(node) for node in cluster.nodes if _runs_etcd(node)} | hosts["etcd"]
     apiservers = hosts["kube-apiserver"] or labelled
     servers = {

@@ -60,7 +60,9 @@ def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
     reason = "{} has a finalizer, and the drain waits for its removal"
     for pod in endless_pods(situation):
         if pod.has_finalizer:
-            yield Doubt(reason.format(pod.full_name), "", reason.format("a pod"))
+            yield Doubt(
+                reason.format(pod.full_name), "check that its controller removes it", reason.format("a pod")
+            )
         else:
             yield stuck_terminating(pod)
     for budget in situation.index.cluster.budgets:

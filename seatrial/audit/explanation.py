@@ -68,7 +68,7 @@ REFUSALS = {
     ),
     Obstacle.WEBHOOK: Cause(
         "the webhook {} has no ready pod, and refuses all new pods, even its own",
-        "exempt the webhook's own namespace, and run its pods on several nodes with a disruption budget",
+        "run the webhook's pods on several nodes with a disruption budget, in a namespace that it exempts",
     ),
     Obstacle.TERMINATING: Cause(
         "a {} waits for the old pod to end, which a lost node cannot confirm", MARK_OUT_OF_SERVICE
@@ -251,7 +251,7 @@ def _why_refused(rules: Rules, index: int) -> Cause:
     if budget.is_broken:
         return Cause(
             f"the budget {budget.name} covers pods without a number of replicas, such as those of a Job",
-            "narrow its selector, or use an integer minAvailable",
+            "narrow its selector, or use an integer minAvailable; kubectl describe pdb gives the error",
             "Kubernetes cannot compute a budget, for example because it covers the pods of a Job",
         )
     reason = f"the budget {budget.name} needs {plural(budget.desired, 'ready pod')}"

@@ -17,6 +17,7 @@ def notes_on(
     cluster: Cluster, plane: ControlPlane, cases: Sequence[Case], *, is_default: bool
 ) -> Iterator[str]:
     yield from _hints(cluster, cases)
+    yield from _on_named_unknowns(cluster, cases)
     yield from _on_eviction(cluster, cases)
     if is_default and len(cluster.nodes) == 1:
         yield "Losing the only node loses everything, and is not counted. A rolling drain is tried instead."
@@ -43,6 +44,24 @@ def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequenc
     yield from cluster.assumptions
     if cluster.accepted:
         yield f"the accepted unknowns do no harm ({', '.join(sorted(cluster.accepted))})"
+
+
+def _on_named_unknowns(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
+    """An answer gives only its first doubt, so list them all."""
+    unknown = {answer.name for case in cases for answer in case.affected if answer.is_unknown}
+    names = {
+        doubt.name
+        for pod in cluster.pods
+        if pod.workload and pod.workload.name in unknown
+        for doubt in (
+            *pod.workload.all_doubts,
+            *pod.replacement.doubts,
+            *cluster.unmodelled.pods.get(pod, ()),
+        )
+        if doubt.name and doubt.name not in cluster.accepted
+    }
+    if len(names) > 1:
+        yield f"The workloads with unknown answers have these names for --accept: {', '.join(sorted(names))}."
 
 
 def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:

@@ -56,7 +56,10 @@ SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
     help="Leave kind=KIND or NAMESPACE/NAME (with *) out of the verdict.",
 )
 @click.option(
-    "--accept", multiple=True, metavar="NAME", help="Take an unknown as harmless. Its remedy gives the NAME."
+    "--accept",
+    multiple=True,
+    metavar="NAME",
+    help="Take the unknowns NAME,NAME as harmless. Remedies give the names.",
 )
 @click.option("--max-states", type=COUNT, help="Sample the orders of any search with more than N states.")
 @click.option("--all", "is_complete", is_flag=True, help="Print every case and workload.")

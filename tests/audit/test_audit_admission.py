@@ -539,3 +539,10 @@ def test_job_that_may_create_no_pod(tmp_path, spec, status, expected):
     objects = job(**spec)
     find(objects, "Job", "web")["status"] |= status
     assert expected == recovery(tmp_path, objects, drain="a")
+
+
+def test_webhook_without_pods_cannot_be_accepted(tmp_path):
+    objects = guarded("", rules=on("CREATE", "pods/eviction"))
+    case = case_of(tmp_path, objects, drain="a", accept="webhook:gate")
+    assert "unknown" == case.drain
+    assert "start its pods, or delete its configuration" == case.causes[0].remedy

@@ -2,7 +2,7 @@
 
 import pytest
 from audit_helpers import audit, case_of, find, two_nodes
-from audit_objects import HOST, budget, container, node, pod, workload
+from audit_objects import HOST, budget, container, mount, node, node_selector, pod, volume, workload
 
 from conformance.schema import default_plugins, differences
 from seatrial.core.errors import WrongUsage
@@ -199,3 +199,40 @@ def test_comparison_with_a_schema_finds_each_kind_of_difference():
 def test_admission_policy_whose_bindings_were_not_dumped(tmp_path):
     _, unbound = policy("pods")
     assert_named(tmp_path, [*two_nodes(), unbound], "policy:p")
+
+
+@pytest.mark.parametrize(
+    ("source", "name"),
+    [
+        ({"hostPath": {"type": "Directory"}}, "hostPath.type"),
+        ({"flexVolume": {}}, "flexVolume"),
+        ({"novel": {}}, "novel"),
+    ],
+)
+def test_field_of_a_persistent_volume(tmp_path, source, name):
+    claim, bound = volume("data")
+    bound["spec"] |= source
+    objects = [*two_nodes(volumes=mount("data")), claim, bound]
+    assert_named(tmp_path, objects, f"volume.{name}")
+    bound["spec"]["nodeAffinity"] = {"required": node_selector(HOST, "a", "b")}
+    assert (name != "novel") == bool(audit(tmp_path, objects, drain="a"))
+
+
+@pytest.mark.parametrize("prefix", ["openshift.io", "scheduler.alpha.kubernetes.io"])
+def test_node_selector_of_a_namespace(tmp_path, prefix):
+    namespace = named("Namespace", "default")
+    namespace["metadata"]["annotations"] = {f"{prefix}/node-selector": f"{HOST}=b"}
+    assert_named(tmp_path, [*two_nodes(), namespace], "plugin:PodNodeSelector")
+    assert audit(tmp_path, [*two_nodes(nodeSelector={HOST: "b"}), namespace], drain="a")
+
+
+def test_controller_that_reports_a_refused_pod(tmp_path):
+    objects = two_nodes()
+    condition = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
+    find(objects, "ReplicaSet", "web")["status"]["conditions"] = [condition]
+    assert_named(tmp_path, objects, "status.ReplicaFailure")
+
+
+def test_report_lists_every_name_of_a_workload(tmp_path):
+    notes = audit(tmp_path, two_nodes(**GATED, hostUsers=False), drain="a").as_json()["notes"]
+    assert "--accept: pod.hostUsers, pod.readinessGates." in " ".join(notes)

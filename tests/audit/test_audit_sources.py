@@ -9,12 +9,14 @@ from copy import deepcopy
 
 import pytest
 import yaml
-from audit_helpers import audit, summary
-from audit_objects import container, node, workload
+from audit_helpers import audit, summary, two_nodes
+from audit_objects import budget, container, node, workload, write_dump
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage, audit_cluster
 from seatrial.audit.dump import documents
+from seatrial.audit.dump.objects import GROUPS
+from seatrial.audit.dump.sources import read_dump
 
 MARKER = "hunter2"
 OBJECTS = [node("a"), node("b"), *workload("web", ["a", "b"], containers=[container(3)])]
@@ -203,3 +205,50 @@ def test_a_damaged_or_huge_archive_is_refused(tmp_path, monkeypatch, make, messa
     path.write_bytes(make())
     with pytest.raises(WrongUsage, match=message):
         audit_cluster(path)
+
+
+def test_plain_list_in_a_file_that_is_named_after_its_kind(tmp_path):
+    for kind, group in GROUPS.items():
+        item = {"apiVersion": f"{group}/v1".removeprefix("/"), "kind": kind, "metadata": {"name": "x"}}
+        write_dump(tmp_path, [item], f"{kind.lower()}s.json")
+    objects = read_dump([tmp_path]).objects
+    assert [] == [kind for kind in GROUPS if not objects[kind]]
+
+
+def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path):
+    write_dump(tmp_path, two_nodes())
+    write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "poddisruptionbudgets.json")
+    assert "blocks" == audit_cluster(tmp_path, drain="a").cases[0].drain
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "message"),
+    [
+        ("pdb.json", b"", "is empty"),
+        ("jobs.batch.yaml", b"", "is empty"),
+        ("validatingadmissionpolicies.json", b"", "is empty"),
+        ("pdb.json", b'{"apiVersion": "v1", "items": [', "not valid JSON"),
+        ("pdb.json", b'{"kind": "Status", "status": "Failure"}', "error of the API server"),
+        ("poddisruptionbudgets.json.gz", b"\x1f\x8b", "is compressed"),
+    ],
+)
+def test_kind_that_was_not_collected(tmp_path, name, content, message):
+    write_dump(tmp_path, two_nodes())
+    (tmp_path / name).write_bytes(content)
+    with pytest.raises(WrongUsage, match=message):
+        audit_cluster(tmp_path)
+
+
+def test_uncompressed_archive(tmp_path):
+    with tarfile.open(tmp_path / "bundle.tar", "w") as archive:
+        archive.add(write_dump(tmp_path, two_nodes()), "cluster.json")
+    with pytest.raises(WrongUsage, match="is a tar archive"):
+        audit_cluster(tmp_path / "bundle.tar")
+
+
+def test_skipped_manifest_is_an_assumption(tmp_path):
+    objects = two_nodes()
+    objects[0]["metadata"]["uid"] = "1"
+    write_dump(tmp_path, objects)
+    write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "manifest.json")
+    assert "without a uid" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["assumptions"])

@@ -21,7 +21,7 @@ _POD_CREATION = {"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v
 
 def attachment_limits(objects: Objects) -> dict[str, dict[str, int]]:
     """Return how many volumes each CSI driver can attach to each node, by the name of the resource."""
-    return {ATTACHMENTS_PREFIX + driver: limits for driver, limits in driver_limits(objects).items()}
+    return {ATTACHMENTS_PREFIX + driver: dict(limits) for driver, limits in driver_limits(objects).items()}
 
 
 def find_insecure(

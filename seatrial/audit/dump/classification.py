@@ -257,6 +257,46 @@ TABLE: dict[str, tuple[Row, ...]] = {
         _needs("image", "support for image volumes"),
     ),
     "PersistentVolumeClaimVolumeSource": (_modelled("claimName"), _irrelevant("readOnly", _SAME)),
+    "PersistentVolumeSpec": (
+        _modelled(
+            "accessModes=ReadWriteOnce|ReadWriteOncePod|ReadWriteMany|ReadOnlyMany "
+            "awsElasticBlockStore:AWSElasticBlockStoreVolumeSource azureDisk:AzureDiskVolumeSource "
+            "cinder:CinderPersistentVolumeSource csi:CSIPersistentVolumeSource "
+            "gcePersistentDisk:GCEPersistentDiskVolumeSource hostPath:HostPathVolumeSource "
+            "local:LocalVolumeSource nodeAffinity:VolumeNodeAffinity"
+        ),
+        _irrelevant("azureFile cephfs glusterfs iscsi nfs portworxVolume rbd vsphereVolume", _REFERENCE),
+        _irrelevant(
+            "capacity claimRef mountOptions persistentVolumeReclaimPolicy storageClassName "
+            "volumeAttributesClassName volumeMode",
+            _SAME,
+        ),
+        _needs(
+            "fc flexVolume flocker photonPersistentDisk quobyte scaleIO storageos",
+            "support for volumes of the type {field}",
+        ),
+    ),
+    "VolumeNodeAffinity": (_modelled("required:NodeSelector"),),
+    "LocalVolumeSource": (_irrelevant("fsType path", "the node affinity tells where it exists"),),
+    "AWSElasticBlockStoreVolumeSource": (
+        _modelled("volumeID"),
+        _irrelevant("fsType partition readOnly", _SAME),
+    ),
+    "GCEPersistentDiskVolumeSource": (_modelled("pdName"), _irrelevant("fsType partition readOnly", _SAME)),
+    "AzureDiskVolumeSource": (
+        _modelled("diskURI"),
+        _irrelevant("cachingMode diskName fsType kind readOnly", _SAME),
+    ),
+    "CinderPersistentVolumeSource": (_modelled("volumeID"), _irrelevant("fsType readOnly secretRef", _SAME)),
+    "CSIPersistentVolumeSource": (
+        _modelled("driver volumeHandle"),
+        _irrelevant("fsType readOnly volumeAttributes", _SAME),
+        _irrelevant(
+            "controllerExpandSecretRef controllerPublishSecretRef nodeExpandSecretRef "
+            "nodePublishSecretRef nodeStageSecretRef",
+            _REFERENCE,
+        ),
+    ),
     "CSIVolumeSource": (
         _modelled("driver", "unknown if it may be bound to a node without the driver"),
         _irrelevant("fsType readOnly volumeAttributes", _SAME),

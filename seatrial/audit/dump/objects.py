@@ -92,18 +92,27 @@ def built_in_items(
         item = Fields(value if isinstance(value, dict) else {}, f"{file}: ")
         kind = item.text("kind")
         if "items" in item.content and (kind.endswith("List") or not kind):
-            if "apiVersion" in item and not kind:  # kubectl prints the kind after the items
-                raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
-            if item["metadata"].text("continue"):
-                raise WrongUsage(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
+            _check_whole(item, file)
             inner = kind.removesuffix("List") or _linked_kind(item) or implied
-            if not inner or inner not in GROUPS or is_built_in(item, inner):
+            # The version of a plain List says nothing about its items.
+            if kind == "List" or inner not in GROUPS or is_built_in(item, inner):
                 listed.add(inner)
                 stack.append((value["items"] or [], inner))
+        elif kind == "Status" and item.text("status") == "Failure":
+            raise WrongUsage(
+                f"{file} holds an error of the API server; check your permissions, and dump it again"
+            )
         elif not (kind or (implied and "metadata" in item)):
             raise NotObjectsError(f"{file} holds something other than Kubernetes objects; use {DUMP_COMMAND}")
         elif is_built_in(item, kind or implied):
             yield kind or implied, item
+
+
+def _check_whole(listing: Fields, file: str) -> None:
+    if "apiVersion" in listing and not listing.text("kind"):  # kubectl prints the kind after the items
+        raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
+    if listing["metadata"].text("continue"):
+        raise WrongUsage(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
 
 
 def kind_named(plural: str) -> str:

@@ -28,8 +28,10 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
 
 def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
     """Yield what the first line of a report must say about its dump."""
-    if dump.warnings or any(_signs_of_a_part(cluster)):
+    if not dump.is_damaged and any(_signs_of_a_part(cluster)):
         yield "the dump is whole, though it looks partial"
+    if dump.has_manifests:
+        yield "the skipped objects without a uid are not in the cluster"
     # The documented command gives one list, which cannot show an empty kind. These two are never empty.
     is_other_format = "Pod" in dump.listed or not dump.has("Namespace") or not dump.has("PriorityClass")
     if is_other_format and any(_absent_kinds(dump)):

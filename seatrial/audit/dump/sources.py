@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable
 from itertools import pairwise
-from pathlib import Path
+from pathlib import Path, PurePath
 
 from attrs import Factory, define
 
@@ -13,6 +13,7 @@ from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_fil
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import (
+    DUMP_KINDS,
     GROUPS,
     NotObjectsError,
     Objects,
@@ -23,6 +24,7 @@ from seatrial.audit.dump.objects import (
 from seatrial.core.errors import WrongUsage
 
 _SUFFIXES = frozenset({".json", ".yaml", ".yml"})
+_COMPRESSED = frozenset({".gz", ".bz2", ".xz", ".zst", ".zip"})
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
 """Where an event or an autoscaler names the kind of another object."""
@@ -39,6 +41,7 @@ class Dump:
         skipped: The files of its directories that are not part of it.
         warnings: Signs that it is incomplete.
         is_damaged: Whether they show that it lacks whole lists.
+        has_manifests: Whether a file was skipped because its objects have no uid.
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
@@ -46,6 +49,7 @@ class Dump:
     skipped: list[str] = Factory(list)
     warnings: list[str] = Factory(list)
     is_damaged: bool = False
+    has_manifests: bool = False
 
     def has(self, kind: str) -> bool:
         """Return whether a kind was dumped."""
@@ -95,14 +99,29 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     )
     for file in sorted(found, key=lambda file: (file.path.parent.parts, file.path.name)):
         if has_uids and not any("uid" in item["metadata"] for _, item in found[file]):
+            dump.has_manifests = True
             dump.skipped.append(file.name)
         else:
             add_objects(dump.objects, found[file], file.label)
 
 
+def _resource_name(path: PurePath) -> str:
+    """A support bundle has KIND/NAMESPACE.json, and kubectl cluster-info dump has NAMESPACE/KIND.json."""
+    return path.parent.name if path.parent.parent.name == "cluster-resources" else path.stem
+
+
+def _is_named_like_a_dump(path: PurePath) -> bool:
+    """Return whether a file has one of kubectl's names for a kind, such as ``pdb`` or ``jobs.batch``."""
+    name, _, group = _resource_name(path).lower().partition(".")
+    is_kind = bool(kind_named(name)) or name in DUMP_KINDS.split(",")
+    return is_kind and group in GROUPS.values() and path.suffix.lower() in _SUFFIXES
+
+
 def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
     """Return the objects of a file, or None if it is unrelated. A damaged part of the dump is an error."""
     path = file.path
+    if path.suffix.lower() in _COMPRESSED and _is_named_like_a_dump(path.with_suffix("")):
+        raise WrongUsage(f"{file.label} is compressed; decompress it")
     if path.suffix.lower() not in _SUFFIXES or path.name.startswith(".") or file.read is None:
         return None
     if ("cluster-resources", "custom-resources") in pairwise(path.parts):
@@ -112,14 +131,14 @@ def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
             dump.is_damaged = True
             dump.warnings.append(f"its collector reported errors in {path.name}")
         return []
-    # A support bundle has KIND/NAMESPACE.json, and kubectl cluster-info dump has NAMESPACE/KIND.json.
-    is_by_kind = path.parent.parent.name == "cluster-resources"
-    kind = kind_named(path.parent.name if is_by_kind else path.stem)
+    kind = kind_named(_resource_name(path))
     text = ""
     try:
         text = file.read()
         items = [] if kind and text.strip() == "null" else _parse(dump, text, file.label, kind)
     except WrongUsage as error:
+        if _is_named_like_a_dump(path) and not isinstance(error, NotObjectsError):
+            raise
         # Other objects, such as the definitions of custom resources, mention our kinds further inside.
         mentioned = [match[1] for match in _KIND.finditer(_REFERENCE.sub("", text)) if match[1] != "List"]
         if kind or not GROUPS.keys().isdisjoint(

@@ -11,9 +11,16 @@ from seatrial.audit.dump.field_check import Unread, unread_fields
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import controller_of
 from seatrial.audit.dump.objects import Objects
+from seatrial.audit.dump.pods import claims_of
 
 _EMPTY = Fields({}, "")
+_NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")
 _APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/"
+_FAILED_CREATE = Doubt(
+    "its controller reports that a new pod was refused",
+    "see why with kubectl describe",
+    name="status.ReplicaFailure",
+)
 
 
 def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[DisruptionBudget]) -> Unmodelled:
@@ -26,6 +33,7 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
         running = objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
         controller = controller_of(objects, pod)
         unread = [*unread_fields(running["spec"], "PodSpec", "pod"), *_in_annotations(running)]
+        unread += _in_volumes(objects, pod, running, controller)
         if pod.workload and controller:
             kind = pod.workload.kind
             top = objects[kind].get((pod.namespace, pod.workload.name.rpartition("/")[2]), _EMPTY)
@@ -40,9 +48,8 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
                     repelling[doubt] = None
                 elif pod.node and (".resources." in doubt.name or ".ports." in doubt.name):
                     of_nodes[pod.node].append(doubt)
-        spec = controller["spec"]["template"]["spec"] or running["spec"]
-        if missing := _missing_account(objects, pod.namespace, spec):
-            of_pods[pod].append(missing)
+        for doubt in _creation_doubts(objects, pod.namespace, running, controller):
+            of_pods[pod].append(doubt)
     nodes = {name: [*doubts, *repelling] for name, doubts in of_nodes.items()}
     return Unmodelled(dict(of_pods), dict(of_evictions), nodes)
 
@@ -71,6 +78,44 @@ def _in_annotations(pod: Fields) -> Iterator[Unread]:
             yield from unread_fields(
                 profile, "AppArmorProfile", "pod.containers.securityContext.appArmorProfile"
             )
+
+
+def _in_volumes(objects: Objects, pod: Pod, running: Fields, controller: Fields) -> Iterator[Unread]:
+    """A PersistentVolume with a node affinity states which hosts can use it."""
+    volumes = running["spec"].objects("volumes") + controller["spec"]["template"]["spec"].objects("volumes")
+    claims = [volume["persistentVolumeClaim"].text("claimName") for volume in volumes]
+    for name in filter(None, dict.fromkeys(claims + claims_of(controller, pod.name))):
+        claim = objects["PersistentVolumeClaim"].get((pod.namespace, name), _EMPTY)
+        spec = objects["PersistentVolume"].get(("", claim["spec"].text("volumeName")), _EMPTY)["spec"]
+        for unread in unread_fields(spec, "PersistentVolumeSpec", "volume"):
+            if not (unread.row and unread.row.is_about_host and spec["nodeAffinity"]):
+                yield unread
+
+
+def _creation_doubts(
+    objects: Objects, namespace: str, running: Fields, controller: Fields
+) -> Iterator[Doubt]:
+    template = controller["spec"]["template"]
+    if missing := _missing_account(objects, namespace, template["spec"] or running["spec"]):
+        yield missing
+    if selector := _new_node_selector(objects, namespace, running["spec"] or template["spec"]):
+        yield selector
+    if controller.condition("ReplicaFailure").text("reason") == "FailedCreate":
+        yield _FAILED_CREATE
+
+
+def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt | None:
+    """Admission may add the selector of a namespace to a new pod. One that the pod has is modelled."""
+    annotations = objects["Namespace"].get(("", namespace), _EMPTY)["metadata"]["annotations"]
+    for annotation in filter(annotations.text, _NODE_SELECTORS):
+        present = {f"{key}={value}" for key, value in spec.text_map("nodeSelector").items()}
+        if not present.issuperset(annotations.text(annotation).replace(" ", "").split(",")):
+            return Doubt(
+                f"its namespace has a node selector ({annotation}) that its pods lack",
+                "restart its pods, and dump the cluster again",
+                name="plugin:PodNodeSelector",
+            )
+    return None
 
 
 def _node_doubts(node: Fields) -> Iterator[Doubt]:

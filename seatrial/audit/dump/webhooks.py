@@ -73,6 +73,8 @@ class WebhookReader:
             dict(needs),
             is_replaceable=all(matches(selector or NOTHING, self._new[pod].labels[0]) for pod in backends),
             doubt=None if selector else unlocated,
+            is_unserved=selector not in {None, NOTHING}
+            and not (backends or hook.fields.objects("matchConditions")),
         )
 
     def _selector(self, hook: Hook) -> Selector | None:

@@ -111,6 +111,11 @@ def _request(webhook: Webhook, pod: Pod, *needs: Need) -> str:
 
 
 def _doubt(webhook: Webhook, request: str) -> Doubt:
+    if webhook.is_unserved:
+        return Doubt(
+            f"the webhook {webhook.name} has no pod in the dump, and refuses {request} without one",
+            "start its pods, or delete its configuration",
+        )
     return webhook.doubt or Doubt(
         f"the webhook {webhook.name} refuses {request} if none of its own pods is ready",
         REFUSALS[Obstacle.WEBHOOK].remedy,
