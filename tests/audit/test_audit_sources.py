@@ -109,12 +109,14 @@ def test_unrelated_files_are_skipped_with_a_note(tmp_path):
         "notes.yaml": f"{MARKER}: [",
         "definitions.json": [{"spec": {"names": {"kind": "Backup"}, "example": {"kind": "Pod"}}}],
         "cluster-resources/custom-resources/jobs.example.com/default.yaml": "- kind: Job\n  ip: ***HIDDEN***",
+        "deploy.yaml": "hosts: all",
+        "pods.txt": "NAME READY",
         "chart/service.yaml": "port: 80",
         "secret.json": {"kind": "Secret", "stringData": {"key": MARKER}},
         "manifest.json": workload("web", "aaaa")[0],
     }
     write(tmp_path, CLUSTER_INFO | unrelated)
-    assert "Skipped 8 unrelated files" in assert_is_read(tmp_path)
+    assert "Skipped 10 unrelated files" in assert_is_read(tmp_path)
 
 
 @pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="needs pipes and links")
@@ -215,9 +217,10 @@ def test_plain_list_in_a_file_that_is_named_after_its_kind(tmp_path):
     assert [] == [kind for kind in GROUPS if not objects[kind]]
 
 
-def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path):
+@pytest.mark.parametrize("name", ["poddisruptionbudgets.json", "pdb.txt", "pdb"])
+def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path, name):
     write_dump(tmp_path, two_nodes())
-    write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "poddisruptionbudgets.json")
+    write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], name)
     assert "blocks" == audit_cluster(tmp_path, drain="a").cases[0].drain
 
 
@@ -225,6 +228,13 @@ def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path):
     ("name", "content", "message"),
     [
         ("pdb.json", b"", "is empty"),
+        ("poddisruptionbudget.json", b"", "is empty"),
+        ("poddisruptionbudgets/shop.yaml", b"", "is empty"),
+        ("quota.json", b"error: You must be logged in to the server", "other than Kubernetes objects"),
+        ("pdb.yaml", b"NAME MIN AVAILABLE\nweb 1", "other than Kubernetes objects"),
+        ("pdb.json", b'[{"metadata": {"name": "web"}}]', "other than Kubernetes objects"),
+        ("pdbs.json", b'{"kind": "Table", "rows": []}', "holds a table"),
+        ("more.json", b'{"kind": "Status", "status": "Failure", "details": {"kind": "jobs"}}', "API server"),
         ("jobs.batch.yaml", b"", "is empty"),
         ("validatingadmissionpolicies.json", b"", "is empty"),
         ("pdb.json", b'{"apiVersion": "v1", "items": [', "not valid JSON"),
@@ -234,6 +244,7 @@ def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path):
 )
 def test_kind_that_was_not_collected(tmp_path, name, content, message):
     write_dump(tmp_path, two_nodes())
+    (tmp_path / name).parent.mkdir(exist_ok=True)
     (tmp_path / name).write_bytes(content)
     with pytest.raises(WrongUsage, match=message):
         audit_cluster(tmp_path)
@@ -252,3 +263,7 @@ def test_skipped_manifest_is_an_assumption(tmp_path):
     write_dump(tmp_path, objects)
     write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "manifest.json")
     assert "without a uid" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["assumptions"])
+
+
+def test_errors_of_a_collector_under_a_short_name(tmp_path):
+    assert read_dump([write(tmp_path, {"pdb-errors.json": ["forbidden"]})]).is_damaged

@@ -102,6 +102,8 @@ def built_in_items(
             raise WrongUsage(
                 f"{file} holds an error of the API server; check your permissions, and dump it again"
             )
+        elif kind == "Table" and "rows" in item.content:
+            raise WrongUsage(f"{file} holds a table in place of objects; use {DUMP_COMMAND}")
         elif not (kind or (implied and "metadata" in item)):
             raise NotObjectsError(f"{file} holds something other than Kubernetes objects; use {DUMP_COMMAND}")
         elif is_built_in(item, kind or implied):

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable
+from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path, PurePath
 
@@ -28,6 +29,12 @@ _COMPRESSED = frozenset({".gz", ".bz2", ".xz", ".zst", ".zip"})
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
 """Where an event or an autoscaler names the kind of another object."""
+_KUBECTL_TEXT = re.compile(
+    r"\s*(?:\Z|error: |Error from server|The connection to the server|Unable to connect|NAME(?:SPACE)? )"
+)
+"""What kubectl leaves in a file if it fails, or is given no output format."""
+_COMMON_WORDS = frozenset({"deploy", "limits", "quota"})
+"""Names of kinds that the settings of other programs also have."""
 
 _Items = list[tuple[str, Fields]]
 
@@ -112,9 +119,29 @@ def _resource_name(path: PurePath) -> str:
 
 def _is_named_like_a_dump(path: PurePath) -> bool:
     """Return whether a file has one of kubectl's names for a kind, such as ``pdb`` or ``jobs.batch``."""
-    name, _, group = _resource_name(path).lower().partition(".")
+    return _is_resource(_resource_name(path)) and path.suffix.lower() in _SUFFIXES
+
+
+def _is_resource(resource: str) -> bool:
+    name, _, group = resource.lower().partition(".")
     is_kind = bool(kind_named(name)) or name in DUMP_KINDS.split(",")
-    return is_kind and group in GROUPS.values() and path.suffix.lower() in _SUFFIXES
+    return is_kind and group in GROUPS.values()
+
+
+def _is_damaged_part(path: PurePath, text: str, error: WrongUsage) -> bool:
+    """Return whether a file that cannot be read was meant to hold objects of the dump."""
+    name = _resource_name(path).lower()
+    is_well_formed = isinstance(error, NotObjectsError)
+    if _is_resource(name) and not (is_well_formed and name in _COMMON_WORDS):
+        return True
+    has_hint = _is_resource(name) or name in map(str.lower, GROUPS) or kind_named(path.parent.name)
+    if has_hint and _KUBECTL_TEXT.match(text):
+        return True
+    # Other objects, such as the definitions of custom resources, mention our kinds further inside.
+    mentioned = [match[1] for match in _KIND.finditer(_REFERENCE.sub("", text)) if match[1] != "List"]
+    if "Status" in mentioned and any(map(kind_named, mentioned)):  # a refusal names the plural
+        return True
+    return not GROUPS.keys().isdisjoint(mentioned[:1] if is_well_formed else mentioned)
 
 
 def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
@@ -122,11 +149,14 @@ def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
     path = file.path
     if path.suffix.lower() in _COMPRESSED and _is_named_like_a_dump(path.with_suffix("")):
         raise WrongUsage(f"{file.label} is compressed; decompress it")
+    if path.suffix.lower() in {"", ".txt"} and _is_resource(path.stem) and file.read:
+        with suppress(WrongUsage):  # collectors also keep tables and descriptions under these names
+            return _parse(dump, file.read(), file.label) or None
     if path.suffix.lower() not in _SUFFIXES or path.name.startswith(".") or file.read is None:
         return None
     if ("cluster-resources", "custom-resources") in pairwise(path.parts):
         return None  # a support bundle's redaction can leave these unreadable
-    if path.stem.endswith("-errors") and kind_named(path.stem.removesuffix("-errors")):
+    if path.stem.endswith("-errors") and _is_resource(path.stem.removesuffix("-errors")):
         if file.read().strip() not in {"", "null", "[]", "{}"}:
             dump.is_damaged = True
             dump.warnings.append(f"its collector reported errors in {path.name}")
@@ -137,13 +167,7 @@ def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
         text = file.read()
         items = [] if kind and text.strip() == "null" else _parse(dump, text, file.label, kind)
     except WrongUsage as error:
-        if _is_named_like_a_dump(path) and not isinstance(error, NotObjectsError):
-            raise
-        # Other objects, such as the definitions of custom resources, mention our kinds further inside.
-        mentioned = [match[1] for match in _KIND.finditer(_REFERENCE.sub("", text)) if match[1] != "List"]
-        if kind or not GROUPS.keys().isdisjoint(
-            mentioned[:1] if isinstance(error, NotObjectsError) else mentioned
-        ):
+        if _is_damaged_part(path, text, error):
             raise
         return None
     dump.listed.add(kind)
