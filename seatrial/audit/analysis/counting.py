@@ -92,7 +92,9 @@ class Counting:
         for spec in problem.specs:
             for stage in problem.schedule[min(problem.last_stage, 1) :] if spec.preempts else ():
                 options = self._options(spec, stage, partial(self._rivals_with_old_pods, spec))
-                nodes = self._open_nodes(spec, stage)
+                # The only node that admits it may be one that is drained later, or whose cordon it tolerates.
+                cordoned = 0 if spec.tolerates_cordon else stage.cordoned
+                nodes = spec.candidates & ~(problem.down | stage.absent | cordoned)
                 if options.needed <= 0 and not spec.preempts_conflicts and nodes:
                     options = Options((((nodes, 1),),), 1)  # preemption helps only if some node admits it
                 yield spec, options
