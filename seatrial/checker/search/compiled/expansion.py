@@ -37,6 +37,9 @@ STEPS_PER_ROW = 8
 class Expansion:
     """The tables, workers, store and statistics that local and distributed searches both need."""
 
+    keeps_rows = False
+    can_distribute = False
+    """Whether the search can hand levels to the nodes of a cluster."""
     shares_ids = False
     """Whether other processes must number local states and events as this one does."""
 
@@ -59,9 +62,17 @@ class Expansion:
         """How often each action was taken, excluding known self-loops."""
         self.visits: Array = np.zeros(0, np.int64)
         """For each local state, the number of expanded states that contain it."""
+        self.levels: list[Level] = []
+        self.depth = 0
+        self.seconds_before = 0.0
         self.branching = STEPS_PER_ROW
         self.deadlocked_row: int | None = None
         """The index in its level of the first deadlocked state."""
+
+    @property
+    def states(self) -> int:
+        """The number of visited states."""
+        return self.store.states
 
     def reset(self) -> None:
         """Start with empty tables, before any row is expanded."""

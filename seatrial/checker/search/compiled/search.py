@@ -86,9 +86,6 @@ def search(
 class Exploration(Expansion):
     """A single search. With `keeps_rows`, all visited states remain available in `levels`."""
 
-    keeps_rows = False
-    can_distribute = False
-    """Whether the search can hand levels to the nodes of a cluster."""
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
 
@@ -103,7 +100,7 @@ class Exploration(Expansion):
         workers: int,
         store: StateStore | None = None,
     ) -> None:
-        self.started, self.seconds_before = monotonic(), 0.0
+        self.started = monotonic()
         self.symmetric, self.is_closed_under_renaming = symmetric, False
         super().__init__(system, properties, store or StateStore(), workers, symmetric=symmetric)
         self.limits, self.on_progress, self.until = limits, on_progress, until
@@ -114,15 +111,8 @@ class Exploration(Expansion):
             has_checkpoint=self.store.is_persistent,
         )
         self._rows_per_second = inf
-        self.levels: list[Level] = []
-        self.depth = 0
         self.stopped_by: str | None = None
         self.interrupted = False
-
-    @property
-    def states(self) -> int:
-        """The number of visited states."""
-        return self.store.states
 
     @with_large_stack
     def run(self) -> Result:
@@ -208,7 +198,7 @@ class Exploration(Expansion):
         """Like `_begin`, but restored from the checkpoint."""
         from seatrial.checker.search.compiled.store.resume import resume  # noqa: PLC0415  # rarely needed
 
-        restored = resume(self)
+        restored, self.baseline = resume(self, self.digest)
         if restored is None:
             return self._begin()
         self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(self.system.initial())

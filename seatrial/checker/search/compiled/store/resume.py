@@ -9,28 +9,27 @@ to compare them. The search is then *rebuilt*: it starts again in a new generati
 nothing stored. Its `Baseline` only finds out whether the results differ; see `Checkpoint.handle_difference`.
 """
 
-from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterable
+from typing import Any
 
 import numpy as np
 
 from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.checkpoint import FORMAT, Checkpoint, DamagedCheckpointError
+from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.levels import Level
 from seatrial.checker.search.compiled.store.disk import DiskStore
 from seatrial.checker.search.records import SearchRecord
 from seatrial.core.errors import ModelError, WrongUsage
 
-if TYPE_CHECKING:
-    from seatrial.checker.search.compiled.search import Exploration
-
 OTHER_VALUES = "its transitions lead to states with other values"
 
+Position = tuple[Level, Level, int]
+"""The current level, the next one, and the number of rows already expanded."""
 
-def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
-    """Restore a search from its store; return the current level, the next one, and the rows expanded.
 
-    Return None if it must start again. While it is being rebuilt, the search has a `baseline`.
+def resume(search: Expansion, digest: Callable[[], str]) -> tuple[Position | None, "Baseline | None"]:
+    """Restore a search from its store. Return its position unless it starts again, and a rebuild's baseline.
 
     Raises WrongUsage if the checkpoint is damaged, or an edit has changed the answers of the properties.
     """
@@ -38,32 +37,33 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
     assert isinstance(store, DiskStore)
     checkpoint = store.checkpoint
     assert isinstance(checkpoint, Checkpoint)
+    baseline = None
     while store.saved:
         record = store.saved["search"] = checkpoint.parse(store.saved["search"], SearchRecord)
         _, depth, *_ = record["counts"]
         if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < depth + 2:
             raise checkpoint.damaged("a level is missing")
         reason = None
-        if checkpoint.format == FORMAT and _replay(search, store, record["digest"]):
+        if checkpoint.format == FORMAT and _replay(search, store, digest, record["digest"]):
             reason = _describe_violations(search) or _describe_property_changes(search, record)
             if not reason and search.tables.hasher.aliases and _has_same_names(search, record):
                 reason = OTHER_VALUES
             if not reason:
-                return _restore(search, store, record)
-        if search.baseline is not None:  # the record is that of an unfinished rebuild
+                return _restore(search, store, record), baseline
+        if baseline is not None:  # the record is that of an unfinished rebuild
             checkpoint.restart_rebuild()
         elif reason:
             checkpoint.handle_difference(reason)
         else:
-            search.baseline = Baseline(search, store, checkpoint)
+            baseline = Baseline(search, store, checkpoint)
             checkpoint.announce_repeat(record["seconds"])
             checkpoint.begin_rebuild()
         store.load()
         search.reset()
-    return None
+    return None, baseline
 
 
-def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
+def _replay(search: Expansion, store: DiskStore, digest: Callable[[], str], expected: str) -> bool:
     """Repeat the stored search's model queries. Return whether the tables are the same."""
     tables, first = search.tables, search.system.initial()
     tables.hasher.adopt(store.stored_hashes())
@@ -73,7 +73,7 @@ def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
             if pairs.min() < 0 or (pairs.max(axis=0) >= (len(tables.locals), len(tables.events))).any():
                 return False
             tables.fill(pairs)
-        if search.digest() != digest:
+        if digest() != expected:
             return False
         search.monitor.check_initial(first)
         search.monitor.replay(store.arguments())
@@ -86,7 +86,7 @@ def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
     return True
 
 
-def _restore(search: "Exploration", store: DiskStore, record: Any) -> tuple[Level, Level, int]:
+def _restore(search: Expansion, store: DiskStore, record: Any) -> Position:
     if record.get("shared") and not search.can_distribute:
         raise WrongUsage(f"{store.checkpoint.path} holds a search on a cluster. Add --cluster to resume it.")
     if len(record["taken"]) != len(search.tables.actions):
@@ -116,7 +116,7 @@ class Baseline:
     Its methods pass a difference to `Checkpoint.handle_difference`, which may raise WrongUsage.
     """
 
-    def __init__(self, search: "Exploration", store: DiskStore, checkpoint: Checkpoint) -> None:
+    def __init__(self, search: Expansion, store: DiskStore, checkpoint: Checkpoint) -> None:
         self._search, self._store, self._checkpoint = search, store, checkpoint
         self._difference: str | None = None
         self._record, self._parents = store.saved["search"], store.parents
@@ -177,19 +177,19 @@ class Baseline:
         return int(sum(self._sizes[: self.depth + 1]))
 
 
-def _has_same_names(search: "Exploration", record: Any) -> bool:
+def _has_same_names(search: Expansion, record: Any) -> bool:
     """Return whether nothing was renamed, so that other fingerprints mean other values."""
     stored = {*record.get("vocabulary", ())}
     current = search.tables.hasher.vocabulary(search.system.initial_locals)
     return bool(stored and current) and (stored <= current or current <= stored)
 
 
-def _describe_violations(search: "Exploration") -> str | None:
+def _describe_violations(search: Expansion) -> str | None:
     names = search.monitor.violated
     return f"the part already searched now violates {_listed(names)}" if names else None
 
 
-def _describe_property_changes(search: "Exploration", record: Any) -> str | None:
+def _describe_property_changes(search: Expansion, record: Any) -> str | None:
     if names := search.inspector.evaluated ^ {*record["asked"]}:
         return f"properties were added or removed ({_listed(names)})"
     if names := search.monitor.witnesses.keys() ^ record["witnesses"].keys():
