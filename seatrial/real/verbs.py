@@ -6,7 +6,7 @@ from typing import Never
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Event
 from seatrial.model.raft.state import ServerId
-from seatrial.properties.raft.verbs import RaftVerbs
+from seatrial.properties.raft.scripting.verbs import RaftVerbs
 from seatrial.real.operations import Change, Transfer
 
 

@@ -11,7 +11,7 @@ from seatrial.checker.check import check as search_once
 from seatrial.checker.further import search_further
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.model.raft.rules import Raft
-from seatrial.properties.kubernetes.scope import OMITTED_PARTS
+from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.properties.raft.further_searches import CONTESTED
 from seatrial.properties.raft.scenarios import RAFT
 from seatrial.registry.catalogue import find_scenario, scenarios

@@ -20,7 +20,7 @@ from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import external, single, stacked
 from seatrial.properties.kubernetes import reachability, scenarios, store
 from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of
-from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
+from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
 
 Values = Mapping[str, Any]

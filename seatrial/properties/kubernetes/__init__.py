@@ -10,7 +10,7 @@ processes declares a projection onto the fields that it reads, which lets engine
 (`reachability`) and mutation tests guard against a vacuous pass: the interesting events must occur, unless
 the scenario lists them in ``never``, and each mutant must be caught.
 
-The other modules do not affect verdicts. They describe runs (`description`, `headlines`, `explanation`), draw
-states (`picture`, `figures`), and give users' properties and scripts a `view` and `verbs`. The messages of
-properties are stored in traces, so `wording` rewords them for display instead of changing them.
+`display` describes runs and draws states. Users' properties read a `view`, and their scripts call the verbs
+in `scripting`. `whole` has the same parts for the whole cluster. The messages of properties are stored in
+traces, so `display.wording` rewords them for display instead of changing them.
 """

@@ -7,8 +7,8 @@ from attrs import field, frozen
 
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
+from seatrial.properties.kubernetes.display.scope import omitted_parts, scope
 from seatrial.properties.kubernetes.further_searches import further_searches
-from seatrial.properties.kubernetes.scope import omitted_parts, scope
 
 
 @frozen

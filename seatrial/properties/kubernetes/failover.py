@@ -22,10 +22,10 @@ from seatrial.model.kubernetes.topology import stacked
 from seatrial.properties.kubernetes import access, components, pods, reachability
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.clusters import W1
-from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
+from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION
+from seatrial.properties.kubernetes.display.scope import modelled
 from seatrial.properties.kubernetes.liveness import BUSY, the_pod_runs
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS, LABELS
-from seatrial.properties.kubernetes.scope import modelled
 from seatrial.support.text import say
 
 LEADER = "cp1"

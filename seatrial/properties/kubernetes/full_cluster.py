@@ -15,8 +15,8 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.system import whole_cluster
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
-from seatrial.properties.kubernetes.scope import scope, whole_cluster_extras
-from seatrial.properties.kubernetes.whole.description import FullClusterDescription
+from seatrial.properties.kubernetes.display.scope import scope, whole_cluster_extras
+from seatrial.properties.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.properties.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.properties.kubernetes.whole.parameters import (

@@ -13,7 +13,7 @@ from seatrial.model.raft.mutants.disks import AckBeforeFsync
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
-from seatrial.properties.kubernetes.description import ON_RAFT_DESCRIPTION
+from seatrial.properties.kubernetes.display.description import ON_RAFT_DESCRIPTION
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.support.text import say
 

@@ -17,7 +17,7 @@ from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.clusters import topology_of
-from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
+from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION
 
 MUTANTS: Mapping[str, Mutant] = {
     mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control, whole)

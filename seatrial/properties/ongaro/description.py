@@ -8,7 +8,7 @@ from seatrial.core.system import Action
 from seatrial.core.verbs import Verbs
 from seatrial.model.ongaro.state import Server, Volatile
 from seatrial.model.raft.state import format_servers
-from seatrial.properties.raft.description import RaftDescription, format_log, summary_of
+from seatrial.properties.raft.display.description import RaftDescription, format_log, summary_of
 from seatrial.support.text import say
 
 MESSAGE_STATUSES = {

@@ -12,7 +12,7 @@ A property that declares a projection (`projections`) sees defaults in all other
 nothing else. Scenarios that normalize terms also clear the history variables.
 
 Stored traces record violation messages, and replay compares them. To improve the wording that users see,
-change `description`, which formats a trace only for display.
+change `display`. Users' properties read a `view`, and their scripts call the verbs in `scripting`.
 
 `proof` goes beyond bounded search, with an inductive invariant for clusters of any size.
 """

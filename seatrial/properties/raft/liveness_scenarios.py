@@ -27,7 +27,7 @@ from seatrial.model.raft.variants.new_leader import (
     ImmediateHeartbeatPreVote,
 )
 from seatrial.properties.raft import steps as raft_steps
-from seatrial.properties.raft.description import RaftDescription
+from seatrial.properties.raft.display.description import RaftDescription
 from seatrial.properties.raft.liveness import (
     a_leader_is_elected,
     a_leader_stays,

@@ -23,7 +23,7 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft import membership, pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
-from seatrial.properties.raft.description import RAFT_DESCRIPTION
+from seatrial.properties.raft.display.description import RAFT_DESCRIPTION
 from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.mutation_tests import (
     HEARTBEAT_TESTS,

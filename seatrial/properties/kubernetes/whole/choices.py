@@ -9,8 +9,8 @@ from seatrial.model.kubernetes.control_plane.decision import Preferred
 from seatrial.model.kubernetes.spec import component_on, host_of
 from seatrial.model.kubernetes.whole.events import MissLeader
 from seatrial.model.kubernetes.whole.survey import Query
-from seatrial.properties.kubernetes.whole.verbs import WholeClusterVerbs
-from seatrial.properties.raft.verbs import MAX_ELECTIONS
+from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
+from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 
 STAGES = frozenset({"elect", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place"})
 """The parts of a choice that say what is being decided. The others name hosts."""

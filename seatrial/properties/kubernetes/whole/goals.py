@@ -7,7 +7,7 @@ from seatrial.model.kubernetes.spec import KUBECTL, USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
-from seatrial.properties.kubernetes.explanation import Locals, view_of
+from seatrial.properties.kubernetes.display.explanation import Locals, view_of
 from seatrial.support.text import Identifier, say
 
 

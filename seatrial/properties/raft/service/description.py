@@ -20,7 +20,7 @@ from seatrial.model.raft.service.messages import (
 )
 from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.store import GET, PUT, Command
-from seatrial.properties.raft.description import RaftDescription
+from seatrial.properties.raft.display.description import RaftDescription
 from seatrial.support.text import Identifier, Text, clauses, joined, say
 
 

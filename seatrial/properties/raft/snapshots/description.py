@@ -9,7 +9,7 @@ from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.model.raft.snapshots.rules import latest_configuration
 from seatrial.model.raft.snapshots.state import InstallSnapshot, SnapshotServer
 from seatrial.model.raft.snapshots.storage import data_of
-from seatrial.properties.raft.description import RaftDescription, format_log
+from seatrial.properties.raft.display.description import RaftDescription, format_log
 from seatrial.properties.raft.snapshots.properties import is_install
 from seatrial.support.text import Text, clauses, say
 

@@ -6,7 +6,7 @@ from typing import Any
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Fields, Figure
 from seatrial.model.raft.transfer.state import TimeoutNow, TransferServer, TransferVote
-from seatrial.properties.raft.description import RaftDescription
+from seatrial.properties.raft.display.description import RaftDescription
 from seatrial.support.text import Text, clauses, say
 
 

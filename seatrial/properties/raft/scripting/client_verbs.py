@@ -11,7 +11,7 @@ from seatrial.core.verbs import Script
 from seatrial.model.raft.service.clients import CLIENTS, Clients
 from seatrial.model.raft.service.events import Call, Reply
 from seatrial.model.raft.store import GET, Command, numbered_read, numbered_write
-from seatrial.properties.raft.basic_verbs import BasicVerbs
+from seatrial.properties.raft.scripting.basic_verbs import BasicVerbs
 
 EXTRA_CLIENTS = "extra-clients"
 """The parameter that adds numbered clients to a scenario with a fixed workload."""

@@ -9,11 +9,11 @@ from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnec
 from seatrial.core.headline import Importance
 from seatrial.core.picture import Host, Picture, wire_target
 from seatrial.model.kubernetes.spec import BALANCER
-from seatrial.properties.kubernetes.explanation import store_in
-from seatrial.properties.kubernetes.headlines import etcd_events, host_events, worker_events
+from seatrial.properties.kubernetes.display.explanation import store_in
+from seatrial.properties.kubernetes.display.headlines import etcd_events, host_events, worker_events
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
-from seatrial.properties.kubernetes.whole.picture import WholeClusterPicture
+from seatrial.properties.kubernetes.whole.display.picture import WholeClusterPicture
 from seatrial.support.text import Identifier, joined, say
 
 

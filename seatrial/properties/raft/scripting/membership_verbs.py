@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.events import ChangeRequest
 from seatrial.model.raft.state import Configuration, ServerId, term_at
-from seatrial.properties.raft.basic_verbs import BasicVerbs
+from seatrial.properties.raft.scripting.basic_verbs import BasicVerbs
 from seatrial.properties.raft.view import ServerView
 
 

@@ -13,7 +13,7 @@ from seatrial.model.kubernetes.faults import CutOff, Die, Return
 from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on, host_of
 from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.store.state import ETCD
-from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine
+from seatrial.properties.kubernetes.scripting.routine import ON_WORKERS, Routine
 from seatrial.support.text import listed
 
 

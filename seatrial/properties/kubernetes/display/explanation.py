@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.properties.kubernetes.links import describe_cuts
+from seatrial.properties.kubernetes.display.links import describe_cuts
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.support.text import joined, say

@@ -21,15 +21,15 @@ from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
-from seatrial.properties.kubernetes.explanation import explain_duplicate, explain_stall, faults_in
-from seatrial.properties.kubernetes.figures import hosted
-from seatrial.properties.kubernetes.headlines import headlines
-from seatrial.properties.kubernetes.picture import picture_of
-from seatrial.properties.kubernetes.verbs import KubernetesVerbs
+from seatrial.properties.kubernetes.display.disabled import describe_request, disabled_reason
+from seatrial.properties.kubernetes.display.explanation import explain_duplicate, explain_stall, faults_in
+from seatrial.properties.kubernetes.display.figures import hosted
+from seatrial.properties.kubernetes.display.headlines import headlines
+from seatrial.properties.kubernetes.display.picture import picture_of
+from seatrial.properties.kubernetes.display.wording import plain
+from seatrial.properties.kubernetes.scripting.verbs import KubernetesVerbs
 from seatrial.properties.kubernetes.view import KubernetesView, committed
-from seatrial.properties.kubernetes.wording import plain
-from seatrial.properties.raft.description import RaftDescription
+from seatrial.properties.raft.display.description import RaftDescription
 from seatrial.support.text import Identifier, clauses, joined, say
 
 

@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.layout import OPERATOR
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
-from seatrial.properties.kubernetes.explanation import Locals, store_in, view_of
+from seatrial.properties.kubernetes.display.explanation import Locals, store_in, view_of
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.support.text import joined, say

@@ -13,8 +13,8 @@ from seatrial.model.kubernetes.whole.network import Choose
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
-from seatrial.properties.kubernetes.whole.results import ReadResult, WriteResult, outcomes_of
-from seatrial.properties.kubernetes.whole.routine import WholeRoutine
+from seatrial.properties.kubernetes.whole.scripting.results import ReadResult, WriteResult, outcomes_of
+from seatrial.properties.kubernetes.whole.scripting.routine import WholeRoutine
 
 
 class RequestVerbs(WholeRoutine):

@@ -7,9 +7,9 @@ from attrs import evolve
 from seatrial.core.picture import Fact, Host, Part, Wire
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.network import Link
-from seatrial.properties.kubernetes.explanation import Locals, spare_hosts
-from seatrial.properties.kubernetes.links import cut_from, describe_cuts, host_names, separated
-from seatrial.properties.kubernetes.picture import ClusterPicture
+from seatrial.properties.kubernetes.display.explanation import Locals, spare_hosts
+from seatrial.properties.kubernetes.display.links import cut_from, describe_cuts, host_names, separated
+from seatrial.properties.kubernetes.display.picture import ClusterPicture
 from seatrial.properties.kubernetes.view_parts import ComponentView, HostView
 from seatrial.support.text import Identifier, clauses, say
 

@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterator
 from seatrial.core.headline import Headline
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.whole.network import Link, Network
-from seatrial.properties.kubernetes import headlines as basic
-from seatrial.properties.kubernetes.explanation import Locals, spare_hosts, store_in, view_of
-from seatrial.properties.kubernetes.headlines import key, minor
-from seatrial.properties.kubernetes.links import describe_cuts
+from seatrial.properties.kubernetes.display import headlines as basic
+from seatrial.properties.kubernetes.display.explanation import Locals, spare_hosts, store_in, view_of
+from seatrial.properties.kubernetes.display.headlines import key, minor
+from seatrial.properties.kubernetes.display.links import describe_cuts
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.support.text import say
 

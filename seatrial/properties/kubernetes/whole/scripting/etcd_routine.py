@@ -15,8 +15,8 @@ from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
 from seatrial.model.kubernetes.whole.writes import chosen_endpoint, endpoints_of
 from seatrial.model.raft.events import SendAppendEntries
 from seatrial.model.raft.state import Server, term_at
-from seatrial.properties.kubernetes.verbs import KubernetesVerbs
-from seatrial.properties.raft.verbs import MAX_ELECTIONS
+from seatrial.properties.kubernetes.scripting.verbs import KubernetesVerbs
+from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 
 
 class RaftRoutine(KubernetesVerbs):

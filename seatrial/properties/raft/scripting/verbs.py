@@ -7,10 +7,10 @@ from seatrial.core.process import Event
 from seatrial.model.raft.events import QuorumTimeout
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.transfer.state import TransferRequest
-from seatrial.properties.raft.basic_verbs import MAX_ELECTIONS, VOTING
-from seatrial.properties.raft.client_verbs import ClientVerbs
-from seatrial.properties.raft.membership_verbs import MembershipVerbs
 from seatrial.properties.raft.parameters import UNRESTRICTED
+from seatrial.properties.raft.scripting.basic_verbs import MAX_ELECTIONS, VOTING
+from seatrial.properties.raft.scripting.client_verbs import ClientVerbs
+from seatrial.properties.raft.scripting.membership_verbs import MembershipVerbs
 
 __all__ = ["MAX_ELECTIONS", "VOTING", "RaftVerbs"]
 

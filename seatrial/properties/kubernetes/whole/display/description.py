@@ -14,15 +14,15 @@ from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
-from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
-from seatrial.properties.kubernetes.explanation import is_whole
-from seatrial.properties.kubernetes.links import describe_cuts, host_names
-from seatrial.properties.kubernetes.whole.console import WholeClusterConsole
-from seatrial.properties.kubernetes.whole.headlines import headlines
-from seatrial.properties.kubernetes.whole.picture import WholeClusterPicture
-from seatrial.properties.kubernetes.whole.verbs import WholeClusterVerbs
-from seatrial.properties.kubernetes.wording import with_host_names
-from seatrial.properties.raft.description import RAFT_DESCRIPTION
+from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION, KubernetesDescription
+from seatrial.properties.kubernetes.display.explanation import is_whole
+from seatrial.properties.kubernetes.display.links import describe_cuts, host_names
+from seatrial.properties.kubernetes.display.wording import with_host_names
+from seatrial.properties.kubernetes.whole.display.console import WholeClusterConsole
+from seatrial.properties.kubernetes.whole.display.headlines import headlines
+from seatrial.properties.kubernetes.whole.display.picture import WholeClusterPicture
+from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
+from seatrial.properties.raft.display.description import RAFT_DESCRIPTION
 from seatrial.support.text import joined, say
 
 

@@ -11,7 +11,6 @@ from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
 from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
-from seatrial.properties.kubernetes.whole.fault_verbs import FaultVerbs, Program
 from seatrial.properties.kubernetes.whole.parameters import (
     MAX_REPLICAS,
     MAX_SPARE_HOSTS,
@@ -19,7 +18,8 @@ from seatrial.properties.kubernetes.whole.parameters import (
     placement_of,
     zones_in,
 )
-from seatrial.properties.kubernetes.whole.request_verbs import RequestVerbs
+from seatrial.properties.kubernetes.whole.scripting.fault_verbs import FaultVerbs, Program
+from seatrial.properties.kubernetes.whole.scripting.request_verbs import RequestVerbs
 
 
 class WholeClusterVerbs(RequestVerbs, FaultVerbs):

@@ -12,8 +12,8 @@ from seatrial.model.kubernetes.whole.events import Campaign, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, CutLinks, HealLinks, Link
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.raft.quorum import is_quorum
-from seatrial.properties.kubernetes.whole.routine import WholeRoutine
-from seatrial.properties.raft.verbs import MAX_ELECTIONS
+from seatrial.properties.kubernetes.whole.scripting.routine import WholeRoutine
+from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 from seatrial.support.text import listed
 
 Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet"]

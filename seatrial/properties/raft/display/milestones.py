@@ -1,7 +1,7 @@
 """Name the changes that divide a Raft run into phases: won elections, changed logs and commits."""
 
 from seatrial.model.raft.state import Server
-from seatrial.properties.raft.deliveries import describe_log_change, newly_committed
+from seatrial.properties.raft.display.deliveries import describe_log_change, newly_committed
 from seatrial.support.text import Text, say
 
 

@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import apiserver_on, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import ETCD
-from seatrial.properties.kubernetes.etcd_routine import EtcdRoutine
+from seatrial.properties.kubernetes.scripting.etcd_routine import EtcdRoutine
 from seatrial.properties.kubernetes.view import committed
 
 ON_WORKERS = ("end", "static-pod", "restart-container", "start", "lose-contact")

@@ -18,7 +18,7 @@ from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of, kubelet_on
 from seatrial.model.kubernetes.whole.network import Choose, is_local
 from seatrial.model.kubernetes.whole.writes import endpoints_of
-from seatrial.properties.kubernetes.whole.etcd_routine import RaftRoutine
+from seatrial.properties.kubernetes.whole.scripting.etcd_routine import RaftRoutine
 
 
 class WholeRoutine(RaftRoutine):

@@ -1,0 +1,1 @@
+"""The wording and pictures with which users see a Kubernetes run. Start with `description`."""

@@ -1,0 +1,1 @@
+"""The verbs of scripted Kubernetes runs, and the steps with which they pass time."""

@@ -1,0 +1,1 @@
+"""The wording, pictures and controls of a whole cluster. Start with `description`."""

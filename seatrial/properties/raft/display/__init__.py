@@ -1,0 +1,1 @@
+"""The wording and controls with which users see a Raft run. Start with `description`."""

@@ -1,0 +1,1 @@
+"""The verbs of scripted Raft runs. `verbs` joins them."""
