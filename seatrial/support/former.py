@@ -1,0 +1,108 @@
+"""Class decorators that declare the former fields of an attrs record, which released programs still use.
+
+attrs gives an argument only one name, so they wrap the constructors that it generates for the record and its
+subclasses. A call with today's arguments, the only ones that a type checker accepts, is passed on as it is.
+"""
+
+from collections.abc import Callable, Mapping
+from functools import partial, wraps
+from inspect import Parameter, signature
+from typing import Any, TypeVar
+
+C = TypeVar("C", bound=type)
+Function = Callable[..., Any]
+Arguments = tuple[Any, ...]
+
+
+def former_fields(**names: str) -> Callable[[C], C]:
+    """Accept former names, given as ``old="new"``, as keywords and as attributes."""
+
+    def decorate(record: C) -> C:
+        apply_to_family(record, partial(add_aliases, names=names))
+        return _wrap_constructors(record, partial(accept_keywords, names=names))
+
+    return decorate
+
+
+def former_flag(
+    name: str, translate: Callable[[Any, Arguments, dict[str, Any]], Arguments], position: int | None = None
+) -> Callable[[C], C]:
+    """Accept a boolean that is no field any more, by keyword or at `position`.
+
+    ``translate(instance, args, kwargs)`` updates the keywords, and returns the positional arguments.
+    """
+
+    def wrap(original: Function) -> Function:
+        declared = signature(original)
+        if name in declared.parameters:  # a subclass has such a field
+            return original
+
+        @wraps(original)
+        def init(instance: Any, /, *args: Any, **kwargs: Any) -> None:
+            args = translate(instance, args, kwargs)
+            original(instance, *args, **kwargs)
+
+        parameters = list(declared.parameters.values())
+        if position is None:
+            parameters.append(Parameter(name, Parameter.KEYWORD_ONLY, default=False))
+        else:
+            parameters.insert(1 + position, Parameter(name, Parameter.POSITIONAL_OR_KEYWORD, default=False))
+        vars(init)["__signature__"] = declared.replace(parameters=parameters)
+        return init
+
+    return lambda record: _wrap_constructors(record, wrap)
+
+
+def _wrap_constructors(record: C, wrap: Callable[[Function], Function]) -> C:
+    def wrap_generated(cls: type) -> None:
+        name = "__attrs_init__" if "__attrs_init__" in vars(cls) else "__init__"
+        setattr(cls, name, wrap(vars(cls)[name]))
+
+    apply_to_family(record, wrap_generated, hook="__attrs_init_subclass__")
+    return record
+
+
+def apply_to_family(base: Any, apply: Callable[[Any], None], hook: str = "__init_subclass__") -> None:
+    """Call a function with a class, and with its subclasses: later ones when the class method `hook` runs."""
+    own = vars(base).get(hook)
+
+    def on_subclass(cls: Any, /, **keywords: Any) -> None:
+        if previous := own.__get__(None, cls) if own else getattr(super(base, cls), hook, None):
+            previous(**keywords)
+        apply(cls)
+
+    family = [base]
+    for member in family:  # grows, if there are subclasses already
+        apply(member)
+        family.extend(member.__subclasses__())
+    setattr(base, hook, classmethod(on_subclass))
+
+
+def add_aliases(cls: Any, names: Mapping[str, str]) -> None:
+    """Make both names of each member resolve to the nearest definition of either."""
+    for old, new in names.items():
+        nearest = nearest_namespace(cls, old, new)
+        if old not in nearest:
+            # Share the descriptor instead of forwarding: an override under the old name may call super().
+            setattr(cls, old, nearest[new])
+        elif new not in nearest:
+            setattr(cls, new, nearest[old])
+        elif nearest[old] is not nearest[new]:
+            raise TypeError(f"{cls.__name__}.{old} is now called {new}; rename your own {new} to keep both")
+
+
+def nearest_namespace(cls: type, old: str, new: str) -> Mapping[str, Any]:
+    """Return the namespace of the first class in the method resolution order that has either name."""
+    return next(vars(base) for base in cls.__mro__ if old in vars(base) or new in vars(base))
+
+
+def accept_keywords(function: Function, names: Mapping[str, str]) -> Function:
+    @wraps(function)
+    def call(*args: Any, **kwargs: Any) -> Any:
+        for old, new in names.items():
+            if old in kwargs:  # takes precedence, because attrs.evolve passes the new name too
+                kwargs[new] = kwargs.pop(old)
+        return function(*args, **kwargs)
+
+    vars(call)["renamed_keywords"] = {**getattr(function, "renamed_keywords", {}), **names}
+    return call
