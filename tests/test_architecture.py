@@ -213,7 +213,7 @@ def test_checker_is_protocol_independent() -> None:
     )
     pages = [
         (path.relative_to(ROOT).as_posix(), words_of(path.read_text(encoding="utf-8")))
-        for path in (ROOT / "seatrial" / "render" / "html" / "templates").glob("*.*")
+        for path in (ROOT / "seatrial" / "render" / "templates").glob("*.*")
     ]
     assert pages
     assert {} == violations(

@@ -7,8 +7,6 @@ from seatrial.aio.kernel.world import Event
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.saved import SavedFailure
 from seatrial.aio.timeline import Rows, caption, describe_gap, event_text, headline, select_events
-from seatrial.render.html.diagram import Arrow, Diagram, Lane, Mark, Size, legend_of
-from seatrial.render.html.layout import LOST_FRACTION
 from seatrial.render.language import ENGLISH
 from seatrial.render.pictures.blocks import (
     SMALL,
@@ -23,6 +21,8 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.diagram import Arrow, Diagram, Lane, Mark, Size, legend_of
+from seatrial.render.pictures.layout import LOST_FRACTION
 from seatrial.render.svg.frame import macros, symbol
 
 SIZE = Size(lane=72, row=24, gutter=120, dot=3.5)

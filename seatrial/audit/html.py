@@ -13,7 +13,8 @@ from seatrial.audit.findings import Findings
 from seatrial.audit.grouping import group_by_cause
 from seatrial.audit.listing import some_of
 from seatrial.core.encoding import Json
-from seatrial.render.html.page import content_policy, environment, read
+from seatrial.render.html.page import content_policy
+from seatrial.render.templating import environment, read
 
 
 def render_html(findings: Findings) -> str:

@@ -6,8 +6,8 @@ diverges from a mutant. The scenario supplies the words. Most renderers only arr
 agree with each other; ITF and the regression test need values rather than words, and read the replay itself.
 
 `formats` selects a renderer by name. `text`, `html` and `svg` are packages, and the other formats are one
-module each. `pictures` draws single states for both `html` and `svg`, `phrases` has the sentences that
-formats share, and `lines` wraps text.
+module each. `html` and `svg` share `pictures`, `steps`, `bilingual` and `templating`, and neither imports the
+other. `phrases` has the sentences that formats share, and `lines` wraps text.
 
 Renderers return their output; the command line prints and saves it. A message made by `say` keeps its
 template and arguments, so `language.localize` can translate it at the last moment. Text from a model or a

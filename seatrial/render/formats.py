@@ -17,7 +17,7 @@ from seatrial.render.regression_test import trace_pytest
 from seatrial.render.shiviz import trace_shiviz
 
 if TYPE_CHECKING:
-    from seatrial.render.html.bilingual import Caption
+    from seatrial.render.bilingual import Caption
     from seatrial.render.svg.excerpt import StepRange
 
 
@@ -36,7 +36,7 @@ def render_in_format(
     if format_name == "html":
         # Jinja and Z3 are slow to import.
         from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415
-        from seatrial.render.html.bilingual import HTML_LANGUAGES  # noqa: PLC0415
+        from seatrial.render.bilingual import HTML_LANGUAGES  # noqa: PLC0415
         from seatrial.render.html.page import trace_html  # noqa: PLC0415
 
         tag = language and HTML_LANGUAGES.get(language, language)

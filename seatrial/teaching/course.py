@@ -19,7 +19,7 @@ from cattrs import BaseValidationError, Converter, transform_error
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.support.files import read_text
 
 COURSE = "course.toml"

@@ -11,7 +11,7 @@ from seatrial.core.property import Property
 from seatrial.core.scenario import Description, Figure
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import find_mutant
-from seatrial.render.html.bilingual import to_bilingual
+from seatrial.render.bilingual import to_bilingual
 from seatrial.support.text import Text, joined, say
 from seatrial.teaching.lazy_table import TableDelta
 from seatrial.teaching.picture_table import initial_picture

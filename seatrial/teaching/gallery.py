@@ -25,11 +25,11 @@ from seatrial.checker.trace.file import SCRIPTED, Trace, load
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
-from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
-from seatrial.render.html.diagram import THUMBNAIL, Diagram
-from seatrial.render.html.layout import lay_out
+from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
 from seatrial.render.html.page import render, trace_html
 from seatrial.render.html.view import Page
+from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
+from seatrial.render.pictures.layout import lay_out
 from seatrial.support.files import read_text
 from seatrial.teaching.course import Course, Lesson, load_courses, quiz_answer
 from seatrial.teaching.lesson import draw_walkthrough, prove_theorem, quiz_choices, walkthrough_svg

@@ -10,7 +10,7 @@ from seatrial._compat.stored_names import current_property
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import lemmas
-from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
+from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import document, draw_legend
 from seatrial.render.pictures.hosts import picture_legend

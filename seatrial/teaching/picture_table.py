@@ -12,7 +12,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.search.verdict import Limits, ProgressCallback
 from seatrial.core.encoding import Json
 from seatrial.core.picture import Picture
-from seatrial.render.html.bilingual import HTML_LANGUAGES
+from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import document, draw_legend, stack
 from seatrial.render.pictures.hosts import draw_pictures, picture_legend

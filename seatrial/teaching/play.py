@@ -22,7 +22,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Property
-from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.render.html.page import render
 from seatrial.support.printable import display_json
 from seatrial.support.text import say

@@ -19,7 +19,7 @@ from seatrial.checker.trace.file import serialize
 from seatrial.core.console import SETTLE, Call, Console, Control
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
-from seatrial.render.html.bilingual import to_bilingual
+from seatrial.render.bilingual import to_bilingual
 from seatrial.render.html.page import render
 from seatrial.support.printable import display_json
 from seatrial.support.text import Identifier, joined, say

@@ -25,7 +25,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.play import make_server, trace_from_link
-from seatrial.render.html.bilingual import Bilingual
+from seatrial.render.bilingual import Bilingual
 from seatrial.render.html.page import trace_html
 from seatrial.teaching.play import Goal, LivePage, encode_run, play_html
 from seatrial.teaching.server import PageServer

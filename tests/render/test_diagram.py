@@ -27,11 +27,12 @@ from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.narrative import Flight, Moment, ProcessView, StateView
 from seatrial.checker.narration.narrator import Narrator, narrate
 from seatrial.core.scenario import Scenario
-from seatrial.render.html.diagram import Diagram, DiagramRun
-from seatrial.render.html.layout import lay_out
-from seatrial.render.html.page import environment, trace_html
-from seatrial.render.html.page import read as read_file
+from seatrial.render.html.page import trace_html
 from seatrial.render.html.view import Page
+from seatrial.render.pictures.diagram import Diagram, DiagramRun
+from seatrial.render.pictures.layout import lay_out
+from seatrial.render.templating import environment
+from seatrial.render.templating import read as read_file
 
 COMPLEX_TRACES = (
     "vote-twice",

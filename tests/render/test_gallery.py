@@ -23,7 +23,7 @@ from seatrial.checker.trace.file import load, trace_id
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import translated
-from seatrial.render.html.bilingual import Bilingual
+from seatrial.render.bilingual import Bilingual
 from seatrial.support.text import plural
 from seatrial.teaching.course import load_course, match_pictures
 from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html

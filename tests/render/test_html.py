@@ -26,10 +26,10 @@ from seatrial.checker.trace.file import load, make_trace
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.properties.raft.liveness import a_leader_is_elected
 from seatrial.registry.catalogue import find_scenario
-from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.render.html.page import trace_html
-from seatrial.render.html.steps import MIN_ELIDED_LENGTH, elide_common_text
 from seatrial.render.html.view import Page
+from seatrial.render.steps import MIN_ELIDED_LENGTH, elide_common_text
 
 LONGEST = "partial-connectivity-livelock"
 """The trace with the most steps, 34; it is a lasso."""
@@ -391,7 +391,7 @@ def test_text_is_classified_by_language() -> None:
 
 def test_template_strings_are_translated() -> None:
     pattern = re.compile(r'(?:say|gettext|button|key|legend|filter)\((?:"[\w-]+", )?"([^"]+)"')
-    directory = ROOT / "seatrial/render/html/templates"
+    directory = ROOT / "seatrial/render/templates"
     strings = {text for file in directory.iterdir() for text in pattern.findall(file.read_text("utf-8"))}
     assert len(strings) > 120
     assert [text for text in sorted(strings) if to_bilingual(text).chinese is None] == []

@@ -25,7 +25,7 @@ from seatrial.cli.play import trace_from_link
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.system import GlobalState
-from seatrial.render.html.page import read
+from seatrial.render.templating import read
 from seatrial.teaching.play import LivePage, build_page_data, play_html, with_correct_variant
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.transition_table import transition_table

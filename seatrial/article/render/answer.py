@@ -13,7 +13,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.lemma import Lemma
 from seatrial.core.rule import description_of
 from seatrial.locale import LANGUAGES
-from seatrial.render.html.bilingual import Bilingual, Caption, to_bilingual
+from seatrial.render.bilingual import Bilingual, Caption, to_bilingual
 
 INTRODUCTION = (
     "Each answer is computed on demand from evidence: a search that exhausts a small cluster's states or "

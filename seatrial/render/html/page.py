@@ -4,27 +4,17 @@ Styles, scripts and data are inlined, and the content security policy forbids ne
 escaped. Without JavaScript the page degrades to a list of steps.
 """
 
-import re
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
-from functools import cache
 from hashlib import sha256
-from importlib.resources import files
 from typing import Any
 
-from jinja2 import Environment, FunctionLoader, StrictUndefined
 from markupsafe import Markup
 
-from seatrial.checker.monitoring.source import wrap_signature
 from seatrial.checker.narration.narrative import Narrative
-from seatrial.render.html.bilingual import Bilingual, Caption, to_bilingual
+from seatrial.render.bilingual import Bilingual, Caption
 from seatrial.render.html.view import Page, frame_data
-from seatrial.support.printable import display_json, printable
-
-CODE_WIDTH = 62
-"""Maximum line length of a rule's source, so that two fit side by side."""
-
-_SURROGATES = re.compile("[\ud800-\udfff]")
+from seatrial.render.templating import environment, read
 
 
 def trace_html(
@@ -97,42 +87,6 @@ def content_policy(style: str, script: str) -> str:
     """Return a content security policy that allows only this inline style and script."""
     policy = "default-src 'none'; base-uri 'none'; form-action 'none'; "
     return f"{policy}style-src '{_hash(style)}'; script-src '{_hash(script)}'"
-
-
-def read(name: str) -> str:
-    """Read a file from the ``templates`` directory."""
-    return (files(__package__) / "templates" / name).read_text(encoding="utf-8")
-
-
-@cache
-def environment() -> Environment:
-    """Return the Jinja environment, with autoescaping enabled."""
-    env = Environment(
-        loader=FunctionLoader(read),
-        autoescape=True,
-        undefined=StrictUndefined,
-        finalize=_sanitize,
-        trim_blocks=True,
-        lstrip_blocks=True,
-    )
-    env.globals["to_bilingual"] = to_bilingual
-    env.filters["json"] = _json
-    env.filters["wrap_code"] = lambda lines: "\n".join(wrap_signature(lines, CODE_WIDTH))
-    return env
-
-
-def _json(value: Any) -> Markup:
-    """Serialize JSON so that it cannot close its script element or open a comment."""
-    text = display_json(value)
-    for character in "<>&":
-        text = text.replace(character, f"\\u{ord(character):04x}")
-    return Markup(text)  # noqa: S704  # nothing in it can end the script element
-
-
-def _sanitize(value: Any) -> Any:
-    """Escape the control characters in whatever a template prints."""
-    text = printable(_SURROGATES.sub("\ufffd", str(value)))
-    return Markup(text) if isinstance(value, Markup) else text  # noqa: S704  # it was markup already
 
 
 def _hash(text: str) -> str:

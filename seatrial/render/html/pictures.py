@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.picture import Picture
-from seatrial.render.html.bilingual import HTML_LANGUAGES
+from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.render.pictures.blocks import document
 from seatrial.render.pictures.links import Network, draw_network, networks_of
 from seatrial.render.pictures.strip import picture_svg

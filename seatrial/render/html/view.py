@@ -10,12 +10,12 @@ from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
-from seatrial.render.html.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
-from seatrial.render.html.diagram import SYMBOL_WIDTHS, Diagram, DiagramRun, legend_of, violating_step
-from seatrial.render.html.layout import lay_out, lay_out_beside
+from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import step_pictures
 from seatrial.render.html.states import States
-from seatrial.render.html.steps import StepView, steps_of
+from seatrial.render.pictures.diagram import SYMBOL_WIDTHS, Diagram, DiagramRun, legend_of, violating_step
+from seatrial.render.pictures.layout import lay_out, lay_out_beside
+from seatrial.render.steps import StepView, steps_of
 
 HOLDS, FAILS, NEVER = "1", "0", "2"
 """A property's status at one step. NEVER marks the end of a loop that violates a liveness property."""

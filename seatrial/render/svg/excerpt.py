@@ -4,7 +4,7 @@ from attrs import evolve
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.errors import WrongUsage
-from seatrial.render.html.diagram import DiagramRun, lanes_of, violating_step
+from seatrial.render.pictures.diagram import DiagramRun, lanes_of, violating_step
 from seatrial.support.text import plural
 
 StepRange = tuple[int, int | None]

@@ -7,8 +7,6 @@ from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import describe_outcome
 from seatrial.render import phrases
-from seatrial.render.html.diagram import SYMBOL_WIDTHS, violating_step
-from seatrial.render.html.page import environment
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import (
     SMALL,
@@ -21,6 +19,8 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.diagram import SYMBOL_WIDTHS, violating_step
+from seatrial.render.templating import environment
 from seatrial.support.text import Identifier, clauses, say
 
 MIN_WIDTH = 560

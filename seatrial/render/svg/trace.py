@@ -11,10 +11,7 @@ from attrs import evolve
 from seatrial.checker.monitoring.deviation import format_fields
 from seatrial.checker.narration.narrative import Moment, Narrative, StateView
 from seatrial.render import phrases
-from seatrial.render.html.bilingual import Bilingual
-from seatrial.render.html.diagram import Diagram, Size, StepRow, lanes_of, legend_of
-from seatrial.render.html.layout import lay_out
-from seatrial.render.html.steps import DOTS, ChangedField, StepView, steps_of
+from seatrial.render.bilingual import Bilingual
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
     NORMAL,
@@ -28,10 +25,13 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.diagram import Diagram, Size, StepRow, lanes_of, legend_of
 from seatrial.render.pictures.hosts import changes_between, picture_legend
+from seatrial.render.pictures.layout import lay_out
 from seatrial.render.pictures.measure import text_width
 from seatrial.render.pictures.states import box_legend, draw_name, draw_role, draw_state, labelled
 from seatrial.render.pictures.strip import Panel, draw_strip
+from seatrial.render.steps import DOTS, ChangedField, StepView, steps_of
 from seatrial.render.svg.excerpt import StepRange, excerpt
 from seatrial.render.svg.frame import framed, macros, step_notes, symbol
 from seatrial.support.text import say

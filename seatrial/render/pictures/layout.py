@@ -8,7 +8,7 @@ from attrs import evolve
 from rich.cells import cell_len
 
 from seatrial.checker.narration.narrative import Flight, Moment, StateView
-from seatrial.render.html.diagram import (
+from seatrial.render.pictures.diagram import (
     PAGE,
     Arrow,
     Connector,

@@ -7,7 +7,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative, PropertyStatus
 from seatrial.core.property import PropertyKind
-from seatrial.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.render.bilingual import Bilingual, to_bilingual
 
 MIN_ELIDED_LENGTH = 50
 """Values this long are abbreviated to their differences: before and after would not fit on one line."""
