@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
+from urllib.parse import quote
 
 from attrs import evolve, frozen
 
@@ -45,8 +46,12 @@ class Citation:
     bibtex: str
 
 
-def make_citation(trace: Trace, path: Path) -> Citation:
-    """Return the citation of a trace. Raises WrongUsage if a replay does not match the file."""
+def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
+    """Return the citation of a trace, with the `url` at which readers find it or seatrial.
+
+    Raises WrongUsage if a replay does not match the file, or if the URL is malformed.
+    """
+    address = None if url is None else _encoded_url(url)
     replayed = replay(trace)
     contradictions = tuple(differences(trace, replayed))
     if replayed.finding is None and not contradictions:
@@ -72,8 +77,19 @@ def make_citation(trace: Trace, path: Path) -> Citation:
     is_story = trace.property == SCRIPTED or trace.title is not None
     author = None if is_story and not is_shipped(trace.id) else AUTHOR  # a trace does not name its author
     credit = f"{author} ({YEAR}). " if author else ""
-    text = f"{credit}{title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
-    return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, author, title, command))
+    source = f"{_program()} <{address}>" if address else _program()
+    text = f"{credit}{title}. Trace {trace.id} of {source}; reproduce with: {command}"
+    bibtex = _bibtex(trace.id, author, title, command, address)
+    return Citation(trace.id, printable(command), printable(text), bibtex)
+
+
+def _encoded_url(url: str) -> str:
+    """Percent-encode braces, backslashes and the like, since BibTeX takes a URL verbatim."""
+    if not (url.isprintable() and re.fullmatch(r"https?://[^\s/?#]\S*", url, re.IGNORECASE)):
+        raise WrongUsage(
+            f"invalid URL {url!r}; give an address without spaces that begins with https:// or http://"
+        )
+    return quote(url, safe=":/?#[]@!$&'()*+,;=%")
 
 
 def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
@@ -100,7 +116,7 @@ def _program() -> str:
         return "seatrial"
 
 
-def _bibtex(identifier: str, author: str | None, title: str, command: str) -> str:
+def _bibtex(identifier: str, author: str | None, title: str, command: str, url: str | None) -> str:
     fields = {
         **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
         "title": f"{{{_tex(title)}}}",
@@ -108,6 +124,8 @@ def _bibtex(identifier: str, author: str | None, title: str, command: str) -> st
         "howpublished": f"Trace {identifier} of {_tex(_program())}",
         "note": f"Reproduce with \\texttt{{{_tex(command)}}}",
     }
+    if url:
+        fields["url"] = url
     lines = (f"  {name:12} = {{{value}}}," for name, value in fields.items())
     return "\n".join([f"@misc{{{identifier},", *lines, "}"])
 

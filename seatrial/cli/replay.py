@@ -241,14 +241,17 @@ def _show_summary(replayed: Replay, form: str, output: Path | None, language: st
 
 @click.command()
 @click.argument("trace", type=click.Path(path_type=Path))
+@click.option("--url", metavar="URL", help="Add the address at which readers find the trace or seatrial.")
 @trace_modules
 @trace_drivers
 @report_options(FORMATS)
-def cite(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
+def cite(
+    trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None, url: str | None = None
+) -> int:
     """Print a citation for TRACE, a file or a trace id, with the command that reproduces it.
 
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
     """
-    citation = make_citation(load(trace, drivers), trace)
+    citation = make_citation(load(trace, drivers), trace, url)
     text = f"{citation.id}\n\n  {citation.command}\n\n{citation.text}\n\n{citation.bibtex}"
     return publish(asdict(citation), lambda _: text, form, output)

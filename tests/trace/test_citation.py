@@ -38,6 +38,27 @@ def write(directory: Path, content: Any) -> Path:
     return path
 
 
+@pytest.mark.parametrize(
+    ("url", "cited"),
+    [
+        ("https://example.org/~a_b%20c?d=1&e#f", "https://example.org/~a_b%20c?d=1&e#f"),
+        (r"http://example.org/}\input{é^^5c", "http://example.org/%7D%5Cinput%7B%C3%A9%5E%5E5c"),
+    ],
+)
+def test_a_url_is_cited_only_if_given(run, url, cited):
+    citation = run("cite", "ST-2PAWDJDPDQ", "--url", url, "--format", "json").json
+    assert f"<{cited}>; reproduce" in citation["text"]
+    assert f"  url          = {{{cited}}}," in citation["bibtex"].splitlines()
+    assert not re.search("url|http", run("cite", "ST-2PAWDJDPDQ").out)
+
+
+@pytest.mark.parametrize(
+    "url", ["", "example.org", "https://", "https://a b", "https://a\x1b", "javascript:1"]
+)
+def test_a_malformed_url_is_refused(run, url):
+    assert_usage_error(run("cite", "ST-2PAWDJDPDQ", "--url", url), "invalid URL")
+
+
 def test_citation_output(run: Run, tmp_path: Path) -> None:
     """The output is the id, the command that reproduces the trace, a text citation and BibTeX."""
     result = run("cite", write(tmp_path, vote_twice()))
