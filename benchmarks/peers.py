@@ -4,7 +4,7 @@
 
 There are two groups, each with its own tables: the `built-in` scenarios, and the `python-models` of `ports/`,
 `shapes/` and examples/classics. ``--only`` takes groups or single models. ``--write`` updates the tables of
-the measured groups in docs/benchmarks.md, and the summary in README.md.
+the measured groups in docs/benchmarks.md. The comparison with the speed targets is only printed.
 
 The tools take turns, and each time covers a whole process. An interrupted benchmark resumes where it stopped.
 
@@ -25,7 +25,7 @@ from pathlib import Path
 
 from attrs import evolve
 from cattrs import structure, unstructure
-from comparison import tables, tools
+from comparison import tables, targets, tools
 from comparison.spaces import BUILT_IN, BY_HAND, PYTHON_MODELS, Model, Space
 from comparison.tools import BUILD, ROOT, START_UP, TWO_SEARCHES, TWO_WORKERS, Run, Runs
 
@@ -187,6 +187,8 @@ def main() -> None:
         parser.exit(130, "Interrupted. Run the same command to resume.")
     blocks = report(runs, spaces, models, args.turns)
     print(*("\n".join(lines) for lines in blocks.values()), sep="\n\n")
+    if models:
+        print("", *targets.table(runs, models), sep="\n")
     if args.write:
         tables.publish(ROOT, blocks)
 

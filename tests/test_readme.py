@@ -1,4 +1,4 @@
-"""The README's commands work without a checkout, and its speed figures follow from the benchmarks page."""
+"""The README's commands work without a checkout, and print what it shows."""
 
 import os
 import re
@@ -16,17 +16,21 @@ from prerequisites import require_build_backend
 
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
-BENCHMARKS = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
 
-VIOLATED = ("seatrial audit", "seatrial check raft --mutant")
+VIOLATED = ("seatrial audit", "seatrial check")
 """The commands that find a violation, and so exit with code 12."""
 
 
 def usage_commands():
-    """Return the README's shell commands, except those that set up or test a clone."""
-    outside_install = re.sub(r"^## Install\n.*?(?=^## )", "", README, flags=re.DOTALL | re.MULTILINE)
-    blocks = re.findall(r"^```sh\n(.*?)^```", outside_install, re.DOTALL | re.MULTILINE)
-    return [line for line in "".join(blocks).splitlines() if line and not line.startswith(("#", "make "))]
+    """Return the README's seatrial commands, from its transcripts and its text."""
+    return re.findall(r"(?:^\$ |^  |`)(seatrial [^`\n]+)", README, re.MULTILINE)
+
+
+def assert_is_excerpt(excerpt, output):
+    """Ignore numbers, which depend on the seed."""
+    printed = re.sub(r"\d[\d, ]*", "", output)
+    for line in excerpt.splitlines():
+        assert re.sub(r"\d[\d, ]*", "", line).strip(" …") in printed, output
 
 
 def install_wheel(directory):
@@ -34,7 +38,7 @@ def install_wheel(directory):
     require_build_backend()
     source, environment = directory / "source", directory / "venv"
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("pyproject.toml", "README.md", "LICENSE"):
+    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_pytest.py"):
         shutil.copy(ROOT / name, source)
     pip = [sys.executable, "-m", "pip", "--quiet"]
     subprocess.run([*pip, "wheel", "--no-deps", "--no-build-isolation", "-w", directory, source], check=True)
@@ -67,14 +71,19 @@ def test_commands_work_in_an_empty_directory(tmp_path):
         )
 
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
-    (empty / "test_first.py").write_text(
-        re.search(r"```python\n(.*?)```", README, re.DOTALL)[1], encoding="utf-8"
-    )
-    assert "2 passed" in run("pytest test_first.py --fuzz-time 1s").stdout
+    test = re.search(r"```python\n(.*?)```", README, re.DOTALL)[1]
+    failure, summary = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
+    (empty / "test_bug.py").write_text(test, encoding="utf-8")
+    assert_is_excerpt(failure, run("pytest test_bug.py --hypothesis-seed 1").stdout)
+    (empty / "test_correct.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
+    assert "1 passed" in run("pytest test_correct.py --fuzz-time 1s").stdout
+    example = run(re.search(r"^pytest .*", README, re.MULTILINE)[0] + " --hypothesis-seed 1")
+    assert example.returncode == 0
+    assert_is_excerpt(summary, example.stdout)
     commands = usage_commands()
-    assert {command.split()[0] for command in commands} == {"pytest", "seatrial"}
+    assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new"}
     for command in commands:
-        result = run(command.replace("--fuzz-time 1m", "--fuzz-time 1s"))
+        result = run(command)
         expected = 12 if command.startswith(VIOLATED) else 0
         assert result.returncode == expected, f"{command}\n{result.stdout}{result.stderr}"
         assert result.stdout, command
@@ -95,25 +104,3 @@ def test_audit_of_the_sample(capsys):
     sample, dump = (run_in_process(capsys, "audit", source, *options) for source in ("--sample", file))
     assert (sample.code, sample.json) == (0, dump.json)
     assert_usage_error(run_in_process(capsys, "audit", "--sample", file), "--sample replaces FILE")
-
-
-@pytest.fixture
-def summary(monkeypatch):
-    monkeypatch.syspath_prepend(ROOT / "benchmarks")
-    from comparison import tables  # noqa: PLC0415
-
-    return lambda page: "\n".join(tables.summary(page))
-
-
-def test_speed_summary_is_current(summary):
-    assert f"<!-- peers -->\n{summary(BENCHMARKS)}\n<!-- end of peers -->" in README
-
-
-def test_speed_summary_covers_every_model_and_names_the_release(summary):
-    end = "<!-- end of python-models -->"
-    page = BENCHMARKS.replace(end, f"| `slowest` | port | 1,000 | 90 | 3 | 30 | no | 1 | 1 |\n{end}")
-    page = re.sub(r"(<!-- peers -->\nMeasured with seatrial )\S+", r"\g<1>9.9.9", page)
-    text = " ".join(summary(page).split())
-    assert "to **30 times slower**" in text
-    assert "| `slowest`, 1,000 states | 3.0 | 90.0 |" in text
-    assert "for built-in models only and from release 9.9.9" in text

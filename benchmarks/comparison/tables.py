@@ -2,11 +2,8 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from operator import attrgetter
 from pathlib import Path
 from statistics import geometric_mean, median
-
-from attrs import frozen
 
 from comparison import targets
 from comparison.spaces import Model, Space
@@ -14,7 +11,7 @@ from comparison.tools import TWO_SEARCHES, TWO_WORKERS, Runs
 
 
 def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
-    """Yield the lines of the table that compares the tools. `published` reads it back."""
+    """Yield the lines of the table that compares the tools."""
     yield "| | | seconds | range | search only | CPU seconds | MiB | relative to seatrial |"
     yield "|---|---|---|---|---|---|---|---|"
     for space in spaces:
@@ -37,7 +34,7 @@ def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
 
 
 def python_models(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
-    """Yield the lines of the table that compares CPU times with TLC's. `published_models` reads it back."""
+    """Yield the lines of the table that compares CPU times with TLC's."""
     yield "| Model | kind | states | seatrial CPU s | TLC CPU s | ratio | counted | seatrial MiB | TLC MiB |"
     yield "|---|---|--:|--:|--:|--:|---|--:|--:|"
     for model in models:
@@ -82,109 +79,17 @@ def scaling(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
 
 def python_report(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
     """Yield the lines of all tables about the Python models."""
-    yield from targets.table(runs, models)
+    yield from python_models(runs, models)
+    if ratios := [targets.ratio_to_tlc(runs, model) for model in models if targets.is_counted(runs, model)]:
+        yield ""
+        yield f"The geometric mean of the {len(ratios)} counted ratios is {geometric_mean(ratios):.2f}."
     for lines, group in (
-        (python_models, models),
         (workers, [model for model in models if model.has_two_workers]),
         (scaling, [model for model in models if model.scales]),
     ):
         if group:
             yield ""
             yield from lines(runs, group)
-
-
-@frozen
-class Comparison:
-    """The published results for one state space."""
-
-    space: str
-    states: int
-    seconds: dict[str, float]
-    """Time by tool."""
-    version: str
-    """The release of seatrial that was measured."""
-    is_counted: bool = False
-    """Whether the geometric mean of the Python models includes it."""
-
-    @property
-    def speedup(self) -> float:
-        """TLC's time divided by seatrial's."""
-        return self.seconds["TLC"] / self.seconds["seatrial"]
-
-
-def _block(page: str, marker: str) -> tuple[str, str]:
-    """Return the seatrial version and the text of a page's block of measurements."""
-    pattern = rf"<!-- {marker} -->\nMeasured with seatrial ([\w.]+)(.*)<!-- end of {marker} -->"
-    block = re.search(pattern, page, re.DOTALL)
-    if block is None:
-        raise SystemExit(f"The block <!-- {marker} --> must begin with 'Measured with seatrial VERSION'.")
-    return block[1], block[2]
-
-
-def published(page: str, marker: str) -> list[Comparison]:
-    """Read the comparisons with TLC from a block that contains the output of `table`."""
-    version, text = _block(page, marker)
-    comparisons: list[Comparison] = []
-    row = r"^\| (?:`(.+)`: ([\d,]+) states, [\d,]+ transitions)? \| ([^|]+) \| ([\d.]+) \| [\d.]+ to "
-    for space, states, tool, seconds in re.findall(row, text, re.MULTILINE):
-        if space:
-            comparisons.append(Comparison(space, int(states.replace(",", "")), {}, version))
-        comparisons[-1].seconds[tool] = float(seconds)
-    return [comparison for comparison in comparisons if "TLC" in comparison.seconds]
-
-
-def published_models(page: str) -> list[Comparison]:
-    """Read the CPU times from the block that contains the output of `python_models`."""
-    version, text = _block(page, "python-models")
-    row = r"^\| `(.+)` \| \w+ \| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \| [\d.]+ \| (yes|no) \|"
-    return [
-        Comparison(
-            space,
-            int(states.replace(",", "")),
-            {"seatrial": float(own), "TLC": float(tlc)},
-            version,
-            is_counted=counted == "yes",
-        )
-        for space, states, own, tlc, counted in re.findall(row, text, re.MULTILINE)
-    ]
-
-
-def describe_speedup(speedup: float) -> str:
-    """Say how much faster or slower than TLC seatrial is."""
-    factor, direction = (speedup, "faster") if speedup >= 1 else (1 / speedup, "slower")
-    return f"**{factor:.{0 if factor >= 10 else 1}f} times {direction}**"
-
-
-def summary_rows(comparisons: Iterable[Comparison], title: str, tools: Sequence[str]) -> Iterator[str]:
-    """Yield the lines of a table of the README."""
-    yield f"| {title} | {' | '.join(tools)} | release |"
-    yield "|---" * (len(tools) + 2) + "|"
-    for comparison in comparisons:
-        cells = " | ".join(f"{comparison.seconds[tool]:.1f}" for tool in tools)
-        yield f"| `{comparison.space}`, {comparison.states:,} states | {cells} | {comparison.version} |"
-
-
-def summary(page: str) -> Iterator[str]:
-    """Summarize the benchmarks page: the Python models, then the built-in ones."""
-    models = sorted(published_models(page), key=attrgetter("speedup"))
-    counted = [model for model in models if model.is_counted]
-    worst, middle, best = models[0], models[len(models) // 2], models[-1]
-    mean = geometric_mean(model.speedup for model in counted)
-    yield f"On Python models, release {best.version} is {describe_speedup(mean)} than TLC in CPU time."
-    yield f"That is the geometric mean of {len(counted)} models, without those that mostly measure start-up."
-    yield f"All {len(models)} range from {describe_speedup(best.speedup)}"
-    yield f"to {describe_speedup(worst.speedup)}."
-    yield ""
-    title = "Best, median and worst Python model, CPU seconds"
-    yield from summary_rows((best, middle, worst), title, ("TLC", "seatrial"))
-    yield ""
-    built_in = published(page, "peers")
-    large = (comparison for comparison in built_in if comparison.states > 1_000_000)
-    yield from summary_rows(large, "Built-in models, wall-clock seconds", ("TLC", "Stateright", "seatrial"))
-    fastest = max(built_in, key=attrgetter("speedup"))
-    yield ""
-    yield f"The best figure, for built-in models only and from release {fastest.version}, is"
-    yield f"{describe_speedup(fastest.speedup)} than TLC (`{fastest.space}`)."
 
 
 def write(page: Path, marker: str, lines: Iterable[str]) -> None:
@@ -198,11 +103,6 @@ def write(page: Path, marker: str, lines: Iterable[str]) -> None:
 
 
 def publish(root: Path, blocks: dict[str, list[str]]) -> None:
-    """Replace blocks of the benchmarks page by marker, and summarize the whole page in the README.
-
-    The summary is read from the page so that it also covers the tables that were not measured this time.
-    """
-    page = root / "docs" / "benchmarks.md"
+    """Replace blocks of the benchmarks page by marker."""
     for marker, lines in blocks.items():
-        write(page, marker, lines)
-    write(root / "README.md", "peers", summary(page.read_text(encoding="utf-8")))
+        write(root / "docs" / "benchmarks.md", marker, lines)

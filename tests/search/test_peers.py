@@ -101,29 +101,21 @@ def test_report_without_tlc() -> None:
     del runs[str(model.space)]["TLC"]
     text = "\n".join(tables.python_report(runs, [model]))
     assert "| 10,000 | 13.00 |  |  | no | 104 |  |" in text
-    assert "relative to TLC" not in text
+    assert "geometric mean" not in text
 
 
 def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
-    """The built-in table stays, and the README summarizes both groups."""
     (tmp_path / "docs").mkdir()
-    readme, page = (
-        Path(shutil.copy(ROOT / name, tmp_path / name)) for name in ("README.md", "docs/benchmarks.md")
-    )
+    page = Path(shutil.copy(ROOT / "docs/benchmarks.md", tmp_path / "docs"))
     built_in = page.read_text(encoding="utf-8").partition("<!-- python-models -->")[0]
 
     tables.publish(tmp_path, peers.report(model_runs(paxos=(1, 3)), [], list(PYTHON_MODELS), 1))
 
-    assert page.read_text(encoding="utf-8").startswith(built_in)
-    best = max(tables.published(built_in, "peers"), key=lambda comparison: comparison.speedup)
-    summary = " ".join(readme.read_text(encoding="utf-8").split())
-    assert (
-        f"release {best.version}, is **{best.speedup:.0f} times faster** than TLC (`{best.space}`)" in summary
-    )
-    assert "is **2.0 times slower** than TLC in CPU time" in summary
-    assert f"the geometric mean of {len(MODELS) - 1} " in summary
-    assert "from **3.0 times faster** to **2.0 times slower**" in summary
-    assert "| `paxos --servers 3 --clients 2`, 10,000 states | 3.0 | 1.0 |" in summary
+    text = page.read_text(encoding="utf-8")
+    assert text.startswith(built_in)
+    assert f"The geometric mean of the {len(MODELS) - 1} counted ratios is 2.00." in text
+    assert "| `paxos --servers 3 --clients 2` | classic | 10,000 | 1.00 | 3.00 | 0.33 | no |" in text
+    assert "| Target |" not in text
 
 
 def test_models_with_one_specification_share_tlc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
