@@ -2,6 +2,7 @@
 # make test          run the quick tests, which need only Python; pytest options go in ARGS
 # make test-slow     run the slow tests, some of which need Go, Chromium, Node.js or Graphviz
 # make test-all      run the quick and the slow tests, as CI does
+# make coverage      measure the branch coverage of the quick tests, in build/coverage; pytest options go in ARGS
 # make lint          run ruff, import-linter and mypy
 # make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
 # make libraries     install the asyncio libraries that the deep tests fuzz, with Python 3.13
@@ -34,7 +35,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-all drivers browser lint deep libraries conformance bench docs translations site gallery hints traces clean
+.PHONY: trial test test-slow test-all coverage drivers browser lint deep libraries conformance bench docs translations site gallery hints traces clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -47,6 +48,9 @@ test-slow: browser drivers .venv/extra-interop
 
 test-all: browser drivers .venv/extra-interop
 	$(PYTEST) -m "not deep" $(ARGS)
+
+coverage: .venv/extra-coverage
+	$(PYTEST) --cov --cov-report=term --cov-report=html:build/coverage/html $(ARGS)
 
 # Without Go or a network, the tests of real implementations are skipped, unless SEATRIAL_REQUIRE_TOOLS is set.
 drivers: $(READY)
