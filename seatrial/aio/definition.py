@@ -279,7 +279,7 @@ class Definition:
                 self.invariants.append(Check(name, member, marks[INVARIANT].preconditions))
             if AFTER_RECOVERY in marks:
                 takes_host = len(signature(member).parameters) > 1
-                self._require_parameters(name, member, ["host"][:takes_host])
+                self._require_parameters(name, member, ["host"] if takes_host else [])
                 self.recovery_checks.append(Check(name, member, takes_host=takes_host))
         self._refuse_ignored(settings, used)
 

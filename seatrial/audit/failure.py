@@ -70,7 +70,10 @@ def only_zone(cluster: Cluster) -> str | None:
 def rolling(loss: Failure, nodes: Sequence[str], *, batch: int, has_surge: bool) -> Failure:
     """Return a rolling drain of some nodes, after a loss that may be empty."""
     name = "rolling drain of " + (",".join(nodes) if len(nodes) <= 3 else f"{len(nodes):,} nodes")
-    name += f", {batch} at a time" * (batch > 1) + ", with surge" * has_surge
+    if batch > 1:
+        name += f", {batch} at a time"
+    if has_surge:
+        name += ", with surge"
     return evolve(
         loss,
         name=", then ".join(filter(None, (loss.name, name))),

@@ -152,7 +152,7 @@ def recovery(answer: Answer) -> str:
 def marked(answer: Answer) -> str:
     """Return a workload and its ready pods, with * if they are sampled."""
     is_sampled = answer.method is Method.SAMPLED and answer.recovery is not Recovery.UNKNOWN
-    return f"{answer.name} {settled(answer)}{'*' * is_sampled}"
+    return f"{answer.name} {settled(answer)}{'*' if is_sampled else ''}"
 
 
 def harms(case: Case) -> Iterator[str]:
@@ -164,7 +164,7 @@ def harms(case: Case) -> Iterator[str]:
         yield "drain " + case.drain.replace("-", " ")
     for answer in case.affected:
         if answer.is_violation or answer.is_unknown:
-            yield marked(answer) + "?" * answer.is_unknown
+            yield marked(answer) + ("?" if answer.is_unknown else "")
 
 
 def outcome(case: Case) -> str:

@@ -44,12 +44,13 @@ class _Poll:
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
         _require_immediate(timeout)
-        sockets = ((self._loop.socket_of(descriptor), mask) for descriptor, mask in self._masks.items())
-        events = (
-            (sock.descriptor, mask & (READABLE * sock.is_readable() | WRITABLE * sock.is_writable()))
-            for sock, mask in sockets
-        )
-        return [event for event in events if event[1]]
+        events = []
+        for descriptor, mask in self._masks.items():
+            sock = self._loop.socket_of(descriptor)
+            ready = (READABLE if sock.is_readable() else 0) | (WRITABLE if sock.is_writable() else 0)
+            if mask & ready:
+                events.append((sock.descriptor, mask & ready))
+        return events
 
 
 def patch_polling(patches: Patches) -> None:

@@ -188,7 +188,8 @@ class Counting:
             is_apart = tally in listed and not any(
                 domain & stage.draining and domain & nodes for domain in members
             )
-            return self._counted[tally] - (tally in spec.counted_in) * (1 + also_pending) - is_apart
+            own = 1 + also_pending if tally in spec.counted_in else 0
+            return self._counted[tally] - own - int(is_apart)
 
         return not self._options(spec, stage, rivals).may_fail(
             partial(self._room.may_stay_full, problem, number)

@@ -247,9 +247,9 @@ class _Refinement:
         if self._is_harmless:
             parts.seen += self._possible  # some run exists, and none is needed as an explanation
         else:
-            cost = max(len(problem.replicas), 1) * (
-                1 + problem.has_preemption * len(problem.nodes.names) // _NODES_PER_STATE
-            )
+            cost = max(len(problem.replicas), 1)
+            if problem.has_preemption:
+                cost *= 1 + len(problem.nodes.names) // _NODES_PER_STATE
             runs = min(_MAX_RUNS, self._effort.max_states // cost)
             sample(problem, Plan(), self._random, self._seen)
             self._sample(min(_FIRST_RUNS, runs) if problem.reuses_room else _FIRST_RUNS)

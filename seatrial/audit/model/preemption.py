@@ -329,13 +329,14 @@ class Preemption:
     def _admits(self, state: State, index: int, node: int, removed: Iterable[_Occupant]) -> bool:
         """Return whether the other filters pass without some pods, both with and without the nominees."""
         spec = self._specs[index]
-        places = {False: Place(Phase.READY, node), True: Place(Phase.PENDING, terminating=node)}
+        ready = Place(Phase.READY, node)
+        terminating = Place(Phase.PENDING, terminating=node)
         changes = (
-            [(self._specs[pod.replica], places[pod.is_terminating], -1) for pod in removed]
+            [(self._specs[pod.replica], terminating if pod.is_terminating else ready, -1) for pod in removed]
             if spec.reads
             else []
         )
-        added = [(other, places[False], 1) for other in self._reserving(index, node)] if spec.reads else []
+        added = [(other, ready, 1) for other in self._reserving(index, node)] if spec.reads else []
         return contains(self._scheduler.admitting(spec, state.stage, changes), node) and (
             not added or contains(self._scheduler.admitting(spec, state.stage, changes + added), node)
         )

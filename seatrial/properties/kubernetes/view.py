@@ -315,9 +315,14 @@ def _component(process: str, *, is_up: bool, is_leader: bool = False) -> Compone
     return ComponentView(ComponentLabel(name), host, is_up, is_leader)
 
 
+def taints_of(node: Node) -> list[str]:
+    """Return the effects of a node's taints."""
+    effects = {"NoSchedule": node.tainted, "NoExecute": node.no_execute}
+    return [effect for effect, is_set in effects.items() if is_set]
+
+
 def _node(node: Node) -> NodeView:
-    taints = ("NoSchedule",) * node.tainted + ("NoExecute",) * node.no_execute
-    return NodeView(str(node.name), node.capacity, Items(map(TaintLabel, taints)))
+    return NodeView(str(node.name), node.capacity, Items(map(TaintLabel, taints_of(node))))
 
 
 def _pod(pod: Pod) -> PodView:

@@ -112,7 +112,9 @@ class MemberView(Part):
 
     def __repr__(self) -> str:
         status = "leader" if self.is_leader else _status(is_up=self.is_up)
-        return f"<member {self.name}: {status}{', cut off' * self.is_cut_off}, term {self.term}>"
+        if self.is_cut_off:
+            status += ", cut off"
+        return f"<member {self.name}: {status}, term {self.term}>"
 
 
 @frozen(repr=False)
@@ -300,16 +302,20 @@ class HostView(Part):
         return any(sandbox.pod == name and sandbox.state == "running" for sandbox in self.sandboxes)
 
     def __repr__(self) -> str:
-        status = _status(is_up=self.is_up) + ", cut off" * self.is_cut_off
+        status = _status(is_up=self.is_up)
+        if self.is_cut_off:
+            status += ", cut off"
         if self.api in {"degraded", "failing"}:
             status += f", API {self.api}"
         if not self.is_up:
             return f"<{self.name}: {status}>"
         components = (
-            item.name + " (leader)" * item.is_leader + " (down)" * (not item.is_up)
+            item.name + (" (leader)" if item.is_leader else "") + ("" if item.is_up else " (down)")
             for item in self.components
         )
-        pods = (item.pod + f" ({item.state})" * (item.state != "running") for item in self.sandboxes)
+        pods = (
+            item.pod if item.state == "running" else f"{item.pod} ({item.state})" for item in self.sandboxes
+        )
         parts = (status, ", ".join(components), f"runs {', '.join(pods)}" if self.sandboxes else "")
         return f"<{self.name}: {'; '.join(filter(None, parts))}>"
 

@@ -172,7 +172,11 @@ class _Painter:
         if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
             name = beside((name, notes.pop(0)), GAP)
         content = stack((name, *notes)).at(margin, 0 if is_program else 1)
-        style = f"part {part.shape}{' halted' * (part.is_down and is_program)}{' fresh' * is_changed}"
+        style = f"part {part.shape}"
+        if part.is_down and is_program:
+            style += " halted"
+        if is_changed:
+            style += " fresh"
         border = rectangle(width, content.height + 2, style, rx=0 if is_program else 9)
         box = Block(width, border.height, (*border.elements, *content.elements))
         return (_marked(box) if is_changed else box).grouped("component")

@@ -102,8 +102,9 @@ class _TraceFigure:
         if before is None or after is None:
             return Block()
         kind = "fatal" if self.last.number == self.run.violating_step else "frame"
-        panels = [Panel(before, _state_name(self.first)), Panel(after, _state_name(self.last), kind=kind)]
-        strip = draw_strip(panels[before == after :], self.language)
+        panels = [] if before == after else [Panel(before, _state_name(self.first))]
+        panels.append(Panel(after, _state_name(self.last), kind=kind))
+        strip = draw_strip(panels, self.language)
         entries = picture_legend([before, after], self.language)
         return beside((strip, draw_legend(entries, LEGEND_WIDTH)), 2 * PADDING)
 

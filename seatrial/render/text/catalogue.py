@@ -10,6 +10,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
 from seatrial.render.lines import format_parameters, paragraph, terminal_width
+from seatrial.support.text import listed
 
 T = TypeVar("T")
 
@@ -201,11 +202,8 @@ def _grouped(title: str, usage: str, items: Iterable[Json], template: str) -> It
     for item in items:
         groups.setdefault(tuple(item["scenarios"]), []).append(item)
     for scenarios, common in groups.items():
-        *first, last = scenarios
         yield ""
-        yield from paragraph(
-            f"{title} of {', '.join(first)}{' and ' * bool(first)}{last} ({usage})", "", "  "
-        )
+        yield from paragraph(f"{title} of {listed(scenarios)} ({usage})", "", "  ")
         for item in common:
             cites = f" ({item['cites']})" if item["cites"] else ""
             yield from _item(item["name"], template.format(**{**item, "cites": cites}))

@@ -28,7 +28,7 @@ from seatrial.properties.kubernetes.display.headlines import headlines
 from seatrial.properties.kubernetes.display.picture import picture_of
 from seatrial.properties.kubernetes.display.wording import plain
 from seatrial.properties.kubernetes.scripting.verbs import KubernetesVerbs
-from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.view import KubernetesView, committed, taints_of
 from seatrial.properties.raft.display.description import RaftDescription
 from seatrial.support.text import Identifier, clauses, joined, say
 
@@ -194,7 +194,7 @@ def _object(value: Value | None) -> str:
             phase = "Terminating" if value.deleting else "Running" if value.address else "Pending"
             return say("{} on {}", Identifier(phase), node) if node else Identifier(phase)
         case Node():
-            taints = ("NoSchedule",) * value.tainted + ("NoExecute",) * value.no_execute
+            taints = taints_of(value)
             return Identifier(", ".join(("NotReady", *taints)) if taints else "Ready")
         case Lease():
             return say("held by {}, renewals: {}", value.holder, value.renewals)
