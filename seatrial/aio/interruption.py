@@ -8,14 +8,13 @@ whatever else it does, and what it changes in the test's own records is put back
 import sys
 from asyncio import Handle
 from collections import deque
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Iterator
 from inspect import currentframe
 from traceback import walk_stack
 from types import FrameType, SimpleNamespace
 from typing import Any, NoReturn
 
-from seatrial.aio.cells import Namespace
+from seatrial.aio.cells import Cell, Namespace
 from seatrial.aio.kernel.current import is_own, program_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.registry.modules import is_installed
@@ -70,8 +69,9 @@ class Interruption:
         loop = self._loop
         if self._retries > MAX_RETRIES:
             sys.settrace(self._tracer)
-        for restore in self._records:
-            restore()
+        for cell in self._records:
+            if cell.changes_since(cell.initial):
+                cell.write(cell.initial)
         loop.machine.on_write = None
         loop.machine.restore_disk()
         loop.world.is_stopped = False
@@ -86,15 +86,11 @@ def _exit_at_next_line(_frame: FrameType, event: str, _argument: object) -> Any:
     return _exit_at_next_line
 
 
-def _items(collection: Any) -> list[Any]:
-    return [*collection, *collection.values()] if isinstance(collection, dict) else [*collection]
-
-
-def _records(test: object) -> Iterator[Callable[[], None]]:
-    """Yield a function that restores each collection and object of the test and of its module."""
+def _records(test: object) -> Iterator[Cell]:
+    """Yield a cell for each collection and object of the test and of its module."""
     module = type(test).__module__
     variables = getattr(sys.modules.get(module), "__dict__", {})
-    yield partial(_restore, variables, variables.copy())
+    yield Cell("", variables)
     pending = [test, *(value for name, value in variables.items() if not name.startswith("__"))]
     seen = set()
     while pending:
@@ -104,13 +100,14 @@ def _records(test: object) -> Iterator[Callable[[], None]]:
             continue
         seen.add(id(value))
         if issubclass(cls, (dict, list, set, deque)) and cls.__module__ in {"builtins", "collections"}:
-            yield partial(_restore, value, value.copy())
-            pending += _items(value)
+            collection = Cell("", value)
+            yield collection
+            pending += collection.initial
         elif cls is tuple:
             pending += value
         elif cls is SimpleNamespace or value is test or _is_of_user(cls):
             namespace = Namespace("", value, bool)
-            yield partial(namespace.write, namespace.initial)
+            yield namespace
             pending += namespace.initial
 
 
@@ -119,15 +116,3 @@ def _is_of_user(cls: type) -> bool:
     if package == "seatrial" or package in sys.stdlib_module_names:
         return False
     return not is_installed(getattr(sys.modules.get(cls.__module__), "__file__", None) or "")
-
-
-def _restore(collection: Any, saved: Any) -> None:
-    if isinstance(collection, set):
-        collection.difference_update(collection - saved)
-        collection.update(saved - collection)
-    elif [*map(id, _items(collection))] != [*map(id, _items(saved))]:
-        collection.clear()
-        if isinstance(collection, dict):
-            collection.update(saved)
-        else:
-            collection.extend(saved)

@@ -4,17 +4,18 @@ A search can come out as expected for the wrong reason: no write is lost if noth
 declares its subjects (see `seatrial.article.evidence.subjects`), and is undecided if one is absent.
 """
 
-from collections import deque
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from itertools import islice
 from typing import Self
 
 from attrs import field, frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.search.reachable import reachable_steps
+from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Result
 from seatrial.core.process import Local
-from seatrial.core.system import Action, System
+from seatrial.core.system import Action, GlobalState
 from seatrial.support.text import joined
 
 Locals = tuple[Local, ...]
@@ -52,14 +53,17 @@ class Event:
         """Return whether the event is in a search's trace or, if it found none, in any of its runs."""
         if self.initially(case):
             return True
+        steps: Iterator[tuple[GlobalState, Action, GlobalState]]
         if result.violation is not None:
-            transitions = _run(case.system, result.violation.actions)
+            states = states_of(case.system, result.violation.actions)
+            steps = zip(states[:-1], result.violation.actions, states[1:], strict=True)
         elif not any(result.taken.get(kind) for kind in self.kinds):
             return False
         elif self.matches is None:
             return True
         else:
-            transitions = islice(_reachable(case.system), MAX_TRANSITIONS)
+            steps = islice(reachable_steps(case.system), MAX_TRANSITIONS)
+        transitions = (Transition(before.locals, action, after.locals) for before, action, after in steps)
         return any(
             step.action.kind in self.kinds and (self.matches is None or self.matches(step))
             for step in transitions
@@ -82,28 +86,3 @@ class Subject:
     def occurs(self, case: Case, result: Result) -> bool:
         """Return whether a search contains all the events."""
         return all(event.occurs(case, result) for event in self.events)
-
-
-def _run(system: System, actions: Sequence[Action]) -> Iterator[Transition]:
-    """Yield the transitions of a run from the initial state."""
-    state = system.initial()
-    for action in actions:
-        stepped = system.step(state, action)
-        assert stepped is not None, "a search reports only enabled actions"
-        yield Transition(state.locals, action, stepped[0].locals)
-        state = stepped[0]
-
-
-def _reachable(system: System) -> Iterator[Transition]:
-    """Yield the transitions within the bounds, breadth first."""
-    visited = {system.initial()}
-    queue = deque(visited)
-    while queue:
-        state = queue.popleft()
-        for action, successor, exceeded_bounds in system.actions(state):
-            if exceeded_bounds:
-                continue
-            yield Transition(state.locals, action, successor.locals)
-            if successor not in visited:
-                visited.add(successor)
-                queue.append(successor)

@@ -3,7 +3,7 @@
 The play page contains no second implementation of a protocol. Python tabulates the model's reactions and
 property results, and the page's script looks them up. A static page embeds the whole `transition_table`
 within the bounds, which is far smaller than the state space. A live page has no bounds, and asks a loopback
-`server` for the entries of a `lazy_table` as it needs them.
+`server` for the entries of a `lazy_table` as it needs them. Both are encoded by `reaction_table`.
 
 The `gallery` replays a directory of traces and writes a page for each. A `course` is data that selects states
 of those traces by condition or by phase, never by step number, and its answers are computed. So a lesson that

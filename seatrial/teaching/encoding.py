@@ -13,8 +13,8 @@ from seatrial.core.system import Action
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render.bilingual import to_bilingual
 from seatrial.support.text import Text, joined, say
-from seatrial.teaching.lazy_table import TableDelta
 from seatrial.teaching.picture_table import initial_picture
+from seatrial.teaching.reaction_table import ReactionTable, TableDelta
 
 _WORD = re.compile(r"[^\s,:()]+")
 
@@ -67,19 +67,11 @@ class TableEncoder:
         self._initial_cuts = self._encode_cuts(case.system.initial_locals)
 
     def encode_model(
-        self,
-        initial_ids: Sequence[int],
-        message_number: Callable[[Message], int],
-        properties: Sequence[Property],
-        bounds: Mapping[str, int],
-        *,
-        passes: bool,
+        self, table: ReactionTable, properties: Sequence[Property], bounds: Mapping[str, int]
     ) -> dict[str, Json]:
         """Encode the parts of the model that do not change as its table grows.
 
-        `initial_ids` are the ids of the initial local states, `message_number` returns the id of a message,
-        and `bounds` gives each bound's bit in a mask.
-        `passes` is whether each reaction ends with the event that it passes to the next part.
+        `bounds` gives each bound's bit in a mask.
         """
         case, texts, network = self._case, self._texts, self._case.system.network
         names = {process.id: process.name for process in self._processes}
@@ -89,13 +81,12 @@ class TableEncoder:
                 for process, card in zip(self._processes, self._card_by_process, strict=True)
             ],
             "cards": [[names.get(card, card), int(card in self._background)] for card in self._cards],
-            "first": [*initial_ids],
-            "firstMessages": [*map(message_number, case.system.initial().messages)],
+            "first": [table.number_local(*local) for local in enumerate(case.system.initial_locals)],
+            "firstMessages": [*map(table.number_message, case.system.initial().messages)],
             "actionKinds": [
                 {"priority": kind.urgent - kind.waits_for_urgent, "perMessage": kind.for_message is not None}
                 for kind in case.system.kinds
             ],
-            "passes": passes,
             "cuts": self._initial_cuts if self._has_links else None,
             "liveness": [[texts(prop.name), texts(prop.description)] for prop in case.scenario.liveness],
             "network": [network.bag, network.capacity, network.copies],
@@ -233,12 +224,12 @@ class TableEncoder:
         return self._card_by_process[self._numbers[process]], self._numbers[process]
 
 
-def _columns(reactions: Sequence[Sequence[int]]) -> list[list[Json]]:
+def _columns(reactions: Sequence[list[int]]) -> list[list[Json]]:
     """Transpose reactions, which halves their compressed size. The last column lists sent messages."""
     # See `TableDelta`: four fixed fields precede the sent messages, and a disabled reaction has only two.
     rows: list[list[Json]] = [
         [*reaction[:4], [*reaction[4:]]] if len(reaction) > 2 else [*reaction, None, 0, []]
-        for reaction in reactions
+        for reaction in sorted(reactions)
     ]
     return [*map(list, zip(*rows, strict=True))] if rows else [[]] * 5
 

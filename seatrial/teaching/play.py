@@ -5,7 +5,7 @@ correct protocol, to show where the two differ. A `LivePage` is unbounded and fe
 """
 
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 from zlib import compress
 
@@ -27,9 +27,9 @@ from seatrial.render.html.page import render
 from seatrial.support.printable import display_json
 from seatrial.support.text import say
 from seatrial.teaching.encoding import StringTable, TableEncoder
-from seatrial.teaching.lazy_table import LazyTable, TableDelta
+from seatrial.teaching.lazy_table import LazyTable
 from seatrial.teaching.picture_table import draw_bilingual, tabulate_pictures
-from seatrial.teaching.property_table import PropertyTable, tabulate_property
+from seatrial.teaching.property_table import tabulate_property
 from seatrial.teaching.transition_table import TransitionTable, transition_table
 
 MAX_STATES = 6_000_000
@@ -131,24 +131,16 @@ def build_page_data(
             for item in evaluated
             if item is not None and (any(item.results.values()) or not item.prop.is_witness)
         ]
-        initial_ids = [
-            table.local_ids[index, local] for index, local in enumerate(variant.system.initial_locals)
-        ]
-        properties = [item.prop for item in property_tables]
-        models.append(
-            encoder.encode_model(
-                initial_ids,
-                table.message_numbers.__getitem__,
-                properties,
-                table.bounds,
-                passes=table.forwards_events,
-            )
-            | {"pictures": tabulate_pictures(variant, table, max_states, on_progress)}
-        )
-        encoded = encoder.encode_delta(_as_delta(table, property_tables), table.message_numbers)
+        model = encoder.encode_model(table, [item.prop for item in property_tables], table.bounds)
+        models.append(model | {"pictures": tabulate_pictures(variant, table, max_states, on_progress)})
+        delta = table.take_delta()
+        for item in property_tables:
+            delta.classes.append(item.classes)
+            delta.results.append({key: text for key, text in item.results.items() if text is not None})
+        encoded = encoder.encode_delta(delta, table.message_numbers)
         if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
             encoded["correct"] = {
-                "locals": [tables[1].local_ids.get(item, -1) for item in table.local_ids],
+                "locals": [tables[1].local_numbers.get(item, -1) for item in delta.locals],
                 "messages": [tables[1].message_numbers.get(item, -1) for item in table.messages],
             }
         deltas.append([number, encoded])
@@ -202,25 +194,6 @@ def _too_large(case: Case, reason: str) -> WrongUsage:
     )
 
 
-def _as_delta(table: TransitionTable, property_tables: Sequence[PropertyTable]) -> TableDelta:
-    """Return an entire table as one delta."""
-    return TableDelta(
-        locals=[*table.local_ids],
-        messages=table.messages,
-        actions=[*zip(table.actions, table.parts, strict=True)],
-        actions_by_kind=table.actions_by_kind,
-        reactions=[
-            [local, *reaction] for local, reactions in enumerate(table.reactions) for reaction in reactions
-        ],
-        branches=table.branches,
-        classes=[results.classes for results in property_tables],
-        results=[
-            {key: message for key, message in results.results.items() if message is not None}
-            for results in property_tables
-        ],
-    )
-
-
 class LivePage:
     """An unbounded play page whose transition tables are computed on demand."""
 
@@ -231,12 +204,7 @@ class LivePage:
         self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []
         for variant, encoder, table in zip(cases, self._encoders, self.tables, strict=True):
-            initial_ids = [
-                table.number_local(index, local) for index, local in enumerate(variant.system.initial_locals)
-            ]
-            self._models.append(
-                encoder.encode_model(initial_ids, table.number_message, _properties(variant), {}, passes=True)
-            )
+            self._models.append(encoder.encode_model(table, _properties(variant), {}))
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()

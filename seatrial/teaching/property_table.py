@@ -7,6 +7,7 @@ from typing import Any
 import numpy as np
 
 from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.reachable import reachable_steps
 from seatrial.core.process import Local
 from seatrial.core.property import Property, Shape
 from seatrial.teaching.transition_table import TransitionTable
@@ -87,12 +88,14 @@ def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query
         yield from (((index,), (message,)) for index, message in enumerate(table.messages))
         return
     if shape is Shape.STEP:
-        for before, reactions in enumerate(table.reactions):
-            for after in sorted({after for _, after, exceeds, *_ in reactions if not exceeds} - {before}):
+        for before, _, after, exceeds, *_ in table.delta.reactions:
+            if after != before and not exceeds:
                 yield (before, after), (table.locals[before], table.locals[after])
         return
     if shape is Shape.TRANSITION:
-        yield from _transitions(table)
+        for state, _, successor in reachable_steps(table.system):
+            sides = state.locals, successor.locals
+            yield tuple(table.local_numbers[item] for side in sides for item in enumerate(side)), sides
         return
     classes, processes = np.array(results.classes), range(len(table.bounded_locals))
     if shape is Shape.ALL:
@@ -109,17 +112,3 @@ def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query
         }
         for class_id, other_id in sorted(pair for pair in pairs if min(pair) >= 0):
             yield (class_id, other_id), (examples[class_id], examples[other_id])
-
-
-def _transitions(table: TransitionTable) -> Iterator[Query]:
-    """Yield the local states before and after each reachable step."""
-    states = [table.system.initial()]
-    visited = {*states}
-    for before in states:  # the list grows
-        for _, after, exceeded in table.system.actions(before):
-            if not exceeded:
-                sides = before.locals, after.locals
-                yield tuple(table.local_ids[item] for side in sides for item in enumerate(side)), sides
-                if after not in visited:
-                    visited.add(after)
-                    states.append(after)

@@ -10,12 +10,13 @@ from asyncio.selector_events import BaseSelectorEventLoop
 from collections import deque
 from collections.abc import Callable, Coroutine
 from contextvars import Context
+from functools import partialmethod
 from heapq import heappop, heappush
 from math import inf
 from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
 from types import SimpleNamespace
-from typing import Any, NoReturn, TypeVar, cast
+from typing import Any, Literal, NoReturn, TypeVar, cast
 
 from seatrial.aio.kernel.current import ThreadState, refuse, this_thread
 from seatrial.aio.kernel.executor import submit
@@ -259,51 +260,35 @@ class HostLoop(BaseSelectorEventLoop):
             )
         return sock
 
-    def _add_reader(
+    def _watch(
         self,
+        role: Literal["reader", "writer"],
         descriptor: Any,
         callback: Callable[..., object],
         *arguments: Any,
         context: Context | None = None,
     ) -> Handle:
         sock = self.socket_of(descriptor)
-        if sock.reader is not None:
-            sock.reader.cancel()
-        if sock.is_readable():
+        self._unwatch(role, descriptor)
+        is_ready = sock.is_readable() if role == "reader" else sock.is_writable()
+        if is_ready:
             self.process.changed[sock] = None
-        sock.reader = handle = Handle(callback, arguments, self, context)
+        handle = Handle(callback, arguments, self, context)
+        setattr(sock, role, handle)
         return handle
 
-    def _add_writer(
-        self,
-        descriptor: Any,
-        callback: Callable[..., object],
-        *arguments: Any,
-        context: Context | None = None,
-    ) -> Handle:
-        sock = self.socket_of(descriptor)
-        if sock.writer is not None:
-            sock.writer.cancel()
-        if sock.is_writable():
-            self.process.changed[sock] = None
-        sock.writer = handle = Handle(callback, arguments, self, context)
-        return handle
-
-    def _remove_reader(self, descriptor: Any) -> bool:
+    def _unwatch(self, role: Literal["reader", "writer"], descriptor: Any) -> bool:
         sock = self._find(descriptor)
-        if sock is None or sock.reader is None:
+        if sock is None or (handle := getattr(sock, role)) is None:
             return False
-        sock.reader.cancel()
-        sock.reader = None
+        handle.cancel()
+        setattr(sock, role, None)
         return True
 
-    def _remove_writer(self, descriptor: Any) -> bool:
-        sock = self._find(descriptor)
-        if sock is None or sock.writer is None:
-            return False
-        sock.writer.cancel()
-        sock.writer = None
-        return True
+    _add_reader = partialmethod(_watch, "reader")
+    _add_writer = partialmethod(_watch, "writer")
+    _remove_reader = partialmethod(_unwatch, "reader")
+    _remove_writer = partialmethod(_unwatch, "writer")
 
     def _do_nothing(self, *_: object) -> None:
         pass

@@ -6,6 +6,7 @@ from functools import cache
 from seatrial.article.claim import Count, ValueTable
 from seatrial.article.evidence.kubernetes_scenarios import NODE, STORE_ON_RAFT
 from seatrial.article.evidence.outages import DOOR
+from seatrial.checker.search.reachable import reachable_steps
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -40,25 +41,19 @@ def messages_in(scenario: Scenario, mutant: type | None, **parameters: int) -> I
     assert scenario.protocol is not None
     applies = mutant is not None and issubclass(mutant, scenario.protocol)
     system = scenario.build(scenario.complete(parameters), mutant if applies else None)
-    visited = {system.initial()}
-    stack = list(visited)
-    while stack:
-        state = stack.pop()
-        yield from state.messages
-        for _, successor, exceeded_bounds in system.actions(state):
-            if not exceeded_bounds and successor not in visited:
-                visited.add(successor)
-                stack.append(successor)
+    yield from system.initial().messages
+    for _, _, successor in reachable_steps(system):
+        yield from successor.messages
 
 
 @cache
 def channels(mutant: type | None) -> tuple[tuple[str, str], ...]:
     """Return the (sender, receiver) pairs in pod scheduling, user requests and etcd replication."""
-    messages = (
+    messages = {
         *messages_in(NODE, mutant),
         *messages_in(DOOR, mutant, balancer=0),
         *messages_in(STORE_ON_RAFT, mutant, terms=1, crashes=0),
-    )
+    }
     return tuple(sorted({(kind_of(message.source), kind_of(message.destination)) for message in messages}))
 
 

@@ -1,4 +1,4 @@
-// Executes a model from its transition table; see `seatrial.teaching.lazy_table` for the format.
+// Executes a model from its transition table; see `seatrial.teaching.reaction_table` for the format.
 // A state holds one local state id per process and the sorted ids of the messages in flight. A live page loads
 // missing entries with `fetchStates`; on a static page, a missing entry means a disabled action. Uses no DOM.
 class Model {
@@ -17,11 +17,11 @@ class Model {
     add(this.messages, messages);
     add(this.actions, actions);
     add(this.reactions, figures.map(() => new Map()));
-    if (order || messages.length) this.order = order ?? [...this.messages.keys()];
+    if (order) this.order = order;
     const [locals, events, afters, masks, sends] = reactions;
     locals.forEach((local, at) => {
       const [after, exceeds, sent] = [afters[at], masks[at], sends[at]];
-      const passed = this.passes && after !== null ? -1 - sent.pop() : null;
+      const passed = after === null ? null : -1 - sent.pop();
       this.reactions[local].set(events[at], after === null ? null : { after, exceeds, sent, passed });
     });
     branches.forEach(([local, event, ...numbers]) => { this.reactions[local].get(event).branches = numbers; });
