@@ -44,7 +44,7 @@ VACUITY_LIMITS = Limits(states=5_000)
 arbitrary: a larger one detects vacuity in larger models."""
 
 
-def check(  # noqa: C901  # the phases of a check, in order
+def check(
     scenario: Scenario | str,
     given: Mapping[str, object] | None = None,
     *,
@@ -105,39 +105,30 @@ def check(  # noqa: C901  # the phases of a check, in order
     if engine.cluster is not None:
         rebuild = partial(build_by_name, case.name, dict(case.parameters), case.mutant, property)
         engine = evolve(engine, build_model=rebuild)
-    identity: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
-    identity |= {
+    identity: dict[str, Json] = {
+        "scenario": case.name,
+        "mutant": case.mutant,
+        "property": property,
         "symmetry": engine.symmetric,
         "deadlock": limits.deadlock,
         **case.settings(),
     }
     with (
         deadline,
-        case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        result = search_case(
-            case.without_secondary(), limits, evolve(engine, checkpoint=checkpoint), on_progress
-        )
-        unexercised = _unexercised_in_search(case, result, never)
-        if unexercised and result.verdict is Verdict.HOLDS and case.witness is None:
-            result = evolve(result, verdict=Verdict.VACUOUS)
-        primary_verdict = result.verdict
-        result = _add_secondary_violations(case, result, engine, on_progress, budget.memory)
+        with case.checking_determinism():
+            primary = search_case(
+                case.without_secondary(), limits, evolve(engine, checkpoint=checkpoint), on_progress
+            )
+            unexercised = _unexercised_in_search(case, primary, never)
+            result = _add_secondary_violations(case, primary, engine, on_progress, budget.memory)
+        result = _qualify(case, result, unexercised)
         if checkpoint is not None:
             checkpoint.record_verdict(result.verdict.value)
-    if (
-        case.rule_monitor
-        and case.rule_monitor.stopped_by
-        and result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
-    ):
-        primary_verdict = Verdict.INCOMPLETE
-        result = evolve(result, verdict=primary_verdict, stopped_by=case.rule_monitor.stopped_by, liveness={})
     trace = None
     if result.violation is not None:
-        violation = result.violation
-        is_fair = fair or _is_fair(case, violation)
-        trace = case.trace_of(violation, fair=is_fair)
+        trace = case.trace_of(result.violation, fair=fair or _is_fair(case, result.violation))
         if mutant is not None:
             assert_replays(trace)
     return Report(
@@ -147,8 +138,19 @@ def check(  # noqa: C901  # the phases of a check, in order
         symmetric=engine.symmetric,
         rule_calls=case.rule_calls(),
         unexercised=unexercised,
-        primary_verdict=primary_verdict,
+        primary_verdict=_qualify(case, primary, unexercised).verdict,
     )
+
+
+def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result:
+    """Let HOLDS stand only if a mutant's determinism was checked, and everything required has occurred."""
+    if result.verdict is not Verdict.HOLDS:
+        return result
+    if case.rule_monitor and (limit := case.rule_monitor.stopped_by):
+        return evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=limit, liveness={})
+    if unexercised and case.witness is None:
+        return evolve(result, verdict=Verdict.VACUOUS)
+    return result
 
 
 def _check_additions(case: Case, engine: Engine) -> None:

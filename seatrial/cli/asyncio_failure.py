@@ -71,7 +71,9 @@ def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Pa
         text = f"{timeline}\n\n{saved.id}: {outcome}."
     if divergence is not None:
         python = f"{sys.version_info.major}.{sys.version_info.minor}"
-        notes += [divergence] + [f"It was recorded with Python {saved.python}."] * (saved.python != python)
+        notes.append(divergence)
+        if saved.python != python:
+            notes.append(f"It was recorded with Python {saved.python}.")
     report = {
         "id": saved.id,
         "violated": failure is not None and not is_undecided,

@@ -97,7 +97,7 @@ def _lines(
     rate = sum(sizes) / max(seconds, 0.001)
     transitions = progress["transitions"]
     yield f"  {sum(sizes):,} states, {transitions:,} transitions, {seconds:,.0f} s, {rate:,.0f} states/s"
-    recent = ["…"] * (len(sizes) > MAX_LEVELS) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
+    recent = (["…"] if len(sizes) > MAX_LEVELS else []) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
     yield from paragraph(f"states by level: {', '.join(recent)}", "  ", "    ")
     if verdict is None and progress["states_left"] is None:
         yield "  no estimate of the remaining states yet: the levels are not shrinking"

@@ -22,7 +22,7 @@ from seatrial.support.printable import printable, printable_json
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
-    from seatrial.render.html.bilingual import Caption
+    from seatrial.render.bilingual import Caption
 
 
 verbose_option = click.option(

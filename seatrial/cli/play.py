@@ -20,7 +20,7 @@ from seatrial.cli.scenario_command import ScenarioCommand
 from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
-from seatrial.render.html.bilingual import HTML_LANGUAGES
+from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.teaching.play import LivePage, play_html
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link

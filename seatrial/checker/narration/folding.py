@@ -36,7 +36,8 @@ def fold(
     if captions:
         spans = captioned_spans(captions, len(steps))
     else:
-        if sum(map(bool, by_step)) + (loop_start < len(steps)) > MAX_CHAPTERS:
+        loop_chapters = 1 if loop_start < len(steps) else 0
+        if sum(map(bool, by_step)) + loop_chapters > MAX_CHAPTERS:
             by_step = [[item for item in items if item.importance > Importance.MINOR] for items in by_step]
         spans = [(*span, "") for span in pairwise(_boundaries(by_step, loop_start))] or [(0, 0, "")]
     chapters = []

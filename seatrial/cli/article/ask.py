@@ -19,7 +19,7 @@ from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_protocol
 from seatrial.render import TRACE_FORMATS
-from seatrial.render.html.bilingual import HTML_LANGUAGES
+from seatrial.render.bilingual import HTML_LANGUAGES
 
 
 @click.command()

@@ -27,7 +27,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.locale import LANGUAGES
 from seatrial.registry.catalogue import find_protocol
 from seatrial.render import TRACE_FORMATS
-from seatrial.render.html.bilingual import HTML_LANGUAGES, Bilingual, Caption
+from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption
 from seatrial.teaching.gallery import CAPTIONS
 
 

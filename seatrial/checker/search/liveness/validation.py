@@ -59,7 +59,7 @@ class Validation:
         status: ``violated``, ``undetermined``, or None if the run is not a counterexample.
         message: The message for either status.
         reason: Why the run is not a counterexample.
-        returns: How the state changes per iteration of the loop, if at all.
+        loop_difference: How the state changes per iteration of the loop, if at all.
         starves: Whether the run is unfair because it starves a message.
     """
 
