@@ -8,10 +8,9 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
 
-from seatrial._compat.renamed import rename_members
-from seatrial._compat.table import MEMBERS, MODULES, NAMES, PATCHES, RULES
+from seatrial._compat.table import MEMBERS, MODULES, NAMES, PATCHES
 
-_EXTENDED = {*NAMES, *MEMBERS, *RULES, *PATCHES}
+_EXTENDED = {*NAMES, *MEMBERS, *PATCHES}
 
 
 def install() -> None:
@@ -63,11 +62,8 @@ class _OldNamesLoader:
         self._loader.exec_module(module)
         if name in NAMES and (own := vars(module)["__getattr__"]) is not aliased:
             vars(module)["__getattr__"] = lambda key: (aliased if key in NAMES[name] else own)(key)
-        for protocol, renames in RULES.get(name, {}).items():
-            from seatrial._compat.rules import rename_rules  # noqa: PLC0415  # keeps start-up quick
-
-            rename_rules(module, protocol, renames)
-        rename_members(module, MEMBERS.get(name, {}))
+        if name in MEMBERS:
+            import_module("seatrial._compat.renamed").rename_members(module, MEMBERS[name])  # slow to load
         if name in PATCHES:
             source, _, function = PATCHES[name].partition(":")
             getattr(import_module(source), function)(module)

@@ -73,7 +73,9 @@ def fits(method: Any, rule: Any) -> bool:
         return True
     if not isinstance(function, FunctionType):
         return callable(method) or type(method).__name__ == "partialmethod"
-    parameters = list(signature(rule).parameters.values())[isinstance(method, staticmethod) :]
+    parameters = list(signature(rule).parameters.values())
+    if isinstance(method, staticmethod):
+        del parameters[0]  # self
     keywords = {parameter.name: None for parameter in parameters if parameter.kind is parameter.KEYWORD_ONLY}
     try:
         signature(function).bind(*[None] * (len(parameters) - len(keywords)), **keywords)

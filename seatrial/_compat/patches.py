@@ -1,14 +1,11 @@
 """Released members that are more than another name. The import hook calls each function with its module."""
 
-from collections.abc import Callable, Mapping
 from functools import wraps
 from importlib import import_module
 from types import ModuleType
 from typing import Any
 
 from seatrial._compat.migrations import released_model
-from seatrial._compat.stored_names import current_property, stored_rule
-from seatrial._compat.two_names import ByProperty, PropertyNames, comparable
 
 RENDERER = "seatrial.render.svg.notebook:notebook_svg"
 
@@ -22,36 +19,6 @@ def patch_scenario(module: ModuleType) -> None:
     module.Scenario.promises = property(lambda scenario: scenario.liveness)
     module.Scenario.with_released_states = lambda self: self.earlier_model() or self
     module.Scenario.as_released = lambda self, system, action: action  # noqa: ARG005  # released keywords
-    _convert_field(module.Scenario, "independent_properties", _current_questions)
-    module.Scenario.__attrs_post_init__ = _convert_questions  # attrs gives each subclass its own __init__
-
-
-def _current_questions(scenario: Any) -> ByProperty:
-    known, questions = (
-        {getattr(prop, "name", None) for prop in scenario.properties},
-        scenario.independent_properties,
-    )
-    return ByProperty({key if key in known else current_property(key): questions[key] for key in questions})
-
-
-def _convert_questions(scenario: Any) -> None:
-    object.__setattr__(scenario, "independent_properties", _current_questions(scenario))
-
-
-def patch_verdict(module: ModuleType) -> None:
-    """Let a result answer to old names, whichever engine, process or checkpoint its names come from."""
-    _convert_field(module.Violation, "property", lambda violation: comparable(violation.property))
-    _convert_field(module.Result, "violated", lambda result: tuple(map(comparable, result.violated)))
-    _convert_field(module.Result, "untriggered", lambda result: tuple(map(comparable, result.untriggered)))
-    _convert_field(module.Result, "witnesses", lambda result: _by_property(result.witnesses))
-    _convert_field(module.Result, "liveness", lambda result: _by_property(result.liveness))
-    _convert_field(
-        module.Result, "evaluated", lambda result: PropertyNames(map(comparable, result.evaluated))
-    )
-
-
-def _by_property(texts: Mapping[str, str]) -> ByProperty:
-    return ByProperty({comparable(name): text for name, text in texts.items()})
 
 
 def patch_replay(module: ModuleType) -> None:
@@ -97,34 +64,3 @@ def patch_python_actions(module: ModuleType) -> None:
         return import_module("seatrial._compat.python_models").with_sequence_numbers(compiled, modulus)
 
     vars(module)["compile_system"] = compile_system
-
-
-def patch_property(module: ModuleType) -> None:
-    _convert_field(module.Property, "name", lambda prop: comparable(prop.name))
-
-
-def patch_liveness(module: ModuleType) -> None:
-    _convert_field(module.LivenessProperty, "name", lambda prop: comparable(prop.name))
-
-
-def patch_lemma(module: ModuleType) -> None:
-    _convert_field(module.Lemma, "name", lambda lemma: comparable(lemma.name))
-
-
-def patch_rule(module: ModuleType) -> None:
-    def rule(mutant: Any) -> str:
-        return comparable(mutant.rule, stored_rule(mutant.protocol, mutant.rule))
-
-    _convert_field(module.Mutant, "rule", rule)
-
-
-def _convert_field(record: Any, field: str, convert: Callable[[Any], object]) -> None:
-    """Replace a field of each new instance of a frozen class."""
-    original = record.__init__
-
-    @wraps(original)
-    def init(self: Any, /, *args: Any, **kwargs: Any) -> None:
-        original(self, *args, **kwargs)
-        object.__setattr__(self, field, convert(self))
-
-    record.__init__ = init

@@ -3,7 +3,7 @@
 The model calls a rule by its new name, as a plain method. So whichever class defines a rule under one name
 is given the other name too, when the class is created or the attribute is assigned. Both names then resolve
 to the same class in every method resolution order, also through ``super()``. Only a metaclass sees
-assignments to a class, so a protocol with renamed rules is replaced by a copy that has one.
+assignments to a class, so a protocol with renamed rules declares `RenamedRules` as its own.
 
 An instance's own overrides get both names once it is constructed. Later ones need a check at each lookup,
 which only a user's class without slots, or with a ``__getattribute__``, pays for.
@@ -13,10 +13,11 @@ import sys
 from collections.abc import Callable, Mapping
 from functools import wraps
 from inspect import Signature, signature
-from types import FunctionType, MemberDescriptorType, MethodType, ModuleType
+from types import FunctionType, MemberDescriptorType, MethodType
 from typing import Any, Protocol
 
 from seatrial._compat.own_members import fits, functions, names_in, set_aside_helpers
+from seatrial._compat.table import RULES
 
 _ProtocolMeta: Any = type(Protocol)
 
@@ -73,34 +74,6 @@ class RenamedRules(_ProtocolMeta):  # type: ignore[misc]  # the base is private,
             type.__delattr__(cls, spelling)
 
 
-def rename_rules(module: ModuleType, name: str, renames: Mapping[str, str]) -> None:
-    """Give old names to the rules of a module's class, and of all its subclasses."""
-    root = getattr(module, name)
-    table = {**getattr(root, "__rule_table__", {}), **renames}
-    copies: dict[type, type] = {}
-    for key, value in list(vars(module).items()):  # in definition order, so bases come first
-        if isinstance(value, type) and root in value.__mro__:
-            if value not in copies:
-                bases = tuple(copies.get(base, base) for base in value.__bases__)
-                copies[value] = _copy(value, bases, {"__rule_table__": table} if value is root else {})
-            setattr(module, key, copies[value])
-
-
-def _copy(cls: type, bases: tuple[type, ...], additions: Mapping[str, object]) -> type:
-    """Return a copy of a class with the metaclass, as attrs copies a class to add slots."""
-    generated = {"__dict__", "__weakref__", *vars(cls).get("__slots__", ())}
-    namespace = {key: value for key, value in vars(cls).items() if key not in generated}
-    copy: type = RenamedRules(
-        cls.__name__, bases, {**namespace, **additions, "__qualname__": cls.__qualname__}
-    )
-    for function in functions(namespace):
-        if "__class__" in function.__code__.co_freevars:  # the cell that super() reads
-            cell = (function.__closure__ or ())[function.__code__.co_freevars.index("__class__")]
-            if cell.cell_contents is cls:
-                cell.cell_contents = copy
-    return copy
-
-
 def _is_ours(cls: type) -> bool:
     """Return whether a class is part of seatrial. Those that it creates at run time copy a user's module."""
     return str(cls.__module__).startswith("seatrial.")
@@ -108,9 +81,9 @@ def _is_ours(cls: type) -> bool:
 
 def _renamed_rules(cls: Any) -> dict[str, str]:
     """Select the entries for the rules that a class inherits. Those of other variants are free names."""
-    owners = [vars(base) for base in cls.__mro__ if _is_ours(base) or "__rule_table__" in vars(base)]
-    defined = set[str]().union(*owners)
-    tables = (owner.get("__rule_table__", {}) for owner in owners)
+    owners = [base for base in cls.__mro__ if _is_ours(base)]
+    defined = {name for owner in owners for name in vars(owner)}
+    tables = (RULES.get(owner.__module__, {}).get(owner.__name__, {}) for owner in owners)
     return {old: new for table in tables for old, new in table.items() if new in defined}
 
 

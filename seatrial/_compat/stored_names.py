@@ -24,6 +24,12 @@ def current_property(name: str, catalogues: Iterable[object] = ()) -> str:
     return _CURRENT.get(name.replace("_", "-"), name)
 
 
+def with_current_keys(texts: Mapping[str, str], properties: Iterable[object]) -> ByProperty:
+    """Return a mapping with today's names as keys. One of the `properties` may keep an old name."""
+    known = {getattr(prop, "name", None) for prop in properties}
+    return ByProperty({key if key in known else current_property(key): texts[key] for key in texts})
+
+
 def group_names(group: str) -> list[str]:
     """Return all names of an entry-point group."""
     return [group, *(old for old, new in ENTRY_POINTS.items() if new == group)]

@@ -182,6 +182,18 @@ class PropertyNames(frozenset[str]):
         return super().__contains__(_find(name, super().__contains__))
 
 
+def name_tuple(names: Iterable[str]) -> tuple[str, ...]:
+    return tuple(map(comparable, names))
+
+
+def name_set(names: Iterable[str]) -> frozenset[str]:
+    return PropertyNames(map(comparable, names))
+
+
+def by_name(texts: Mapping[str, str]) -> Mapping[str, str]:
+    return ByProperty({comparable(name): text for name, text in texts.items()})
+
+
 @cache
 def support_yaml() -> None:
     """Let PyYAML, which goes by exact types, write these classes as plain data."""

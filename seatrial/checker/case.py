@@ -37,11 +37,13 @@ from seatrial.registry.catalogue import (
     scenario_of,
 )
 from seatrial.registry.local import LocalName
+from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
 OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
 
 
+@former_fields(watch="rule_monitor", apart="secondary")
 @frozen
 class Case:
     """A built model and the properties to check on it.

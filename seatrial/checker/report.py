@@ -16,6 +16,7 @@ from seatrial.checker.trace.replay import replay_in
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
+from seatrial.support.former import former_fields
 
 
 @frozen
@@ -59,6 +60,7 @@ class SearchSummary:
         }
 
 
+@former_fields(tally="rule_calls", idle="unexercised", at_first="primary_verdict")
 @frozen
 class Report:
     """The outcome of a check, as returned by `seatrial.check`.

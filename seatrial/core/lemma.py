@@ -8,13 +8,16 @@ from typing import Any
 
 from attrs import Factory, field, frozen
 
+from seatrial._compat.two_names import comparable
 from seatrial.core.process import Event, Local, Outcome
 from seatrial.core.property import instances_in
 from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.support.former import former_fields
 
 
+@former_fields(sentence="description", told="format_counterexample")
 @frozen
 class Lemma:
     """A formula that Z3 proves by showing that its negation is unsatisfiable.
@@ -23,7 +26,7 @@ class Lemma:
     describes a mapping from variable names to values.
     """
 
-    name: str
+    name: str = field(converter=comparable)
     description: str
     cites: str
     claim: Callable[[], Any] = field(eq=False)
@@ -61,6 +64,7 @@ class Row:
     searches: tuple[tuple[Scenario, Mapping[str, int | None], str, bool], ...] = ()
 
 
+@former_fields(sentence="description")
 @frozen
 class Table:
     """A named table of verified rows."""
@@ -74,6 +78,7 @@ class Table:
 SurveyRow = Mapping[str, str | int | Fraction]
 
 
+@former_fields(sentence="description")
 @frozen
 class Survey:
     """A table whose `rows` are computed from a probability. `plural` is the noun for its rows."""
@@ -98,6 +103,7 @@ def same(a: Formula, b: Formula) -> Formula:
     return ~(a ^ b)
 
 
+@former_fields(sentence="description")
 @frozen
 class Conjunct:
     """A named formula over a state: an axiom, a conjunct of the invariant, or a conclusion."""
@@ -121,6 +127,7 @@ Updates = Mapping[str, Callable[..., Formula]]
 """The new definition of each relation that changes, by name."""
 
 
+@former_fields(follows="consequences")
 @frozen
 class Transition:
     """The preconditions of a step, keyed by description, and its updates.
@@ -133,6 +140,7 @@ class Transition:
     consequences: Mapping[str, Formula] = field(factory=dict)
 
 
+@former_fields(sentence="description", told="template", change="transition")
 @frozen
 class AbstractStep:
     """An action of the abstract model. `transition` takes a state and the `parameters`.
@@ -166,6 +174,13 @@ Constraints = Mapping[str, Formula]
 """Formulas that constrain a state, keyed by description."""
 
 
+@former_fields(
+    things="domains",
+    group="domain_constraints",
+    claims="constraints",
+    told="format_state",
+    looks_real="is_realistic",
+)
 @frozen
 class Abstraction:
     """A refinement mapping from an executable model to the abstract model of a proof.
@@ -189,6 +204,14 @@ class Abstraction:
     is_realistic: Callable[[Any], Formula]
 
 
+@former_fields(
+    sentence="description",
+    allows="fault_model",
+    lacks="limitations",
+    tie="conformance",
+    first="initial",
+    reading="abstraction",
+)
 @frozen
 class Induction:
     """A proof by inductive invariant, valid for runs of any length and systems of any size.

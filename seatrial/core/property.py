@@ -12,7 +12,9 @@ from typing import Any, Protocol, TypeVar
 
 from attrs import field, frozen
 
+from seatrial._compat.two_names import comparable
 from seatrial.core.rule import description_of
+from seatrial.support.former import former_fields
 
 PropertyResult = str | None
 
@@ -71,11 +73,12 @@ class Footprint(Protocol):
     def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]: ...
 
 
+@former_fields(sentence="description", sees="projection", itself="include_self")
 @frozen
 class Property:
     """A safety property or witness. See `always` for the fields."""
 
-    name: str
+    name: str = field(converter=comparable)
     description: str
     cites: str
     kind: PropertyKind

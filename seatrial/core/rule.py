@@ -12,12 +12,16 @@ from typing import Any, TypeVar
 
 from attrs import frozen
 
+from seatrial._compat.stored_names import stored_rule
+from seatrial._compat.two_names import comparable
 from seatrial.support.annotations import signature
+from seatrial.support.former import former_fields
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
 
 
+@former_fields(sentence="description")
 @frozen
 class Rule:
     """The name, description and source citation of a rule."""
@@ -27,6 +31,7 @@ class Rule:
     cites: str
 
 
+@former_fields(sentence="description")
 @frozen
 class Mutant:
     """A protocol class with an injected bug, and the name of the `rule` that it overrides.
@@ -39,6 +44,9 @@ class Mutant:
     cites: str
     protocol: type
     rule: str
+
+    def __attrs_post_init__(self) -> None:
+        object.__setattr__(self, "rule", comparable(self.rule, stored_rule(self.protocol, self.rule)))
 
 
 def rule(*, cites: str) -> Callable[[F], F]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
-from seatrial._compat.stored_names import current_property
+from seatrial._compat.stored_names import current_property, with_current_keys
 from seatrial.core.console import Console
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
@@ -23,6 +23,7 @@ from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
+from seatrial.support.former import former_fields
 
 AnyProperty = Property | LivenessProperty
 
@@ -321,6 +322,13 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
 
+@former_fields(
+    sentence="summary",
+    hunts="mutation_tests",
+    objection="check_parameters",
+    playing="play_parameters",
+    apart="independent_properties",
+)
 @frozen
 class Scenario:
     """A parameterized system with the properties that it must satisfy.
@@ -383,6 +391,10 @@ class Scenario:
     )
     random_parameters: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     recovery_steps: int = field(default=0, kw_only=True)
+
+    def __attrs_post_init__(self) -> None:
+        questions = with_current_keys(self.independent_properties, self.properties)
+        object.__setattr__(self, "independent_properties", questions)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""

@@ -14,6 +14,7 @@ from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
+from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
 Parts: TypeAlias = tuple[tuple[ProcessId, Event], ...]
@@ -38,6 +39,7 @@ class Stutter:
     is_possible: Callable[[tuple[Any, ...]], bool]
 
 
+@former_fields(sentence="description")
 @frozen(cache_hash=True)
 class Action:
     """An atomic step. It is enabled if all of its events are.
@@ -120,6 +122,7 @@ class PartResult:
     outcome: Outcome | None
 
 
+@former_fields(sentence="description", about="for_message", patient="waits_for_urgent")
 @frozen
 class ActionKind:
     """A named group of actions, such as deliveries or crashes.
@@ -175,6 +178,7 @@ class ActionKind:
             raise ValueError(f"the kind {self.name!r} sets both static and for_message; split it in two")
 
 
+@former_fields(normal="normalize", told="describe_difference")
 @frozen
 class Quotient:
     """An equivalence on states that factors out an unbounded counter, such as Raft terms.
@@ -187,6 +191,7 @@ class Quotient:
     describe_difference: Callable[[GlobalState, GlobalState], str]
 
 
+@former_fields(met="interned", menu="action_table")
 @frozen
 class System:
     """A transition system of processes that exchange messages.

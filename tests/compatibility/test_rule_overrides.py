@@ -12,7 +12,6 @@ from unittest import mock
 import pytest
 from attrs import evolve, field, frozen
 from seatrial import CheckFailed, check
-from seatrial._compat.rules import rename_rules
 from seatrial._compat.table import RULES
 from seatrial.core.rule import mutant, mutant_of, overridden, rules_of
 from seatrial.core.scenario import Description
@@ -20,10 +19,11 @@ from seatrial.model.raft.rules import Raft
 
 SOURCE = '''
 from attrs import frozen
+from seatrial._compat.rules import RenamedRules
 from seatrial.core.rule import rule
 
 @frozen
-class Voting:
+class Voting(metaclass=RenamedRules):
     size: int = 3
 
     @rule(cites="")
@@ -50,8 +50,8 @@ def model(monkeypatch):
     """A protocol whose rule ``quorum`` was called ``wins``, and a variant whose ``veto`` was ``nay``."""
     module = ModuleType("seatrial.voting")
     monkeypatch.setitem(sys.modules, module.__name__, module)
+    monkeypatch.setitem(RULES, module.__name__, {"Voting": {"wins": "quorum", "nay": "veto"}})
     exec(SOURCE, vars(module))  # noqa: S102
-    rename_rules(module, "Voting", {"wins": "quorum", "nay": "veto"})
     return module
 
 

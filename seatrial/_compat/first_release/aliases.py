@@ -1,11 +1,11 @@
 """The alias table: where the modules and names of release f8a2c34 are today."""
 
-from collections.abc import Callable, Mapping
 from importlib import import_module
 from pkgutil import resolve_name
 from typing import Any
 
 from seatrial._compat import table
+from seatrial.support.former import accept_keywords
 
 MODULES = {
     "checker.case": "checker.case",
@@ -209,12 +209,5 @@ def contents(module: str) -> dict[str, Any]:
         owner, _, name = alias.partition(":")
         if owner == module:
             value = resolve_name(NAMES[alias]) if alias in NAMES else found[name]
-            found[name] = _with_keywords(value, KEYWORDS[alias]) if alias in KEYWORDS else value
+            found[name] = accept_keywords(value, KEYWORDS[alias]) if alias in KEYWORDS else value
     return {name: value for name, value in found.items() if not name.startswith("_")}
-
-
-def _with_keywords(function: Callable[..., Any], renamed: Mapping[str, str]) -> Callable[..., Any]:
-    def call(*args: Any, **kwargs: Any) -> Any:
-        return function(*args, **{renamed.get(key, key): value for key, value in kwargs.items()})
-
-    return call

@@ -52,6 +52,7 @@ from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
+from seatrial.support.former import former_fields
 
 MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
 """Limits for each macro-step search when no time limit is given."""
@@ -99,6 +100,7 @@ class ShrinkResult:
         return self.stopped_by is None
 
 
+@former_fields(calm="macro_searches", idle="unexercised")
 @frozen
 class SimulationReport:
     """The outcome of a simulation.

@@ -14,6 +14,7 @@ from attrs import frozen
 
 from seatrial.checker.changes import changes
 from seatrial.core.encoding import Json, format_value
+from seatrial.support.former import former_fields
 from seatrial.support.text import Identifier, joined, say
 
 MAX_LENGTH = 90
@@ -40,6 +41,7 @@ class Deviation:
         return say("{} ({})", rule, format_fields(self.arguments)) if self.arguments else rule
 
 
+@former_fields(asked="calls", otherwise="deviations")
 @frozen
 class RuleCalls:
     """The number of distinct calls to a mutated rule, and how many deviated from the correct rule."""

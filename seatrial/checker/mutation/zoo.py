@@ -34,6 +34,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry.catalogue import find_scenario, scenarios
+from seatrial.support.former import former_fields
 
 LIMITS = Limits(seconds=300.0, memory=6 * 2**30)
 """Default limits for each search."""
@@ -42,6 +43,7 @@ SAMPLE_STATES = 10_000
 """The state limit for spaces that are known to be too large to exhaust."""
 
 
+@former_fields(hunt="test")
 @frozen
 class ZooEntry:
     """A mutation test and its scenario. `found_as` is the name that the scenario was looked up by."""
@@ -95,6 +97,7 @@ class ZooEntry:
         return stored_report(entry, self.scenario)
 
 
+@former_fields(exhibit="entry", walked="simulation")
 @frozen
 class MutationResult:
     """The outcome of a mutation test: the search, any fallback simulation, and the control."""

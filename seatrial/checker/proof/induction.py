@@ -17,6 +17,7 @@ from attrs import frozen
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
+from seatrial.support.former import former_fields
 
 FIRST, ALWAYS = "first", "always"
 """Used instead of a step name for obligations about the initial state and about every state."""
@@ -47,6 +48,7 @@ class ObligationResult(Enum):
     UNKNOWN = "unknown"
 
 
+@former_fields(questions="obligations", open="unproved")
 @frozen
 class InductionResult:
     """The result of an inductive proof: the number of obligations, and those left unproved."""

@@ -15,6 +15,7 @@ from attrs import Factory, frozen
 
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import Lemma
+from seatrial.support.former import former_fields
 
 SEED = 0
 
@@ -37,6 +38,7 @@ class ProofOutcome(Enum):
     """Z3 gave up or timed out."""
 
 
+@former_fields(told="explanation")
 @frozen
 class Proof:
     """The result of checking a lemma.

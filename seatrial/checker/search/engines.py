@@ -13,6 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
+from seatrial.support.former import former_fields
 
 if TYPE_CHECKING:
     from seatrial.checker.search.backend import CompiledBackend
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
 
+@former_fields(folder="checkpoint", anew="build_model")
 @frozen
 class Engine:
     """A search engine and its options.

@@ -3,10 +3,12 @@
 from collections.abc import Callable, Mapping, Sequence
 from enum import Enum
 
-from attrs import Factory, frozen
+from attrs import Factory, field, frozen
 
+from seatrial._compat.two_names import by_name, comparable, name_set, name_tuple
 from seatrial.core.property import Property
 from seatrial.core.system import Action
+from seatrial.support.former import former_fields
 
 LIVENESS_VIOLATED = 13
 INTERRUPTED = 130
@@ -85,6 +87,7 @@ def ignore_progress(_: Progress) -> None:
     """Discard a progress report."""
 
 
+@former_fields(finding="message")
 @frozen
 class Violation:
     """A violated property and its counterexample.
@@ -98,13 +101,14 @@ class Violation:
         returns: How the state changes per iteration of the loop, if the system has a quotient.
     """
 
-    property: str
+    property: str = field(converter=comparable)
     message: str
     actions: tuple[Action, ...]
     loop: int | None = None
     returns: str | None = None
 
 
+@former_fields(stands_for="unreduced_states", uncalled="untriggered", asked="evaluated", promises="liveness")
 @frozen
 class Result:
     """The verdict and statistics of a search.
@@ -129,18 +133,18 @@ class Result:
     depth: int
     seconds: float
     violation: Violation | None = None
-    violated: tuple[str, ...] = ()
+    violated: tuple[str, ...] = field(default=(), converter=name_tuple)
     bounds_reached: tuple[str, ...] = ()
-    witnesses: Mapping[str, str] = Factory(dict)
+    witnesses: Mapping[str, str] = field(factory=dict, converter=by_name)
     stopped_by: str | None = None
     interrupted: bool = False
     workers: int = 1
     unreduced_states: int | None = None
     collision_probability: float = 0.0
-    liveness: Mapping[str, str] = Factory(dict)
-    untriggered: tuple[str, ...] = ()
+    liveness: Mapping[str, str] = field(factory=dict, converter=by_name)
+    untriggered: tuple[str, ...] = field(default=(), converter=name_tuple)
     taken: Mapping[str, int] = Factory(dict)
-    evaluated: frozenset[str] = frozenset()
+    evaluated: frozenset[str] = field(default=frozenset(), converter=name_set)
 
     @property
     def exit_code(self) -> int:

@@ -10,6 +10,8 @@ from typing import Any, TypeVar
 
 from attrs import field, frozen
 
+from seatrial._compat.kubernetes.patches import is_released, select_rules
+from seatrial._compat.rules import RenamedRules
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.rule import rule
 from seatrial.model.kubernetes.api.data import Data, Item
@@ -18,6 +20,7 @@ from seatrial.model.kubernetes.api.objects import Address, BarePod, Identity, Le
 from seatrial.model.kubernetes.api.requests import Ended, Heartbeat, Report, Request, Update
 from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 from seatrial.model.raft.quorum import majority
+from seatrial.support.former import former_flag
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -31,8 +34,9 @@ LARGE_ZONE = 50
 """The default of its ``--large-cluster-size-threshold``, which is compared with the size of one zone."""
 
 
+@former_flag("as_released", select_rules)
 @frozen
-class Kubernetes:
+class Kubernetes(metaclass=RenamedRules):
     """The rules of a correct cluster.
 
     Args:
@@ -53,6 +57,11 @@ class Kubernetes:
     replicas: int = 1
     addresses: int = 2
     shares_leases: bool = field(default=False, kw_only=True)
+
+    @property
+    def as_released(self) -> bool:
+        """Whether the controllers are those of release 0.1."""
+        return is_released(type(self))
 
     # etcd
 

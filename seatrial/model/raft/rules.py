@@ -9,6 +9,7 @@ from typing import Self
 
 from attrs import frozen
 
+from seatrial._compat.rules import RenamedRules
 from seatrial.core.rule import rule
 from seatrial.model.raft.messages import AppendEntriesResponse, Payload, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult, majority
@@ -26,7 +27,7 @@ from seatrial.model.raft.state import (
 
 
 @frozen
-class Raft:
+class Raft(metaclass=RenamedRules):
     """The rules of Raft. Override a rule to model a variant or to inject a bug.
 
     Args:
