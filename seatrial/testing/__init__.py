@@ -8,6 +8,6 @@ A test must not pass without testing anything. So `unchecked` refuses a member t
 would be ignored, `settings` and `validation` do the same for settings, and `coverage` fails a test whose runs
 were vacuous.
 
-pytest loads `pytest_plugin` in every project that has seatrial installed, so neither it nor this module may
+pytest loads `pytest_plugin` in every project that imports seatrial, so neither it nor this module may
 import an engine or Hypothesis. Start at `fuzz`.
 """

@@ -1,7 +1,7 @@
-"""The pytest plugin for `seatrial.Fuzz`: the option ``--fuzz-time``, and coverage in the terminal summary.
+"""The pytest plugin for `seatrial.Fuzz`: time budgets, progress, and coverage in the terminal summary.
 
-pytest loads this module wherever seatrial is installed. So it must not import an engine or Hypothesis, must
-work with pytest 7.0 and pluggy 0.12, and must not register an option that another plugin may have.
+The entry point, `_seatrial_pytest`, registers this module once a run uses seatrial, which may be after
+collection. It must not import an engine or Hypothesis, and must work with pytest 7.0 and pluggy 0.12.
 Statistics are attached to test reports, so they also arrive from pytest-xdist workers.
 """
 
@@ -9,27 +9,20 @@ from __future__ import annotations
 
 import json
 import sys
-from argparse import SUPPRESS, ArgumentTypeError
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import nullcontext, suppress
-from itertools import pairwise
+from contextlib import nullcontext
 from math import inf
 from os import environ
-from os.path import exists
 from typing import Any
 
 import pytest
 
-from seatrial._compat import aliases
+import _seatrial_pytest
+from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import printable
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
-
-PROPERTY = "seatrial-fuzzed"
-"""The key of the statistics in test reports and JUnit files."""
-
-OPTION, SHORT_OPTION = "--seatrial-fuzz-time", "--fuzz-time"
 
 MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
@@ -44,62 +37,12 @@ _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
 
 
-def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
-    # A conftest file that names this plugin in pytest_plugins loads it too late for `_ShortOption`.
-    is_late = pluginmanager.has_plugin("capturemanager")
-    parser.getgroup("seatrial").addoption(
-        OPTION,
-        *([SHORT_OPTION] if is_late else []),
-        type=_duration,
-        metavar="TIME",
-        help="fuzz for this long in total, such as 90 or 10m, shared by the Fuzz tests; "
-        f"{SHORT_OPTION} is the same, unless another plugin has that option",
-    )
-    pluginmanager.register(_ShortOption(parser))
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
-    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
-    aliases.install()
-    # pytest takes the value of an unknown option for a path, and would not load the conftests of testpaths.
-    paths = early_config.known_args_namespace.file_or_dir
-    for option, value in pairwise(args):
-        if option == SHORT_OPTION and value in paths and not exists(value):  # noqa: PTH110  # never raises
-            paths.remove(value)
-
-
-class _ShortOption:
-    """Translates ``--fuzz-time`` in the arguments, unless a plugin or an initial conftest has that option.
-
-    Registering it at the start would crash a run that loads a conftest with the same option during
-    collection. It is registered afterwards, for tests and hooks that read it with ``config.getoption``.
-    """
-
-    def __init__(self, parser: pytest.Parser) -> None:
-        self._parser = parser
-
-    @pytest.hookimpl(tryfirst=True)
-    def pytest_collection_modifyitems(self, config: pytest.Config) -> None:
-        missing = object()
-        if all(config.getoption(name, missing) is missing for name in (SHORT_OPTION, "fuzz_time")):
-            self._parser.addoption(SHORT_OPTION, default=config.getoption(OPTION), help=SUPPRESS)
-        vars(config.option).setdefault("fuzz_time", config.getoption(OPTION))
-
-    @pytest.hookimpl(trylast=True)
-    def pytest_load_initial_conftests(self, parser: pytest.Parser, args: list[str]) -> None:
-        given = [argument for argument in args if argument.partition("=")[0] == SHORT_OPTION]
-        if given and given[0] in parser.parse_known_and_unknown_args(args)[1]:
-            args[:] = [OPTION + arg.removeprefix(SHORT_OPTION) if arg in given else arg for arg in args]
-
-
-def _duration(text: str) -> float:
-    from seatrial.support.quantities import parse_seconds  # noqa: PLC0415  # only with the option
-
-    with suppress(ValueError):
-        if 0 < (seconds := parse_seconds(text)) < inf:
-            return seconds
-    raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
+def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
+    """Register the entry point too, if this module was named with ``-p`` or in ``pytest_plugins``."""
+    if not pluginmanager.is_registered(_seatrial_pytest):
+        # Under the entry point's name, pytest does not load it a second time.
+        is_taken = pluginmanager.has_plugin("seatrial") or pluginmanager.is_blocked("seatrial")
+        pluginmanager.register(_seatrial_pytest, None if is_taken else "seatrial")
 
 
 def _is_fuzz_test(item: pytest.Item) -> bool:

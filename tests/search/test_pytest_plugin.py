@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 from prerequisites import required_module
 
+import _seatrial_pytest
 from seatrial.testing import pytest_plugin
 from seatrial.testing.time_budget import share
 
@@ -63,8 +64,9 @@ def budgets(directory):
     return [path.read_text().split() for path in directory.glob("*.budgets")]
 
 
-def test_uses_only_the_api_of_pytest_7_and_old_pluggy():
-    tree = ast.parse(Path(pytest_plugin.__file__).read_text(encoding="utf-8"))
+@pytest.mark.parametrize("module", [_seatrial_pytest, pytest_plugin])
+def test_uses_only_the_api_of_pytest_7_and_old_pluggy(module):
+    tree = ast.parse(Path(module.__file__).read_text(encoding="utf-8"))
     nodes = list(ast.walk(tree))
     annotations = {id(node.annotation) for node in nodes if isinstance(node, ast.arg)}
     used = {
@@ -121,6 +123,8 @@ def test_option_of_a_conftest_that_is_loaded_during_collection(tmp_path):
     [
         ({}, ["--fuzz-time", "8"], {}),
         ({}, ["--fuzz-time", "8", "test_mine.py", "-p", "no:terminal"], {}),
+        ({}, ["-p", pytest_plugin.__name__, "--fuzz-time", "8"], {}),
+        ({}, ["-p", "no:seatrial", "-p", pytest_plugin.__name__, "--fuzz-time", "8"], {}),
         ({}, [], {"PYTEST_ADDOPTS": "--fuzz-time=8"}),
         ({"pytest.ini": "[pytest]\naddopts = --fuzz-time 8"}, [], {}),
         (
@@ -145,6 +149,11 @@ def test_time_is_not_taken_for_a_path(tmp_path):
     }
     run(tmp_path, files, "--fuzz-time", "10m", "--mine=1")
     assert [["150.0"] * 4] == budgets(tmp_path)
+
+
+@pytest.mark.slow
+def test_the_plugin_can_be_disabled(tmp_path):
+    assert "unrecognized arguments" in run(tmp_path, {}, "-p", "no:seatrial", "--fuzz-time=8", code=4)
 
 
 @pytest.mark.slow
