@@ -1,23 +1,25 @@
-"""Load the fields and items that a step uses, and remember which those are."""
+"""Load the fields and items that a step uses, and memoize the step by their values."""
 
 import sys
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Hashable, Sequence
 from functools import partial
-from operator import itemgetter
+from itertools import islice
 from types import FrameType
 from typing import Any
 
 from seatrial.objects.choose import choose
 from seatrial.objects.copying.cells import Cell, NoCellError, Part
 from seatrial.objects.copying.copier import Changes, Copier, Selection
-from seatrial.objects.copying.items import Items
+from seatrial.objects.copying.items import Items, Read, Reads
 from seatrial.objects.inspection.instructions import CONTAINS, SUBSCRIPT, use_of_attribute
 from seatrial.objects.process import WHOLE_OBJECT, set_reader
 from seatrial.objects.state.values import set_fields
+from seatrial.objects.system import set_stopped
 
 Parts = Sequence[Part]
 
-_OUTLINE = itemgetter(0)
+_Gap = tuple[dict[Hashable, Any], Hashable, int]
+"""Where a path ends: the children of a node, the value that they lack, and the length of the path."""
 
 
 class Fields(dict[str, Any]):
@@ -27,13 +29,25 @@ class Fields(dict[str, Any]):
 
     Attributes:
         installed: The instance dictionary of this run: this object, or that plain dict.
+        offset: The index of its first part among those of all processes of the step.
         selection: The fields that are loaded whole.
         split: The fields of which this run has used only single items, the keys or the length.
     """
 
-    __slots__ = ("_can_split", "copier", "footprint", "installed", "parts", "read_all", "selection", "split")
+    __slots__ = (
+        "_can_split",
+        "copier",
+        "installed",
+        "offset",
+        "parts",
+        "read_all",
+        "reads",
+        "selection",
+        "split",
+    )
 
-    footprint: "StepFootprint"
+    reads: Reads
+    offset: int
     installed: dict[str, Any]
     parts: Parts
     selection: Selection
@@ -42,6 +56,20 @@ class Fields(dict[str, Any]):
         self.copier, self.read_all = copier, vars(object)["__getattribute__"].__get__(copier.process)
         self._can_split = can_split
         self.split: dict[str, Items] = {}
+
+    def install(self, parts: Parts) -> bool:
+        """Give the process copies of the selected fields. Return whether it has others."""
+        copier = self.copier
+        is_partial = len(self.selection) < len(copier.everything)
+        self.clear()
+        self.parts = parts
+        self.split = {}
+        self.installed = self if is_partial else {}
+        copier.fill(self.installed, parts, self.selection if is_partial else copier.everything)
+        set_fields(copier.process, self.installed)
+        set_reader(copier.process, self.__getitem__ if is_partial else self.read_all)
+        set_stopped(copier.process, False)  # noqa: FBT003  # a slot
+        return is_partial
 
     def __missing__(self, name: str) -> Any:
         if name in self.copier.everything:
@@ -62,30 +90,31 @@ class Fields(dict[str, Any]):
 
     def _operand(self, name: str, frame: FrameType) -> Any:
         """Return what can replace a field for the instruction that consumes it, or None."""
-        part = self.parts[self.copier.everything[name]]
+        index = self.copier.everything[name]
+        part = self.parts[index]
         if name in self.selection or type(part) is not Cell or not (use := use_of_attribute(frame, name)):
             return None
         outline = self.copier.cells.items_of(part)[0]
-        if outline is part:
+        if outline is part or not isinstance(use, str):
             return None
         if use != SUBSCRIPT:
             function = None if use == CONTAINS else frame.f_globals.get(use, frame.f_builtins.get(use))
             if not (function is len or (outline.is_dict and (function is choose or use == CONTAINS))):
                 return None
         if name not in self.split:
-            self.split[name] = Items(part, partial(self.select, name))
+            self.split[name] = Items(part, partial(self.select, name), self.reads, self.offset + index)
         return self.split[name] if use == SUBSCRIPT else outline.keys
 
-    def select(self, *names: str) -> bool:
-        """Add whole fields to the footprint, and load those not yet assigned. Return whether any is new."""
-        added = {name: self.copier.everything[name] for name in names if name not in self.selection}
-        if added:
-            self.selection |= added
-            self.footprint.update()
-            for name in added.keys() & self.split.keys():
-                self.setdefault(name, self.split.pop(name).whole())
-            self.copier.fill(self, self.parts, {name: added[name] for name in added.keys() - self.keys()})
-        return bool(added)
+    def select(self, *names: str) -> None:
+        """Make the run depend on whole fields, and load those not yet assigned."""
+        for name in names:
+            if name not in self.selection:
+                index = self.selection[name] = self.copier.everything[name]
+                self.reads[self.offset + index, None] = None
+                if name in self.split:
+                    self.setdefault(name, self.split.pop(name).whole())
+                elif name not in self:
+                    self.copier.fill(self, self.parts, {name: index})
 
     def changes(self) -> Changes:
         """Return how a run has changed the fields. Raises NoCellError or KeyError."""
@@ -102,57 +131,62 @@ class Fields(dict[str, Any]):
         return changes
 
 
-class StepFootprint:
-    """What the step for one event has used in any state so far, and its results by those values.
+class StepMemo:
+    """The runs of the step for one event, in a decision tree over the values that they used.
 
-    Indexes refer to the parts of all processes of the step, in a row.
+    A node is a list of a `Read` and its children by value. The path to a run has all reads of that run, in
+    any order that puts an outline before its items. So the run is valid for every state that reaches it.
     """
 
     def __init__(self, fields: Sequence[Fields], *, is_lazy: Sequence[bool]) -> None:
-        self._fields, self._items_of = fields, fields[0].copier.cells.items_of
-        self._selections = [
-            {} if lazy else {**own.copier.everything} for own, lazy in zip(fields, is_lazy, strict=True)
-        ]
-        self.memo: dict[Hashable, Any] = {}
-        self._split_indexes: list[int] = []
-        self._positions: dict[Hashable, dict[int, None]] = {}
-        self._getters: dict[Hashable, Callable[[Parts], Hashable]] = {}
-        """For the choices, field and outline of a run, what it has used of the `Cell.items`."""
-        self.update()
+        self._members = [*zip(fields, is_lazy, strict=True)]
+        self._items_of = fields[0].copier.cells.items_of
+        self._roots: dict[Hashable, Any] = {}
+        self._reads: Reads = {}
 
-    def update(self) -> None:
-        """Call this when a selection has grown."""
-        self.memo.clear()
-        indexes, offset, self.members = [], 0, []
-        for fields, selection in zip(self._fields, self._selections, strict=True):
-            indexes += [offset + index for index in selection.values()]
-            offset += len(fields.copier.everything)
-            is_full = len(selection) == len(fields.copier.everything)
-            self.members.append((fields, selection, fields.read_all if is_full else fields.__getitem__))
-        self._get_fields: Callable[[Parts], Hashable] = itemgetter(*indexes) if indexes else len
-        self._split_indexes = [index for index in self._split_indexes if index not in indexes]
-
-    def add_items(self, choices: Hashable) -> None:
-        """Add the items that the last run has used, which made some choices."""
-        offset = 0
-        for fields in self._fields:
-            for name, items in fields.split.items():
-                index = offset + fields.copier.everything[name]
-                if index not in self._split_indexes:
-                    self._split_indexes.append(index)
-                    self.memo.clear()
-                positions = self._positions.setdefault(key := (choices, index, items.outline), {})
-                if not items.loaded.keys() <= positions.keys():
-                    # The keys in the memo are shorter than the new ones, so they no longer match.
-                    positions |= dict.fromkeys(items.loaded)
-                    self._getters[key] = itemgetter(0, *positions)
-            offset += len(fields.copier.everything)
-
-    def key(self, parts: Parts, choices: Hashable) -> Hashable:
-        """Return the key in `memo` of a run that makes some choices."""
-        key: tuple[Hashable, ...] = choices, self._get_fields(parts)
-        for index in self._split_indexes:
+    def get(self, parts: Parts, choices: Hashable) -> Any:
+        """Return the run that makes some choices in a state, or None."""
+        node = self._roots.get(choices)
+        while type(node) is list:
+            (index, position), children = node
             part = parts[index]
-            items = (part.items or self._items_of(part)) if type(part) is Cell else (part,)
-            key += (self._getters.get((choices, index, items[0]), _OUTLINE)(items),)
-        return key
+            if position is not None and type(part) is Cell:  # `_value`, inlined
+                part = (part.items or self._items_of(part))[position]
+            node = children.get(part)
+        return node
+
+    def _value(self, parts: Parts, read: Read) -> Part:
+        part = parts[read[0]]
+        return self._items_of(part)[read[1]] if read[1] is not None and type(part) is Cell else part
+
+    def begin(self, parts: Parts, choices: Hashable) -> _Gap:
+        """Prepare the fields for a run that `get` lacks. It will start with the reads on its path."""
+        reads = self._reads = {}
+        children = self._roots
+        value = choices
+        while node := children.get(value):
+            read, children = node
+            reads[read] = None
+            value = self._value(parts, read)
+        gap = children, value, len(reads)
+        offset = 0
+        for fields, is_lazy in self._members:
+            everything = fields.copier.everything
+            if not is_lazy:
+                reads.update({(offset + index, None): None for index in everything.values()})
+            fields.selection = {name: i for name, i in everything.items() if (offset + i, None) in reads}
+            fields.reads = reads
+            fields.offset = offset
+            offset += len(everything)
+        return gap
+
+    def add(self, parts: Parts, gap: _Gap, run: tuple[Any, ...]) -> int:
+        """Store the run since `begin`, and return the number of new nodes and leaves."""
+        children, value, depth = gap
+        for read in islice(self._reads, depth, None):
+            below: dict[Hashable, Any] = {}
+            children[value] = [read, below]
+            children = below
+            value = self._value(parts, read)
+        children[value] = run
+        return len(self._reads) - depth + 1

@@ -11,6 +11,11 @@ from typing import Any
 from seatrial.objects.copying.cells import Cell, Cells, Part, copy_of
 from seatrial.objects.state.snapshot import PLAIN
 
+Read = tuple[int, int | None]
+"""The index of a field among all those of a step, and a position in its `Cell.items` or None for the whole."""
+
+Reads = dict[Read, None]
+
 ItemChanges = tuple[tuple[int, Part], ...]
 """The position in `Cell.items` and the new part of each item that a step changed."""
 
@@ -21,15 +26,20 @@ class Items:
     Args:
         cell: The cell of the field, whose `items` are known.
         load_field: Called for anything but an existing item. It must call `whole`.
+        reads: Receives the reads of the outline and the items.
+        index: The index of the field in those.
 
     Attributes:
         loaded: The items that were read or assigned, by position.
     """
 
-    __slots__ = ("_cell", "_load_field", "_whole", "loaded", "outline")
+    __slots__ = ("_cell", "_index", "_load_field", "_reads", "_whole", "loaded", "outline")
 
-    def __init__(self, cell: Cell, load_field: Callable[[], object]) -> None:
+    def __init__(self, cell: Cell, load_field: Callable[[], object], reads: Reads, index: int) -> None:
         self._cell, self._load_field, self.outline = cell, load_field, cell.items[0]
+        self._reads = reads
+        self._index = index
+        reads[index, 0] = None
         self._whole: Any = None
         self.loaded: dict[int, Any] = {}
 
@@ -40,6 +50,7 @@ class Items:
             position = self.outline.positions.get(key)  # the hash of the key may load the field
         if position is None:
             self._load_field()
+        self._reads[self._index, position] = None
         return position if self._whole is None else None
 
     def __getitem__(self, key: Any) -> Any:

@@ -215,15 +215,17 @@ _OPERATIONS = frozenset({
 })  # fmt: skip
 """Opcodes that replace their operands by one result or, in loading a method, one operand by two."""
 
-_uses: dict[tuple[int, int, str], tuple[str, CodeType]] = {}
+Use = str | frozenset[str]
+
+_uses: dict[tuple[int, int, str], tuple[Use, CodeType]] = {}
 """The results of `use_of_attribute`. Each keeps alive the code whose id is in its key."""
 
 
-def use_of_attribute(frame: FrameType, name: str) -> str:
+def use_of_attribute(frame: FrameType, name: str) -> Use:
     """Return what will consume the attribute that a frame is loading, if nothing else can get hold of it.
 
     That is `SUBSCRIPT`; `CONTAINS`, for the right side of ``in``; the name of a global function that gets it
-    as its only argument; or an empty string.
+    as its only argument; the literal strings that ``==``, ``!=`` or ``in`` compares it with; or "".
     """
     code = frame.f_code
     if (key := (id(code), frame.f_lasti, name)) not in _uses:
@@ -242,7 +244,7 @@ def use_of_attribute(frame: FrameType, name: str) -> str:
     return _uses[key][0]
 
 
-def _use_of(ops: Sequence[Instruction], load: int) -> str:
+def _use_of(ops: Sequence[Instruction], load: int) -> Use:
     """Follow the straight-line code after a load, until an instruction takes its value from the stack."""
     if ops[load].stack_effect:  # it loads a method
         return ""
@@ -250,7 +252,18 @@ def _use_of(ops: Sequence[Instruction], load: int) -> str:
         return CONTAINS
     if ops[load + 1].kind in {Op.PREPARE_CALL, Op.CALL}:
         return _callee_of(ops, load) if ops[load + 1].value == 1 else ""
+    if ops[load + 1].kind is Op.CONSTANT and (strings := _compared(ops[load + 1].value, ops[load + 2])):
+        return strings
     return SUBSCRIPT if is_subscripted(ops, load) else ""
+
+
+def _compared(constant: Any, op: Instruction) -> frozenset[str] | None:
+    """Return the strings of a right operand, if an instruction only tests whether the left is one of them."""
+    if op.kind is Op.COMPARE and op.value in {"==", "!="}:
+        constant = (constant,)
+    elif op.kind is not Op.CONTAINS or type(constant) not in {tuple, frozenset}:
+        return None
+    return frozenset(constant) if all(type(item) is str for item in constant) else None
 
 
 def is_subscripted(ops: Sequence[Instruction], load: int) -> bool:

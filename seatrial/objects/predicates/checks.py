@@ -118,8 +118,8 @@ class Check:
         self._mask |= mask
         self._footprint = {key: ["messages"] for key in NETWORKS if key in states}
         for key, name in self._predicate.footprint.reads(self._mask):
-            self._footprint.setdefault(key, []).append(name)
-        self._getters = [attrgetter(*names) for names in self._footprint.values()]
+            self._footprint.setdefault(key, []).append("at" if type(name) is frozenset else name)
+        self._getters = [attrgetter(*dict.fromkeys(names)) for names in self._footprint.values()]
         self._memo.clear()
 
 

@@ -26,8 +26,8 @@ class FieldFootprint:
         self._bits: dict[Read, int] = {}
 
     def bit(self, read: Read) -> int:
-        """Return the bit of a result of `fields_read`."""
-        return self._bits.setdefault(read, 2 << len(self._bits))
+        """Return the bit of a result of `fields_read`. A frozenset as its field means ``at in labels``."""
+        return self._bits.get(read) or self._bits.setdefault(read, 2 << len(self._bits))
 
     def reads(self, mask: int) -> list[Read]:
         """Return the fields of processes that are in a mask."""
@@ -35,22 +35,23 @@ class FieldFootprint:
 
     def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]:
         common = ("place_", "links_") if mask & LINKS else ("place_",)
-        fields = defaultdict[Any, list[str]](list)
-        for process, name in self.reads(mask):
-            fields[process].append(name)
+        fields = defaultdict[str, list[str]](list)
+        tests = defaultdict[str, list[frozenset[str]]](list)
+        for key, read in self.reads(mask):
+            process = key[1] if type(key) is tuple else key  # on either side of a step
+            (tests if type(read) is frozenset else fields)[process].append(read)
         getters = {process: attrgetter(*common, *names) for process, names in fields.items()}
         default = attrgetter(*common)
 
-        def of_other(local: Any) -> Any:
-            """Project a state whose fields may refer to each other, or one that is not that of a process."""
-            return (local,) if isinstance(local, State) or mask & LINKS else type(local)
+        def project(local: Any) -> Any:
+            if getattr(local, "has_aliases_", True):  # its fields refer to each other, or it is no process
+                return (local,) if isinstance(local, State) or mask & LINKS else type(local)
+            values = getters.get(local.place_, default)(local)
+            for labels in tests.get(local.place_, ()):
+                values = values, local.at in labels if type(local.at) is str else (local.at,)
+            return values
 
-        return [
-            of_other(local)
-            if getattr(local, "has_aliases_", True)
-            else getters.get(local.place_, default)(local)
-            for local in local_states
-        ]
+        return [*map(project, local_states)]
 
 
 def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:

@@ -69,9 +69,9 @@ class PropertyDefinition:
             predicate.preflight.validate(system.participants)
             system.records_messages |= bool(whole.names)
             prop = self._property(Shape.TRANSITION, State, transition_check(predicate, whole))
-            return [
-                _reading_messages(system, prop) if whole.names else evolve(prop, skips=_changes_only_links)
-            ]
+            if whole.names:
+                return [_reading_messages(system, prop)]
+            return [evolve(prop, skips=_changes_only_links, footprint=predicate.footprint)]
         if self.when is PropertyKind.STEP:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)

@@ -11,6 +11,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.copying.cells import Cell, NoCellError, copy_of
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.declarations.fields import class_attribute
+from seatrial.objects.inspection.instructions import use_of_attribute
 from seatrial.objects.predicates.footprint import UNSEEN, FieldFootprint
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
 from seatrial.objects.runtime.attempt import Attempt, current
@@ -19,7 +20,7 @@ from seatrial.objects.state.reads import clear_cached_properties, clear_default_
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import PLAIN
 from seatrial.objects.state.values import Unset, set_fields
-from seatrial.objects.system import Read, State, System, as_position
+from seatrial.objects.system import Read, State, System, as_position, thread_labels
 
 MAX_VIEWS = 1 << 12
 """How many values of one process keep their copies, for each property."""
@@ -95,6 +96,7 @@ class CachedViews(Views):
         self._copiers = copiers_of(system, shares=shares)
         self.cells, self.named = self._copiers.cells, dict(system.references)
         self.footprint, self.used, self.is_abandoned = footprint, 0, False
+        self.is_proven = shares
         self.states: Mapping[Any, State] = {}
         self.loaded: list[_Fields] = []
         """The processes of which the current call has read a field."""
@@ -141,7 +143,7 @@ class CachedViews(Views):
 class _Fields(dict[str, Any]):
     """The instance dictionary of a view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
 
-    __slots__ = ("_bits", "_cached", "_copies", "_name", "_positions", "_views", "key", "loaded", "view")
+    __slots__ = ("_bits", "_cached", "_copies", "_labels", "_name", "_views", "key", "loaded", "view")
 
     def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
         system, self._views, self.key, self._name = views.system, views, key, name
@@ -153,7 +155,7 @@ class _Fields(dict[str, Any]):
         self.loaded: dict[str, Any] = {}
         self._copies: dict[tuple[str, int], tuple[Any, Cell, Any]] = {}
         """The copy, cell and snapshot of a value, by its field and the id of that snapshot."""
-        self._positions: dict[Any, Any] = {}
+        self._labels = thread_labels(type(self.view)) if views.is_proven else frozenset()
         self.forget()
 
     def forget(self) -> None:
@@ -168,6 +170,12 @@ class _Fields(dict[str, Any]):
 
     def __missing__(self, name: str) -> Any:
         views = self._views
+        if name == "at" and self._labels:
+            use = use_of_attribute(sys._getframe(1), name)  # noqa: SLF001  # a documented API
+            at = getattr(views.states[self.key], name)
+            if type(use) is frozenset and use <= self._labels and type(at) is str:
+                views.used |= views.footprint.bit((self.key, use))
+                return at  # it is not stored, so that any other use is noticed
         if bit := self._bits.get(name):
             views.used |= bit
             value = getattr(views.states[self.key], name)
@@ -175,7 +183,7 @@ class _Fields(dict[str, Any]):
             value = views.system.wired[self._name].get(name, _ABSENT)
         if type(value) in PLAIN:
             if name == "at":
-                value = self._positions.get(value) or self._position(value)
+                value = as_position(type(self.view), value)
         elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
             return self._read_other(name)
         else:
@@ -186,10 +194,6 @@ class _Fields(dict[str, Any]):
             views.loaded.append(self)
         self[name] = self.loaded[name] = value
         return value
-
-    def _position(self, at: Any) -> Any:
-        self._positions[at] = as_position(type(self.view), at)
-        return self._positions[at]
 
     def _read_other(self, name: str) -> Any:
         """Read an attribute that is not a field."""

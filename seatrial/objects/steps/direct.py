@@ -12,13 +12,13 @@ from typing import Any, TypeVar
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
-from seatrial.objects.copying.footprint import Fields, Parts, StepFootprint
+from seatrial.objects.copying.footprint import Fields, Parts, StepMemo
 from seatrial.objects.guard.runner import ProvenRunner, Runner
 from seatrial.objects.message import Sent
-from seatrial.objects.process import STEP, StepDisabled, set_reader
+from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
 from seatrial.objects.state.scope import SCOPE
-from seatrial.objects.state.values import get_fields, set_fields
+from seatrial.objects.state.values import get_fields
 from seatrial.objects.steps.events import Crash, Stop
 from seatrial.objects.steps.step import (
     Choices,
@@ -30,12 +30,12 @@ from seatrial.objects.steps.step import (
     branches_after,
     is_too_large,
 )
-from seatrial.objects.system import System, set_stopped
+from seatrial.objects.system import System
 
 T = TypeVar("T")
 
-MAX_RESULTS = 1 << 17
-"""The number of memoized runs, of about 500 bytes each, at which all are forgotten."""
+MAX_RESULTS = 1 << 18
+"""The number of memoized runs and their nodes, of about 400 bytes each, at which all are forgotten."""
 
 _Delta = tuple[list[Changes], tuple[Message, ...]]
 """The changes to each process of a step, and its messages."""
@@ -43,7 +43,7 @@ _Delta = tuple[list[Changes], tuple[Message, ...]]
 _Run = tuple[_Delta | None, Choices, Sequence[Choices]]
 """A run's changes, or None if it is disabled; all its choices; and those with which other runs start."""
 
-_Call = tuple[Invocation, StepFootprint]
+_Call = tuple[Invocation, StepMemo]
 
 _DISABLED: _Run = None, (), ()
 _UNUSUAL = (Exception, ModelError)
@@ -64,7 +64,7 @@ class _Actor:
         if isinstance(event, Crash | Stop):
             raise DetourError
         invocation = self.stepper.invocation(event)
-        call = self.calls[id(event)] = invocation, StepFootprint(self.fields, is_lazy=self._is_lazy)
+        call = self.calls[id(event)] = invocation, StepMemo(self.fields, is_lazy=self._is_lazy)
         return call
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:
@@ -148,10 +148,7 @@ class DirectPath:
         call = actor.calls.get(id(event)) or actor.prepare(event)
         try:
             images, parts = actor.images(states)
-            footprint = call[1]
-            delta, choices, others = footprint.memo.get(footprint.key(parts, ())) or self._memoize(
-                actor, images, parts, call, ()
-            )
+            delta, choices, others = call[1].get(parts, ()) or self._memoize(actor, images, parts, call, ())
             if not choices:
                 return delta and actor.effect(states, images, delta)
             results: dict[Choices, Result] = {choices: actor.effect(states, images, delta)} if delta else {}
@@ -171,8 +168,9 @@ class DirectPath:
                 if generation != self._generation:
                     generation, (images, parts) = self._generation, actor.images(states)
                 call = actor.calls.get(id(event)) or actor.prepare(event)
-                footprint, choices, runs = call[1], pending.pop(), runs + 1
-                delta, choices, others = footprint.memo.get(footprint.key(parts, choices)) or self._memoize(
+                choices = pending.pop()
+                runs += 1
+                delta, choices, others = call[1].get(parts, choices) or self._memoize(
                     actor, images, parts, call, choices
                 )
                 pending += others
@@ -189,13 +187,14 @@ class DirectPath:
         """Run a step with some choices and the first option of all others, in every order of its sets."""
         if actor is not self._active:
             self._activate(actor)
-        self._memoized += 1
         if self._memoized > MAX_RESULTS:
             self._forget()
         runner = self.runner
-        delta, options = self._run(actor, images, call, choices, ())
+        invocation, memo = call
+        gap = memo.begin(parts, choices)
+        delta, options = self._run(actor, images, invocation, choices, ())
         for plan in other_plans(lambda: runner.attempt) if runner.attempt.choices else ():
-            other_delta, other_options = self._run(actor, images, call, choices, plan)
+            other_delta, other_options = self._run(actor, images, invocation, choices, plan)
             if other_options != options or not self._are_alike(delta, other_delta):
                 raise DetourError
         run = _DISABLED if delta is None and not choices else (delta, choices, ())
@@ -203,51 +202,29 @@ class DirectPath:
             run = delta, *branches_after(choices, options)
             if is_too_large(run[1], len(run[2]) + 1):
                 raise DetourError
-        call[1].memo[call[1].key(parts, choices)] = run
+        self._memoized += memo.add(parts, gap, run)
         return run
 
     def _run(  # as above
-        self, actor: _Actor, images: list[Image], call: _Call, choices: Choices, plan: Plan
+        self, actor: _Actor, images: list[Image], invocation: Invocation, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Choices]]:
         """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
-        (invocation, footprint), step, runner = call, self._step, self.runner
+        step = self._step
+        runner = self.runner
         was_partial = False
-        for (fields, selection, reader), image in zip(footprint.members, images):  # noqa: B905  # as above
-            fields.clear()
-            fields.footprint, fields.selection, fields.parts, fields.split = (
-                footprint,
-                selection,
-                image[1],
-                {},
-            )
-            if reader is fields.read_all:
-                fields.installed = {}
-                fields.copier.fill(fields.installed, image[1], fields.copier.everything)
-            else:
-                fields.installed = fields
-                fields.copier.fill(fields, image[1], selection)
-                was_partial = True
-            process = fields.copier.process
-            set_fields(process, fields.installed)
-            set_reader(process, reader)
-            set_stopped(process, False)  # noqa: FBT003  # a slot
+        for fields, image in zip(actor.fields, images):  # noqa: B905  # as above
+            was_partial |= fields.install(image[1])
         step["is_disabled"], step["choices"], step["options"] = False, [*choices[::-1]], []
         self._outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
-        has_items = False
         for fields in actor.fields:
-            if (
-                get_fields(fields.copier.process) is not fields.installed
-            ):  # the step has assigned ``__dict__``
+            if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
                 raise DetourError
-            has_items = has_items or bool(fields.split)
         if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
-            for fields in actor.fields:
-                fields.select(*fields.copier.everything)
+            memo = StepMemo(actor.fields, is_lazy=[False] * len(images))
+            actor.calls[id(invocation.event)] = invocation, memo
             raise DetourError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
-        if has_items:
-            footprint.add_items(choices)
         return delta, step["options"]
 
     def _delta(self, actor: _Actor, result: object) -> _Delta:

@@ -1,7 +1,17 @@
 """Reduce a generator to plain ``yield`` statements inside ``if``, ``while``, ``for`` and the body of ``try``.
 
 The result is still a generator with the same behaviour. What the interpreter would keep on its stack, such as
-a context manager or a pending ``return``, moves into variables.
+a context manager or a pending ``return``, moves into variables. In outline::
+
+    try:                        while True:
+        yield "write"               try:
+    finally:            →               yield "write"
+        yield "unlock"                  jump = None
+                                    except BaseException as raised:
+                                        jump, value = "Raise", raised
+                                    break
+                                yield "unlock"
+                                if jump == "Raise": raise value
 """
 
 import ast

@@ -118,10 +118,7 @@ class Expansion:
         sources, _ = worker.build(self.tables.program, rows, 0, targets, targets.reserve(worker.found))
         for first, block, used in targets.blocks():
             before = rows[sources[first : first + used], :processes]
-            for local_ids in dict.fromkeys(
-                map(tuple, np.hstack([before, block[:used, :processes]]).tolist())
-            ):
-                self.monitor.check_transition(local_ids)
+            self.monitor.check_transitions(np.hstack([before, block[:used, :processes]]))
 
     def _add_statistics(self, first: int) -> None:
         """Accumulate the workers' statistics for a batch in the block that starts at row `first`."""

@@ -16,6 +16,9 @@ BATCH = 1 << 12
 MAX_PATTERNS = 8
 """Every row is looked up in each pattern, so beyond this many, a new one is merged with others."""
 
+MAX_RESULTS = 1 << 19
+"""The number of results at which a pattern forgets them, which bounds the memory of long runs."""
+
 _UNKNOWN = -1
 
 Masks = tuple[int, ...]
@@ -36,10 +39,10 @@ class _Pattern:
         """Return a value for each row of local state ids, which is equal if those parts are."""
         self._classes.resize(len(self._locals))
         classes, ids = self._classes.array, self._class_ids
-        new = [*dict.fromkeys(rows[classes[rows] < 0].tolist())]
-        local_states = [*map(self._locals.__getitem__, new)]
-        keys = zip(*[footprint.project(local_states, mask) for footprint, mask in self._reads], strict=True)
-        classes[new] = [ids.setdefault(key, len(ids)) for key in keys]
+        if new := [*dict.fromkeys(rows[classes[rows] < 0].tolist())]:
+            local_states = [*map(self._locals.__getitem__, new)]
+            columns = [footprint.project(local_states, mask) for footprint, mask in self._reads]
+            classes[new] = [ids.setdefault(key, len(ids)) for key in zip(*columns, strict=True)]
         found = np.ascontiguousarray(classes[rows])
         signatures: list[bytes] = found.view(f"V{found.itemsize * found.shape[1]}").ravel().tolist()
         return signatures
@@ -67,6 +70,8 @@ class FootprintMemo:
         for begin in range(0, len(rows), BATCH):
             indexes = np.arange(begin, min(begin + BATCH, len(rows)))
             for pattern in sorted(self._patterns.values(), key=attrgetter("hits"), reverse=True):
+                if len(pattern.results) > MAX_RESULTS:
+                    pattern.results.clear()
                 found = map(pattern.results.get, pattern.signatures(rows[indexes]), repeat(_UNKNOWN))
                 results[indexes] = np.fromiter(found, np.int8, len(indexes))
                 before, indexes = len(indexes), indexes[results[indexes] == _UNKNOWN]

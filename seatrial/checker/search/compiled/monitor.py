@@ -46,6 +46,7 @@ class PropertyMonitor:
         self._known_pairs, self._known_combinations, self._known_steps = set[int](), set[int](), set[int]()
         self._view_memos = [self._memo(properties, tables.locals) for properties in tables.views]
         self._pair_memo = self._memo([prop for group in tables.pairs for prop in group], tables.projections)
+        self._transition_memo = self._memo(tables.transitions, tables.locals)
         self.witnesses: dict[str, str] = {}
         self.violated: set[str] = set()
         self.bad_locals: set[int] = set()
@@ -112,7 +113,7 @@ class PropertyMonitor:
                 tables.program.message_seen[first] = CHECKED
                 self._check_message(first)
             elif kind == TRANSITION:
-                self.check_transition([first, *islice(entries, 2 * len(tables.system.processes) - 1)])
+                self._check_transition([first, *islice(entries, 2 * len(tables.system.processes) - 1)])
             elif kind == GLOBAL:
                 local_ids = [*islice(entries, len(tables.system.processes))]
                 self._check_combination(
@@ -200,8 +201,22 @@ class PropertyMonitor:
         if self._violates(self._inspector.of_local_step, old, new):
             self.bad_steps.add((before, after))
 
-    def check_transition(self, local_ids: Sequence[int]) -> None:
-        """Check a step, given as the local states of all processes before it and then those after it."""
+    def check_transitions(self, rows: Array) -> None:
+        """Check steps, each given as the local states of all processes before it and then those after it."""
+        footprints = [prop.footprint for prop in self._tables.transitions if prop.footprint]
+
+        def must_repeat(index: int) -> bool:
+            is_violation = self._check_transition(rows[index].tolist())
+            # A property that has read nothing may have skipped the step, which says nothing about others.
+            return is_violation or not all(footprint.used for footprint in footprints)
+
+        if self._transition_memo and self.journal is None:  # as for pairs
+            self._transition_memo.results(rows, must_repeat)
+        else:
+            for local_ids in dict.fromkeys(map(tuple, rows.tolist())):
+                self._check_transition(local_ids)
+
+    def _check_transition(self, local_ids: Sequence[int]) -> bool:
         self._record(TRANSITION, *local_ids)
         processes = self._tables.system.processes
         size = len(processes)
@@ -212,8 +227,10 @@ class PropertyMonitor:
             )
             return self._inspector.of_transition(before, after)
 
-        if self._violates(evaluate, processes, *map(self._tables.locals.__getitem__, local_ids)):
+        is_violation = self._violates(evaluate, processes, *map(self._tables.locals.__getitem__, local_ids))
+        if is_violation:
             self.bad_steps.update(zip(local_ids[:size], local_ids[size:], strict=True))
+        return is_violation
 
     def _evaluate_global(
         self, view: int, processes: Sequence[ProcessId], *local_states: Local

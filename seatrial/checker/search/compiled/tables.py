@@ -107,6 +107,7 @@ class Tables:
         self.views = _group_by_projection(prop for prop in properties if prop.shape is Shape.ALL)
         """The global properties (over all processes), grouped by the projection that they read."""
         self.pairs = _group_by_projection(prop for prop in properties if prop.shape is Shape.PAIR)
+        self.transitions = [prop for prop in properties if prop.shape is Shape.TRANSITION]
         self._steps = tuple(prop.of for prop in properties if prop.shape is Shape.STEP)
         self._process_indices = {
             process: process_index for process_index, process in enumerate(system.processes)
