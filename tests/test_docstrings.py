@@ -1,7 +1,8 @@
-"""Every example in a docstring runs, and prints what it shows."""
+"""Every example in a docstring or in the semantics page runs, and prints what it shows."""
 
 import ast
 import doctest
+import re
 import shutil
 import sys
 from importlib import import_module
@@ -56,6 +57,16 @@ def test_examples(path, monkeypatch, tmp_path):
     tests = list(doctests_in(path))
     assert count_prompts(path) == sum(len(test.examples) for test in tests), "an example was not found"
     failures = "".join(failures_of(test, monkeypatch) for test in tests)
+    assert not failures, failures
+
+
+@pytest.mark.filterwarnings("ignore:.*The scenario has no properties:seatrial.ModelWarning")
+def test_examples_of_the_semantics_page(monkeypatch):
+    page = Path(__file__).parents[1] / "docs/reference/semantics.md"
+    text = re.sub(r"(?m)^```.*", "", page.read_text("utf-8"))  # a fence would count as expected output
+    test = doctest.DocTestParser().get_doctest(text, {}, page.name, str(page), 0)
+    assert 0 < len(test.examples) == count_prompts(page)
+    failures = failures_of(test, monkeypatch)
     assert not failures, failures
 
 
