@@ -22,8 +22,8 @@ pytest_plugins = ["tiers"]
 # Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
 
-# As in the `seatrial` command: imports and collected tests are many long-lived objects and little garbage.
-gc.set_threshold(100_000)
+# Imports, collected tests and cached models are millions of objects, so a full collection takes seconds.
+gc.set_threshold(500_000)
 
 COMMON = {
     # No test may depend on the machine's load.
@@ -46,6 +46,12 @@ def pytest_configure(config: pytest.Config) -> None:
     """Register the marker of pytest-xdist, which is optional."""
     if not config.pluginmanager.hasplugin("xdist"):
         config.addinivalue_line("markers", "xdist_group(name): with pytest-xdist, run on the same worker")
+
+
+def pytest_sessionfinish() -> None:
+    """Finalize the garbage of the last tests, and spare pytest and Python their full collections at exit."""
+    gc.collect(0)
+    gc.freeze()
 
 
 @pytest.hookimpl(optionalhook=True)

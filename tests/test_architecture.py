@@ -129,6 +129,7 @@ def test_models_import_only_pure_modules() -> None:
     assert {} == violations((path, packages_of(path) - allowed) for path in files_in("model"))
 
 
+@pytest.mark.slow
 def test_only_lemmas_import_z3() -> None:
     """The catalogue imports lemmas lazily."""
     more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}}

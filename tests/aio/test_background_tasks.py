@@ -130,6 +130,9 @@ def from_a_timer(host):
     asyncio.get_running_loop().call_later(0.2, forgotten, host)
 
 
+@pytest.mark.slow_except(
+    "heartbeat", "in_a_group", "swallowed", "forgotten", "logged_by_a_callback", "from_a_timer"
+)
 @pytest.mark.parametrize(
     "start",
     [

@@ -47,9 +47,7 @@ from seatrial.aio.plan import Fault
 START = datetime(2026, 1, 1, tzinfo=UTC).timestamp()
 
 
-@dataclass
-class Stamped:
-    created: datetime = field(default_factory=datetime.now)
+class WithClock:
     clock = time.time
 
 
@@ -61,11 +59,8 @@ WALL_CLOCKS = {
     "time": lambda: time.time(),
     "time_ns": lambda: time.time_ns() / 1e9,
     "a default argument": with_default,
-    "a class attribute": lambda: Stamped().clock(),
-    "a default factory": lambda: Stamped().created.timestamp(),
-    "a partial": lambda now=partial(datetime.now, UTC): now().timestamp(),  # noqa: B008
+    "a class attribute": lambda: WithClock().clock(),
     "now": lambda: dt.datetime.now(tz=UTC).timestamp(),
-    "a subclass": lambda now=type("Moment", (datetime,), {}).now: now().timestamp(),  # noqa: B008
     "utcnow": lambda: datetime.utcnow().replace(tzinfo=UTC).timestamp(),  # noqa: DTZ003
     "today": lambda: datetime.today().timestamp(),  # noqa: DTZ002
     "localtime": lambda: time.mktime(time.localtime()),
@@ -77,20 +72,34 @@ if hasattr(time, "clock_gettime"):
     OTHER_CLOCKS["clock_gettime"] = lambda: time.clock_gettime_ns(time.CLOCK_MONOTONIC) / 1e9
 
 
+def bound_clocks():
+    """Return clocks that hold a bound method. As globals, they would be hidden in the frozen heap."""
+
+    @dataclass
+    class Stamped:
+        created: datetime = field(default_factory=datetime.now)
+
+    return {
+        "a default factory": lambda: Stamped().created.timestamp(),
+        "a partial": lambda now=partial(datetime.now, UTC): now().timestamp(),  # noqa: B008
+        "a subclass": lambda now=type("Moment", (datetime,), {}).now: now().timestamp(),  # noqa: B008
+    }
+
+
 def test_every_clock_is_virtual():
-    gc.unfreeze()
+    wall_clocks = WALL_CLOCKS | bound_clocks()
 
     async def read(host):
         before = {name: clock() for name, clock in OTHER_CLOCKS.items()}
         await asyncio.sleep(500)
         passed = {name: round(clock() - before[name]) for name, clock in OTHER_CLOCKS.items()}
-        wall = {name: round(clock() - START) for name, clock in WALL_CLOCKS.items()}
+        wall = {name: round(clock() - START) for name, clock in wall_clocks.items()}
         return passed, wall, type(datetime.now(UTC)), date.today()  # noqa: DTZ011
 
     today = date.fromtimestamp(START + 500)  # noqa: DTZ012
     assert (
         dict.fromkeys(OTHER_CLOCKS, 500),
-        dict.fromkeys(WALL_CLOCKS, 500),
+        dict.fromkeys(wall_clocks, 500),
         datetime,
         today,
     ) == on_one_host(read)

@@ -98,6 +98,7 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     assert run("claims", "node-parts").code == 130
 
 
+@pytest.mark.slow_except("80-zh-TW")
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("width", [80, 100])
 def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -69,6 +69,7 @@ def test_cumulative_curve_matches_trials() -> None:
     assert curves["150-150"] == f"M{LEFT} {BOTTOM}H{RIGHT}V{BOTTOM}"
 
 
+@pytest.mark.slow
 def test_svg_has_panels_and_description() -> None:
     root = ET.fromstring(draw(election_chart(study_result())))  # noqa: S314  # trusted input
     texts = [text.text for text in root.iter(f"{SVG}text")]

@@ -302,6 +302,7 @@ def test_chinese_keywords_need_no_language_option():
     assert find_question(["第四個成員"]) is BY_ID["two-failures"]
 
 
+@pytest.mark.slow
 def test_a_page_begins_with_the_question(run: Run) -> None:
     """The question and answer precede the trace, in both languages."""
     page = run("ask", "deposed-leader", "--format", "html").out

@@ -329,6 +329,13 @@ def on(operation, resource, **rule):
 OUTSIDE_SYSTEM = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "default"}}}
 
 
+@pytest.mark.slow_except(
+    "rules0-selectors0-drain rolling",
+    "rules5-selectors5-lose",
+    "rules6-selectors6-lose drain rolling",
+    "rules7-selectors7-drain",
+    "rules8-selectors8-lose drain rolling",
+)
 @pytest.mark.parametrize(
     ("rules", "selectors", "passing"),
     [

@@ -100,6 +100,7 @@ def test_incomplete_dump_still_contains_the_real_outcome(tmp_path, cluster, name
             assert_within(case, observed)
 
 
+@pytest.mark.slow_except("tundra")
 @pytest.mark.parametrize("cluster", CLUSTERS)
 def test_json_and_yaml_give_the_same_report(tmp_path, cluster):
     from_json, from_yaml = (

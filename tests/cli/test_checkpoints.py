@@ -17,6 +17,7 @@ from filelock import FileLock, SoftFileLock
 from seatrial.checker.search.checkpoint import HEADER_FILE, LOCK, read_header
 from seatrial.cli import zoo as zoo_command
 from seatrial.cli.checkpoint import estimate_remaining
+from seatrial.cli.main import main
 from seatrial.model.raft.rules import Raft
 
 Run = Callable[..., CliResult]
@@ -31,11 +32,20 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
     return partial(run_in_process, capsys)
 
 
-@pytest.fixture
-def checkpoint(tmp_path: Path, run: Run) -> Path:
+@pytest.fixture(scope="module")
+def original_checkpoint(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the checkpoint directory of a small, finished search."""
-    assert run(*SMALL, "--checkpoint", tmp_path / "run").code == 0
-    return tmp_path / "run"
+    directory = tmp_path_factory.mktemp("original") / "run"
+    with pytest.raises(SystemExit) as exit_info:
+        main([*map(str, SMALL), "--checkpoint", str(directory)])
+    assert exit_info.value.code == 0
+    return directory
+
+
+@pytest.fixture
+def checkpoint(original_checkpoint: Path, tmp_path: Path) -> Path:
+    """Return a copy of that checkpoint, which the test may change."""
+    return shutil.copytree(original_checkpoint, tmp_path / "run")
 
 
 def assert_matches_manifest(result: CliResult) -> None:
@@ -119,6 +129,7 @@ def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, ru
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
+@pytest.mark.slow
 def test_resumes_without_system_locks(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """The lock file that another platform left behind does not count as a running search."""
     (checkpoint / LOCK).touch()
@@ -220,6 +231,7 @@ def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
     assert "runs 170" in run("status", tmp_path / "run").out
 
 
+@pytest.mark.slow
 def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Finished mutants and controls are restored from the checkpoint."""
     args = ("zoo", "--scenario", "kubernetes-topology", "--all")

@@ -527,6 +527,7 @@ def test_output_writes_through_symlink(tmp_path: Path) -> None:
     assert "new" == file.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
     file = tmp_path / "report.json"
     file.write_text("older", encoding="utf-8")

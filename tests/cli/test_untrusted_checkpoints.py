@@ -116,6 +116,7 @@ def test_status_escapes_control_characters(path, capsys):
     assert "scenario \\x1b[2J" in run_in_process(capsys, "status", path).out
 
 
+@pytest.mark.slow
 def test_resumes_with_windows_quirks(path, capsys, monkeypatch):
     """The lock file is missing, the header is UTF-16, and a reader blocks the first attempt to replace it."""
     expected = outcome(run_in_process(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))

@@ -44,6 +44,7 @@ def disagreements(recording, **parameters):
     return [check.subject for check in replay(recording, **parameters) if not check.agrees]
 
 
+@pytest.mark.slow_except("3", "13")
 @pytest.mark.parametrize("seed", DEFAULT_STORIES)
 def test_the_model_allows_every_observation(seed):
     recording = load(seed)
@@ -51,6 +52,7 @@ def test_the_model_allows_every_observation(seed):
     assert [] == [str(check) for check in replay(recording) if not check.agrees]
 
 
+@pytest.mark.slow
 def test_the_model_allows_workers_to_be_lost_when_every_backend_is_degraded():
     assert [] == disagreements(Recording.load(story_path(Path(__file__).parent, 58)))
 
@@ -92,6 +94,7 @@ def test_a_leader_that_keeps_its_quorum_may_not_change():
     assert ["members that claim to lead"] == disagreements(first_scene(ONE_CUT, {"leaders": others}))
 
 
+@pytest.mark.slow
 def test_a_refusal_is_compared():
     recording = load(REPLACED_MEMBER)
     recording.results[recording.story.steps.index(("add_member", "db4"))] = "ok"

@@ -52,6 +52,7 @@ def functions_in(code):
             yield from [constant] if constant.co_flags & inspect.CO_OPTIMIZED else functions_in(constant)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "module",
     [

@@ -88,7 +88,7 @@ def test_a_checkpoint_resumes(report, tmp_path, monkeypatch, model, memory):
     assert bool(memory) == bool(spills)
 
 
-@pytest.mark.slow_except("failures")
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["failures", "kinds", "uniform", "swarm"])
 def test_simulation(report, strategy):
     options = ("--strategy", strategy, "--runs", 60, "--steps", 20)
@@ -110,6 +110,7 @@ def test_simulation_with_recovery(report):
     assert [20, 13] == [report("simulate", ANSWERED, "--losses", n, *options)[0] for n in (0, 1)]
 
 
+@pytest.mark.slow
 class TestRegister(Fuzz):
     scenario = registers.register
     reaches = ("operation-returns",)

@@ -138,7 +138,7 @@ def test_mutant_is_detected_and_replays(name: str, mutant: str, violated: str) -
     assert trace.finding == replay(trace).finding
 
 
-@pytest.mark.slow_except("die_hard.py")
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [

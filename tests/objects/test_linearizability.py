@@ -139,6 +139,7 @@ def test_the_timeline_shows_finished_pending_and_abandoned_operations():
 """ in text_of(played(events))
 
 
+@pytest.mark.slow
 def test_the_message_names_the_operation_that_cannot_be_explained():
     message = played([("call", "x", "take"), ("returns", "x", 1)], Queue).result.violation.message
     assert message.endswith("x saw take() → 1, but at first it raises IndexError: pop from empty list")

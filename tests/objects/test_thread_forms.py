@@ -162,7 +162,7 @@ def test_a_reference_to_a_reassigned_field_is_rejected():
         check(scenario(lambda: System(table=Table(), thread=Thread())))
 
 
-@pytest.mark.slow_except("True")
+@pytest.mark.slow
 @pytest.mark.parametrize("is_atomic", [True, False])
 def test_a_lock_made_of_helpers(is_atomic):
     class Lock(Shared):

@@ -28,6 +28,7 @@ from seatrial.objects.runtime import watchdog
 LOCK = "seatrial.examples.lease_lock:lease_lock"
 
 
+@pytest.mark.slow
 class TestLeaseLock(Fuzz):
     """A fuzz test as a user would write it."""
 
@@ -173,14 +174,7 @@ def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
 
 
 @pytest.mark.slow_except(
-    "text-lock gets acquire(client1) from client1",
-    "markdown-def write(self, token)",
-    "mermaid-client1->>lock: 2. acquire(client1)",
-    "dot-digraph",
-    'shiviz-"client1"',
-    'itf-"#meta"',
-    "pytest-def test_st_",
-    'json-"method": "acquire"',
+    "text-lock gets acquire(client1) from client1", 'json-"method": "acquire"', "pytest-def test_st_"
 )
 @pytest.mark.parametrize(
     ("output_format", "expected"),

@@ -44,8 +44,15 @@ VIOLATED_ELSEWHERE = {
 }
 """Properties that no search in the manifest violates. Other tests have a mutant for each."""
 
+SLOW_FOR_THEIR_SIZE = {"raft-partial-prevote", "raft-partial-prevote partial-connectivity-livelock"}
+"""Searches of few states that take seconds, because their quotient needs the reference engine."""
+
 SEARCHES = [
-    pytest.param(*key, id=name, marks=marks_for(OUTCOMES[name]["states"]))
+    pytest.param(
+        *key,
+        id=name,
+        marks=pytest.mark.slow if name in SLOW_FOR_THEIR_SIZE else marks_for(OUTCOMES[name]["states"]),
+    )
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
     if name in OUTCOMES  # otherwise test_manifest_lists_exactly_the_known_searches fails

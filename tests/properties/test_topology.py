@@ -86,6 +86,7 @@ def test_lemma_is_proved(lemma: object) -> None:
     assert prove(lemma).outcome is ProofOutcome.PROVED  # type: ignore[arg-type]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [4, pytest.param(20, marks=pytest.mark.deep)])
 def test_table_is_confirmed(count: int) -> None:
     """Each row is confirmed by both proof and search."""

@@ -41,6 +41,7 @@ def toy(tmp_path: Path) -> Callable[..., list[str]]:
     return write
 
 
+@pytest.mark.slow
 def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
     result = CliRunner().invoke(driver, ["check", shlex.join(toy())], standalone_mode=False)
     assert result.return_value == 0

@@ -62,6 +62,7 @@ def test_scripts_and_emoji_are_unchanged():
     assert text == printable(text)
 
 
+@pytest.mark.slow_except("text", "html", "json", "dot")
 @pytest.mark.parametrize("form", ["text", "json", *TRACE_FORMATS])
 def test_every_format(form, trace_file, tmp_path, capsys):
     arguments = ["show", trace_file, "--import", MODULE, "--format", form]

@@ -306,7 +306,7 @@ def test_coordinates_of_delivered_and_lost_messages() -> None:
     assert ((4, second.end),) == drawing.crosses
 
 
-@pytest.mark.slow_except("raft-faults-parameters0")
+@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, int]) -> None:
     """Also covers diagrams that start in the middle of a run."""
@@ -411,6 +411,7 @@ def test_layout_of_loop_and_downtime() -> None:
 # Mutated and correct runs side by side
 
 
+@pytest.mark.slow_except("duplicate-votes-counted", "restore-keeps-later-writes")
 @pytest.mark.parametrize("name", [name for name in COMPLEX_TRACES if not name.startswith("reconfig")])
 def test_side_by_side_diagrams_are_aligned(name: str) -> None:
     """Both diagrams start at the same row and have the same lanes, for the involved processes only."""

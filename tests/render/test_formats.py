@@ -28,6 +28,7 @@ from narratives import (
     trace_of,
     zoo_narrative,
     zoo_replay,
+    zoo_trace,
 )
 from prerequisites import required_module, required_program
 
@@ -70,6 +71,7 @@ def write_trace(directory: Path, trace: Trace) -> Path:
     return path
 
 
+@pytest.mark.slow_except("text", "mermaid", "pytest")
 @pytest.mark.parametrize(
     "format_name",
     ["text", *(format_name for format_name in TRACE_FORMATS if format_name not in {"itf", "html", "svg"})],
@@ -269,7 +271,7 @@ def test_dot_escapes_special_characters() -> None:
     assert r'"a\lb\l"' == dot.quoted("a\nb", "\\l")
 
 
-@pytest.mark.slow_except("candidate-ignores-same-term-append", "write-on-one-disk")
+@pytest.mark.slow_except("write-on-one-disk")
 @pytest.mark.filterwarnings("ignore:.* deprecated - use:DeprecationWarning")  # pydot's use of pyparsing
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
 def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
@@ -727,12 +729,20 @@ def test_counterexample_survives_failing_description(run: Run) -> None:
 
 
 STALE_TRACES = {
-    "violation": (zoo_replay("vote-twice").trace, 3, "election-safety holds"),
-    "deadlock": (trace_of("dining:scenario", "dining:LeftFirst", deadlock=True), 1, "there is no deadlock"),
-    "witness": (trace_of("raft", property_name="leader-elected"), 2, "leader-elected is not reached"),
-    "lasso": (trace_of("feast:race_for_ever"), 1, "its loop does not close"),
+    "violation": (partial(zoo_trace, "vote-twice"), 3, "election-safety holds"),
+    "deadlock": (
+        partial(trace_of, "dining:scenario", "dining:LeftFirst", deadlock=True),
+        1,
+        "there is no deadlock",
+    ),
+    "witness": (
+        partial(trace_of, "raft", property_name="leader-elected"),
+        2,
+        "leader-elected is not reached",
+    ),
+    "lasso": (partial(trace_of, "feast:race_for_ever"), 1, "its loop does not close"),
 }
-"""For each case: a trace, the length to truncate it to, and the outcome of the truncated run."""
+"""For each case: a function that returns a trace, the length to truncate it to, and the resulting outcome."""
 
 
 @pytest.mark.slow_except(
@@ -751,7 +761,8 @@ def test_stale_trace_is_not_presented_as_a_violation(
     run: Run, tmp_path: Path, name: str, format_name: str
 ) -> None:
     """If a trace no longer reproduces, every format quotes its message as a claim made by the file."""
-    trace, length, outcome = STALE_TRACES[name]
+    make_trace, length, outcome = STALE_TRACES[name]
+    trace = make_trace()
     actions = trace.actions[:length]
     new_id = trace_id(trace.scenario, trace.parameters, trace.mutant, actions)
     stale = evolve(trace, id=new_id, actions=actions, steps=(), finding="n1 ate n2")

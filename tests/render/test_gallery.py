@@ -101,6 +101,7 @@ def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) 
     assert "index.html" in [link["href"] for link in ParsedPage(written["vote-twice.html"]).all("a")]
 
 
+@pytest.mark.slow
 def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> None:
     """The link must work even if the file name needs URL escaping."""
     (tmp_path / "traces").mkdir()
@@ -285,7 +286,7 @@ def test_lesson_exercise() -> None:
         exercise_html(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
 
 
-@pytest.mark.slow_except("trace", "process")
+@pytest.mark.slow_except("process")
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [

@@ -66,6 +66,7 @@ def test_symmetry_does_not_hide_a_property_of_one_server():
         check("raft", properties=[lambda cluster: not cluster["n3"].is_leader], symmetry=True, **SMALL)
 
 
+@pytest.mark.slow
 def test_a_property_that_holds_changes_no_count():
     report = check("raft", properties=[commits_are_in_the_log], **SMALL)
     assert "holds" == report.property_statuses()["commits-are-in-the-log"]

@@ -1,6 +1,6 @@
 """The interaction tests in etcd-io/raft's ``testdata/``, retold on the model with verbs alone.
 
-Each test has the name of its file. docs/guides/real-code.md lists those told in part or not at all.
+Each test has the name of its file. docs/reference/real-code.md lists those told in part or not at all.
 """
 
 import pytest

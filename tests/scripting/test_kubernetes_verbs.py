@@ -32,6 +32,7 @@ def phases(cluster):
 # The examples
 
 
+@pytest.mark.slow
 def test_the_stories_of_two_lost_hosts():
     STORIES["test_stacked_etcd_does_not_survive_two_lost_control_planes"]()
     STORIES["test_external_etcd_survives_two_lost_control_planes"]()
@@ -104,6 +105,7 @@ def test_a_story_is_shown_in_every_format(scenario, tmp_path, capsys):
 # Time
 
 
+@pytest.mark.slow
 def test_a_dead_workers_pods_are_replaced_except_for_a_users():
     cluster = Cluster("kubernetes-stacked")
     assert ("app1", "app2") == (cluster.create_pod(), cluster.create_pod())

@@ -38,6 +38,7 @@ def test_the_example_stories(tmp_path):
     assert replay(tmp_path / "minority.json").finding == "A leader without a majority"
 
 
+@pytest.mark.slow
 def test_figure_8_finds_its_mutant(monkeypatch):
     """A leader that counts replicas of an old entry commits v1 in (c)."""
     story = STORIES["test_figure_8"]
@@ -53,6 +54,7 @@ def led(name="raft", **parameters):
     return cluster
 
 
+@pytest.mark.slow_except("2", "3", "4")
 @pytest.mark.parametrize("servers", range(1, 7))
 def test_a_value_commits_exactly_if_the_leader_reaches_a_majority(servers):
     for reached in range(1, servers + 1):
@@ -265,7 +267,7 @@ def test_a_python_model(tmp_path):
     assert cluster.steps == [*map(str, replay(tmp_path / "pipe.json").run)]
 
 
-@pytest.mark.slow_except("raft", "ongaro", "raft-reads", "kubernetes")
+@pytest.mark.slow_except("raft", "kubernetes")
 @pytest.mark.parametrize("name", [scenario.name for scenario in scenarios()])
 def test_any_enabled_steps_make_a_trace(name):
     """The trace replays on the scenario itself, and ends in a state with the same view."""

@@ -37,6 +37,10 @@ def members(cluster):
     return [member.name for member in cluster.etcd.members]
 
 
+@pytest.mark.slow_except(
+    "test_a_restore_leaves_a_phantom_pod",
+    "test_a_health_check_that_ignores_etcd_strands_a_third_of_the_nodes",
+)
 @pytest.mark.parametrize("name", [name for name in INCIDENTS if name.startswith("test_")])
 def test_an_incident(name):
     INCIDENTS[name]()
@@ -100,6 +104,7 @@ def test_a_property_catches_a_write_that_crosses_a_cut():
         cluster.write(via="cp3")
 
 
+@pytest.mark.slow_except("stacked")
 @TOPOLOGIES
 def test_a_property_catches_a_request_that_outlives_its_host(topology):
     cluster = settled(topology, mutant=RequestsOutliveHost)
@@ -204,6 +209,7 @@ def test_a_write_may_time_out_until_the_next_election():
     assert {"acknowledged", "timeout"} == cluster.outcomes("write", via="cp2")
 
 
+@pytest.mark.slow
 def test_one_client_of_an_isolated_worker_can_reconnect():
     cluster = settled()
     cluster.isolate("w1")
@@ -228,6 +234,7 @@ def test_a_returning_member_does_not_depose_the_leader():
 # Partitions and zones
 
 
+@pytest.mark.slow
 def test_two_against_two_has_no_quorum():
     cluster = settled(control_planes=4)
     cluster.partition(["cp1", "cp2"])
@@ -241,6 +248,7 @@ def test_two_against_two_has_no_quorum():
     assert "acknowledged" == cluster.write()
 
 
+@pytest.mark.slow
 def test_only_the_member_that_reaches_both_others_can_lead():
     cluster = settled(control_planes=5)
     for first, second in [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)]:
@@ -267,6 +275,7 @@ def test_a_kubelet_needs_every_hop(fault, nodes):
     assert nodes == not_ready(cluster)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workers", "phases"), [(3, ["Pending"] * 2 + ["Terminating"] * 2), (4, ["Running"] * 2)]
 )
@@ -298,6 +307,7 @@ def test_hosts_are_placed_as_given():
 # Workloads
 
 
+@pytest.mark.slow
 def test_a_deployment_is_scaled_and_a_deleted_pod_is_replaced():
     cluster = settled()
     for replicas in (5, 1):
@@ -311,6 +321,7 @@ def test_a_deployment_is_scaled_and_a_deleted_pod_is_replaced():
     assert (1, False) == (len(cluster.running), pod in cluster)
 
 
+@pytest.mark.slow
 def test_a_stateful_set_waits_for_its_unreachable_pod():
     cluster = settled(replicas=0, stateful_replicas=2)
     cluster.crash("w1")
@@ -357,6 +368,7 @@ def test_a_replaced_member_restores_the_tolerance(topology, old, new):
     assert len(cluster.steps) == len(replay(cluster.trace).run)
 
 
+@pytest.mark.slow
 def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
     cluster = settled(zones=3)
     cluster.crash_zone("a")
@@ -368,6 +380,7 @@ def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
     assert ("b", ["cp1", "w1", "w2"]) == (cluster["cp4"].zone, not_ready(cluster))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("bump", "count"), [(False, 0), (True, 2)])
 def test_nodes_notice_a_restore_only_by_a_higher_revision(bump, count):
     cluster = settled(control_planes=1)
@@ -379,6 +392,7 @@ def test_nodes_notice_a_restore_only_by_a_higher_revision(bump, count):
     assert (2, count, count) == (len(cluster.pods), len(cluster.running), len(cluster["w3"].routes))
 
 
+@pytest.mark.slow
 def test_a_removed_leader_exits():
     cluster = settled()
     cluster.remove_member("cp1")
@@ -390,6 +404,7 @@ def test_a_removed_leader_exits():
     )
 
 
+@pytest.mark.slow
 def test_a_second_member_stops_writes_until_it_starts():
     cluster = settled("external", members=1)
     cluster.add_member("db2", start=False)
@@ -398,6 +413,7 @@ def test_a_second_member_stops_writes_until_it_starts():
     assert "acknowledged" == cluster.write(via="cp1")
 
 
+@pytest.mark.slow
 def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
     cluster = settled()
     cluster.write()

@@ -208,6 +208,7 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     assert "holds" not in report.property_statuses().values()
 
 
+@pytest.mark.slow
 def test_table_is_incomplete_at_the_memory_limit(capsys):
     """A row whose search ran out of memory is not refuted."""
     MACHINE["resident"] = 7 * GIB

@@ -80,6 +80,7 @@ def test_no_step_can_be_removed_from_a_shrunk_run():
     assert shrunk >= 5
 
 
+@pytest.mark.slow_except("0", "1")
 @pytest.mark.parametrize("seed", range(8))
 def test_shrinking_is_dependable(seed):
     case = make_case("raft", large_bounds(3), "vote-twice")

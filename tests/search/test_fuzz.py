@@ -133,6 +133,7 @@ def bounds(**values: int) -> Mapping[str, int]:
     return {name.replace("_", "-"): value for name, value in values.items()}
 
 
+@pytest.mark.slow
 class TestFiveMembers(ReachesEveryWitness):
     """Five members lose no acknowledged write."""
 

@@ -81,6 +81,7 @@ class AtMostOnce:
 TWO_ENTRIES = {"entries": 2, "requests": 1, "batch": 2}
 
 
+@pytest.mark.slow
 def test_an_invariant_alone_finds_a_planted_bug():
     assert run(AtMostOnce, parameters=TWO_ENTRIES)["own properties"]
     assert "entry-committed" in run(mutant=AppendsTwice, parameters=TWO_ENTRIES)["reached"]
@@ -256,6 +257,7 @@ def test_a_violation_before_the_starting_run_has_no_steps():
     assert not failure.trace.actions
 
 
+@pytest.mark.slow_except("members0")
 @pytest.mark.parametrize(
     "members",
     [

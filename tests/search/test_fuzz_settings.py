@@ -154,6 +154,12 @@ class TestIt(seatrial.Fuzz):
     assert "Violated: election-safety" in result.stdout
 
 
+@pytest.mark.slow_except(
+    'crash-2-{"crashes": 2}',
+    "trace-output-did you mean traces",
+    'SERVERS-5-{"servers": 5}',
+    "traces-value0-traces has no effect, because",
+)
 @pytest.mark.parametrize(
     ("name", "value", "message"),
     [

@@ -65,6 +65,7 @@ def test_the_summary_lists_the_sizes_and_the_rejected_draws():
     assert line.endswith("such as group_size=21 (group_size is too large)")
 
 
+@pytest.mark.slow
 def test_the_summary_gives_a_range_for_many_values():
     stats = run({}) | {"sizes": {"terms": [*range(3, 30), None]}}
     assert "sizes tried: terms = 27 values from 3 to 29, None" in next(iter(summary([stats])))
@@ -96,6 +97,7 @@ def test_a_misspelled_name_is_an_error_at_every_size():
         run({"limit": st.integers(1, 3)}, reaches=["nothing"])
 
 
+@pytest.mark.slow_except("parameters0-smallest0")
 @pytest.mark.parametrize(
     ("parameters", "smallest"),
     [
@@ -132,6 +134,7 @@ def test_a_failure_moves_to_a_group_that_needs_another_run():
     assert "Drawn parameters: servers=4 (first found with servers=6)" == note
 
 
+@pytest.mark.slow
 def test_a_seed_determines_the_sizes():
     random = settings(QUICK, derandomize=False, max_examples=4)
     first, again, other = (
@@ -140,6 +143,7 @@ def test_a_seed_determines_the_sizes():
     assert first == again != other
 
 
+@pytest.mark.slow
 def test_the_database_replays_the_size():
     stored = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=500)
     first, again = (
@@ -178,6 +182,7 @@ def test_a_test_is_vacuous_only_if_it_is_at_every_size():
     assert "this never occurred: add" in str(failure_of({"limit": 0, "group_size": st.integers(1, 2)}))
 
 
+@pytest.mark.slow
 def test_a_bound_that_the_starting_run_exceeds_is_rejected():
     cluster = Cluster("raft")
     cluster.elect("n1")

@@ -309,6 +309,7 @@ def test_progress_is_reported_at_each_level() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_progress_is_reported_within_a_large_level() -> None:
     reports: list[Progress] = []
     search(counters(*[1] * 12), [below(9)], on_progress=reports.append)

@@ -204,7 +204,7 @@ def test_system_without_actions_has_empty_runs(strategy: Strategy) -> None:
     assert (30, 0, {}) == (result.runs, result.steps, result.kinds)
 
 
-@pytest.mark.slow_except("failures")
+@pytest.mark.slow
 @default_and_plain
 def test_seed_determines_the_runs(strategy: Strategy) -> None:
     case = make_case("raft", {})

@@ -81,6 +81,7 @@ def test_rules_are_the_failures() -> None:
     assert set(FAILURES) == {rule.function.__name__ for rule in machine.setup_state().rules}
 
 
+@pytest.mark.slow
 def test_every_action_is_enabled_and_within_the_bounds() -> None:
     system = group(5)
     runs = sample(system, RAFT.properties, runs=6, steps=5, seed=1)
@@ -100,6 +101,7 @@ def test_runs_stop_in_a_terminal_state() -> None:
     assert 6 == max(len(run.actions) for run in runs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("servers", [3, slow(5)])
 def test_runs_are_deep(servers: int) -> None:
     runs = sample(group(servers), RAFT.properties, runs=5, steps=30, seed=1)

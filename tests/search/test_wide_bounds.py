@@ -165,6 +165,7 @@ def test_a_bound_that_would_change_the_starting_run_stays():
     assert (1, None) == (wide["batch"], wide["in-flight"])
 
 
+@pytest.mark.slow
 def test_a_failure_with_wide_bounds_is_replayed_from_the_database():
     options = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=20)
     for phases in ([Phase.generate], [Phase.reuse]):

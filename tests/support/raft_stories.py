@@ -1,6 +1,6 @@
 """Generate stories over Raft's combined features, and run each on the model and on etcd's library.
 
-docs/guides/real-code.md lists the intended differences, which the generator avoids.
+docs/reference/real-code.md lists the intended differences, which the generator avoids.
 """
 
 from collections import Counter

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-QUICK_STATES = 5_000
+QUICK_STATES = 1_000
 """The most states that the compiled engine may visit in a quick test."""
 
 SLOW_STATES = 5_000_000

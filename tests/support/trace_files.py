@@ -8,15 +8,26 @@ from typing import Any
 
 import narratives
 
+from seatrial.checker.check import check
+from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.verdict import Limits
+
 TraceJson = dict[str, Any]
 
 
 def trace_of(
     scenario: str, mutant: str, property_name: str | None = None, *, deadlock: bool = False
 ) -> TraceJson:
-    """Return a mutant's counterexample as JSON."""
-    trace = narratives.trace_of(scenario, mutant, property_name, deadlock=deadlock)
-    content: TraceJson = json.loads(json.dumps(trace.as_json()))
+    """Return a mutant's counterexample as JSON. The reference engine compiles nothing during collection."""
+    report = check(
+        scenario,
+        mutant=mutant,
+        property=property_name,
+        limits=Limits(deadlock=deadlock),
+        engine=Engine(REFERENCE),
+    )
+    assert report.trace is not None
+    content: TraceJson = json.loads(json.dumps(report.trace.as_json()))
     return content
 
 

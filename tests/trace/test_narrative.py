@@ -207,7 +207,7 @@ RUNS = (
 )
 
 
-@pytest.mark.slow_except("raft-check-quorum-parameters2")
+@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_random_runs_are_narrated_consistently(scenario: str, parameters: dict[str, int]) -> None:
     """Exactly the changed states are marked, and the tracked messages match those in flight."""

@@ -235,6 +235,7 @@ def padded(ticks: int) -> Replay:
     return replay(make_trace(case.name, case.parameters, None, case.system, violation))
 
 
+@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("ticks", [1, 500])
 def test_initial_choice_stays_and_noise_goes(ticks: int) -> None:
     """The second climb is a choice that is on offer only after the first."""

@@ -159,6 +159,7 @@ def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     assert (report["verdict"], report["mutant_rule"]["asked"]) == ("undetermined", 0)
 
 
+@pytest.mark.slow
 def test_no_statistics_without_a_mutant(run: Run) -> None:
     result = run("check", "raft-election", "--format", "json")
     assert result.json["mutant_rule"] is None
@@ -177,7 +178,7 @@ def call_statistics(name: str, engine: Engine) -> RuleCalls:
     return statistics
 
 
-@pytest.mark.slow_except("vote-not-persisted")
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["match-index-regress", "vote-not-persisted"])
 def test_statistics_agree_between_engines(mutant: str) -> None:
     first, *others = (

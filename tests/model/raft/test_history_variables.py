@@ -8,6 +8,7 @@ from attrs import evolve
 from hypothesis import given
 from hypothesis import strategies as st
 from raft_helpers import RULES, follower
+from tiers import slow
 
 from seatrial.checker.search.reference import search
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, React
@@ -34,6 +35,13 @@ HISTORIES = (
     History(committed=tuple(Committed(index, Entry(1, Value("v1")), 1) for index in (1, 2))),
 )
 
+SMALL = (RaftBounds(servers=2, terms=1, entries=1, requests=1, in_flight=2, crashes=1),)
+LARGE = (
+    RaftBounds(servers=2, terms=2, entries=2, requests=2, in_flight=2),
+    RaftBounds(terms=1, entries=1, requests=1, in_flight=2, crashes=1),
+)
+each_size = pytest.mark.parametrize("searches", [SMALL, slow(LARGE)], ids=["small", "large"])
+
 
 def without_history(outcome: Outcome | None) -> tuple[Server, tuple[Message, ...]] | None:
     """Return the outcome's local state and messages, with the history cleared."""
@@ -53,13 +61,10 @@ def correct_react(process: ProcessId, local: Local, event: Event) -> Outcome | N
 
 
 @cache
-def reachable_inputs() -> tuple[HandlerInput, ...]:
-    """Return every (server state, event) pair that two small searches evaluate."""
+def reachable_inputs(searches: tuple[RaftBounds, ...]) -> tuple[HandlerInput, ...]:
+    """Return every (server state, event) pair that these searches evaluate."""
     seen: dict[HandlerInput, None] = {}
-    for bounds in (
-        RaftBounds(servers=2, terms=2, entries=2, requests=2, in_flight=2),
-        RaftBounds(terms=1, entries=1, requests=1, in_flight=2, crashes=1),
-    ):
+    for bounds in searches:
         system = raft_group(bounds)
         react = system.react
 
@@ -78,23 +83,28 @@ def histories_in(pairs: tuple[HandlerInput, ...]) -> Iterator[History]:
 
 @pytest.mark.slow
 def test_searches_cover_many_inputs_and_histories() -> None:
-    assert len(reachable_inputs()) > 2000
-    assert len(list(histories_in(reachable_inputs()))) > 10
+    assert len(reachable_inputs(LARGE)) > 2000
+    assert len(list(histories_in(reachable_inputs(LARGE)))) > 10
 
 
+@each_size
 @pytest.mark.parametrize("history", HISTORIES, ids=["empty", "elected", "both", "committed"])
-def test_history_does_not_affect_behaviour(history: History) -> None:
+def test_history_does_not_affect_behaviour(searches: tuple[RaftBounds, ...], history: History) -> None:
     readers = [
         (server, event)
-        for server, event in reachable_inputs()
+        for server, event in reachable_inputs(searches)
         if reads_history(correct_react, server, event, history)
     ]
     assert readers == []
 
 
+@each_size
 @given(index=st.integers(0), history=histories)
-def test_generated_history_does_not_affect_behaviour(index: int, history: History) -> None:
-    server, event = reachable_inputs()[index % len(reachable_inputs())]
+def test_generated_history_does_not_affect_behaviour(
+    searches: tuple[RaftBounds, ...], index: int, history: History
+) -> None:
+    inputs = reachable_inputs(searches)
+    server, event = inputs[index % len(inputs)]
     assert not reads_history(correct_react, server, event, history)
 
 
@@ -106,8 +116,9 @@ def test_handler_that_reads_history_is_detected() -> None:
     assert not reads_history(correct_react, follower(), ElectionTimeout(), History(elected=(1,)))
 
 
-def test_history_is_append_only() -> None:
-    for server, event in reachable_inputs():
+@each_size
+def test_history_is_append_only(searches: tuple[RaftBounds, ...]) -> None:
+    for server, event in reachable_inputs(searches):
         outcome = correct_react(server.id, server, event)
         if outcome is not None:
             old, new = server.history, outcome.local.history

@@ -132,7 +132,7 @@ def test_normalization_preserves_safety_properties(name: str, seed: int) -> None
         assert expected == [hit.prop.name for hit in inspector.of_step(canonical, result[0])]
 
 
-@pytest.mark.slow_except("0-raft-split-votes", "0-raft-partial-prevote", "1-raft-partial")
+@pytest.mark.slow_except("0-raft-split-votes")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: int) -> None:
@@ -146,6 +146,7 @@ def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: in
                 assert (original is None) == (normalized is None)
 
 
+@pytest.mark.slow
 def test_walks_exercise_nontrivial_normalization() -> None:
     """The walks reach high terms, and states in which normalization is more than a shift."""
     states = [state for seed in range(12) for state, _ in walk("raft", seed)]
