@@ -3,6 +3,7 @@ site_name: seatrial
 site_description: A Python model checker for Raft, Kubernetes and your own protocols
 docs_dir: pages
 site_dir: site
+extra_css: [site.css]
 theme:
   name: material
   font: false
