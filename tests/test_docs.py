@@ -53,6 +53,7 @@ def test_slow_parts_are_current(page: Path) -> None:
         assert text == file.read_text(encoding="utf-8"), file
 
 
+@pytest.mark.slow
 def test_the_picture_is_current() -> None:
     """The counterexample at the top of the README is that of the committed trace."""
     for file, text in generate.counterexample().items():
@@ -105,7 +106,7 @@ def test_docs_named_in_the_source_exist() -> None:
         (file.relative_to(ROOT).as_posix(), name)
         for file in files
         if file.suffix in suffixes and file.is_file() and not {"programs", "target"} & {*file.parts}
-        for name in re.findall(r"(?<![\w/])docs/[\w/.-]+\.md", file.read_text("utf-8", errors="replace"))
+        for name in re.findall(r"docs/(?<![\w/]docs/)[\w/.-]+\.md", file.read_text("utf-8", errors="replace"))
     }
     assert len(named) > 50
     assert [] == sorted(item for item in named if not (ROOT / item[1]).is_file())
