@@ -13,6 +13,7 @@ from attrs import field, frozen
 from seatrial.core import system as core
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
+from seatrial.core.interpreter import require_tested_python
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Property, PropertyKind
@@ -291,6 +292,7 @@ def _parameter(given: Any, enables: Collection[str], wide: int) -> Parameter:
 
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:
     """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
+    require_tested_python("checking a Python model rewrites its bytecode")
     system, arguments = source.system(values), source.arguments(values)
     properties = [prop for definition in source.definitions for prop in definition.compile(system, arguments)]
     impossible_kinds = tuple(kinds_without_arguments(system))
