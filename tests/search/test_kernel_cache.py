@@ -142,6 +142,14 @@ def test_cache_directory_depends_only_on_the_source_text(cache_dir: Path, tmp_pa
     assert loader._cache_directories()[0] != cache_dir
 
 
+def test_cache_directory_depends_on_the_version_of_numba(
+    cache_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(loader.metadata, "version", {"numba": "0.0"}.get)
+    loader._cache_directories.cache_clear()
+    assert loader._cache_directories()[0] != cache_dir
+
+
 def test_unwritable_cache_directory(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:

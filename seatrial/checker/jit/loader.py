@@ -12,6 +12,7 @@ from contextlib import ExitStack, suppress
 from ctypes import CFUNCTYPE, c_char_p, c_int64
 from functools import cache
 from hashlib import sha256
+from importlib import metadata
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -112,6 +113,14 @@ def source_digest() -> str:
     return sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()[:16]
 
 
+def _numba_version() -> str | None:
+    """Return the installed version of Numba without importing it, or None."""
+    try:
+        return metadata.version("numba")
+    except metadata.PackageNotFoundError:
+        return None
+
+
 @cache
 def _cache_directories() -> tuple[Path, ...]:
     """Return the cache directories for these sources, libraries and processor; none if LLVM is unusable."""
@@ -121,7 +130,8 @@ def _cache_directories() -> tuple[Path, ...]:
         target = __version__, binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     except Exception:  # noqa: BLE001  # `load` meets the same error, and it is reported there
         return ()
-    key = sha256(repr((source_digest(), sys.version, np.__version__, target)).encode()).hexdigest()[:16]
+    versions = sys.version, np.__version__, _numba_version()
+    key = sha256(repr((source_digest(), versions, target)).encode()).hexdigest()[:16]
     directories = tuple(
         parent / f"kernels-{key}" for parent in (user_cache_directory(), HERE / "__pycache__")
     )
