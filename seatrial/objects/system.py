@@ -277,7 +277,7 @@ class System:
             if name in self.participants:
                 raise WrongUsage(f"there are two processes named {name}; rename one")
             object.__setattr__(process, "name_", name)
-            _make_acting(process)
+            set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
             self.participants[name] = process
 
     def _owners(self) -> dict[str, list[str]]:
@@ -584,10 +584,6 @@ class System:
 
 is_stopped, set_stopped = vars(Participant)["is_stopped"].__get__, vars(Participant)["is_stopped"].__set__
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
-
-
-def _make_acting(process: Participant) -> None:
-    set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
 
 
 def _thread_labels(cls: type) -> frozenset[str]:

@@ -76,7 +76,7 @@ def test_values_have_the_same_cell_if_they_have_the_same_snapshot(values, shares
     for value in values:
         cells.begin()
         [cell], snapshot = cells.parts([[value]]), Freezer().freeze([value])
-        assert snapshot == cells.snapshot_of(cell) == Freezer().freeze(cell.build())
+        assert snapshot == cells.snapshots_of([cell])[0] == Freezer().freeze(cell.build())
         assert [cell] == cells.parts([cell.build()])
         found.append((cell, snapshot))
     for (cell, snapshot), (other_cell, other_snapshot) in product(found, repeat=2):

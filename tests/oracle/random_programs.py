@@ -303,6 +303,11 @@ class _Writer:
             f"({old}) == ({new}) or before.{first}.n == after.{first}.n",
             f"after.{first}.n + after.{last}.n - before.{first}.n - before.{last}.n < most",
             *self.options_of(
+                "threads",
+                f"before.{first}.at != 'busy' or after.{first}.at == 'busy' or not ({new})",
+                f"(before.{last}.at in ('busy',)) >= (after.{last}.at == 'busy') or after.{first}.n < 2",
+            ),
+            *self.options_of(
                 "messages",
                 f"len(after.in_flight) >= len(before.in_flight) or not ({new})",
                 f"len(after.in_flight) <= len(before.in_flight) or before.{first}.n < 2",

@@ -97,6 +97,14 @@ def test_random_programs_with_instance_dictionaries():
         assert_agreement(program)
 
 
+@pytest.mark.slow
+def test_random_programs_with_step_properties_of_threads():
+    """These are memoized by the labels that they compare a thread's position with."""
+    candidates = sample(programs(["threads", "system steps", "shared"], [{}]), 100)
+    chosen = [program for program in candidates if re.search(r"before\.\S+\.at ", program.source)]
+    assert {assert_agreement(program) for program in chosen[:10]} - {"refused"}
+
+
 @pytest.mark.deep
 @pytest.mark.parametrize(
     "shard", [pytest.param(n, marks=pytest.mark.xdist_group(f"oracle{n}")) for n in range(len(ENVIRONMENTS))]

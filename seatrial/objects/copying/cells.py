@@ -150,23 +150,25 @@ class Cells:
                 cell.snapshot = snapshot
         return self._by_snapshot[id(snapshot)][0]
 
-    def snapshot_of(self, part: Part) -> Any:
-        """Return the snapshot of a part. Lists, tuples and dicts reuse those of their items."""
-        if type(part) is not Cell:
-            return part
-        if part.snapshot is None:
-            make, *parts = part.key
-            if make is _list or make is self._tuple:
-                items = tuple(map(self.snapshot_of, parts))
-                part.snapshot = items if make is _list else Tuple(items)
-            elif make is _plain_dict or make is _unordered_dict:
-                pairs = _pairs(parts[1:]) if make is _plain_dict else _sorted_pairs(parts[0])
-                frozen = tuple([(self.snapshot_of(key), self.snapshot_of(item)) for key, item in pairs])
-                part.snapshot = Dict(frozen) if make is _plain_dict else Unordered(frozen)
+    def snapshots_of(self, parts: Iterable[Part]) -> tuple[Any, ...]:
+        """Return the snapshots of parts. Lists, tuples and dicts reuse those of their items."""
+        return tuple([self._snapshot(part) if type(part) is Cell else part for part in parts])
+
+    def _snapshot(self, cell: Cell) -> Any:
+        if cell.snapshot is None:
+            make, *parts = cell.key
+            if make is _list:
+                cell.snapshot = self.snapshots_of(parts)
+            elif make is self._tuple:
+                cell.snapshot = Tuple(self.snapshots_of(parts))
+            elif make is _plain_dict:
+                cell.snapshot = Dict(tuple(_pairs(self.snapshots_of(parts[1:]))))
+            elif make is _unordered_dict:
+                cell.snapshot = Unordered(tuple(map(self.snapshots_of, _sorted_pairs(parts[0]))))
             else:
-                part.snapshot = Freezer().freeze(copy_of(part))
-            self._by_snapshot[id(part.snapshot)] = part, part.snapshot
-        return part.snapshot
+                cell.snapshot = Freezer().freeze(copy_of(cell))
+            self._by_snapshot[id(cell.snapshot)] = cell, cell.snapshot
+        return cell.snapshot
 
     def items_of(self, cell: Cell) -> tuple[Any, ...]:
         """Return the `Outline` of a list or dict and the parts of its items. For other cells, the cell."""
@@ -477,7 +479,7 @@ def _builder(finish: Callable[[Any], Any], parts: Sequence[Part], keys: Sequence
 
 
 def _list(*parts: Part) -> Cell:
-    return Cell(_container(parts))
+    return Cell(_container(parts) if Cell in map(type, parts) else [*parts].copy)
 
 
 def _deque(maxlen: int | None, *parts: Part) -> Cell:

@@ -1,14 +1,14 @@
 """Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
 from seatrial.objects.state.snapshot import PLAIN
 from seatrial.objects.state.values import Unset, get_fields
 from seatrial.objects.system import State, System, is_stopped
 
-MAX_IMAGES = 1 << 16
+MAX_IMAGES = 1 << 18
 """How many states of one process keep their `Image`. Finding one again takes a lookup for each field."""
 
 Selection = dict[str, int]
@@ -17,13 +17,8 @@ Selection = dict[str, int]
 Changes = list[tuple[int, Any]]
 """The index of each field that a step changed, with its new part or a tuple of `ItemChanges`."""
 
-
-class Image(NamedTuple):
-    """A state with the part for each of its fields. `canonical` is one object for all equal states."""
-
-    state: State
-    parts: tuple[Part, ...]
-    canonical: State
+Image = tuple[State, tuple[Part, ...], State]
+"""A state, the part for each of its fields, and the one object that stands for all equal states."""
 
 
 class Copier:
@@ -57,7 +52,7 @@ class Copier:
         of_snapshot = self.cells.of_snapshot
         snapshots = (*state.snapshots_of_(), *self._wired)
         parts = tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
-        return self._remember(Image(state, parts, self._states.setdefault(state, state)))
+        return self._remember((state, parts, self._states.setdefault(state, state)))
 
     def _remember(self, image: Image) -> Image:
         if len(self.images) >= MAX_IMAGES:
@@ -102,18 +97,18 @@ class Copier:
 
     def successor(self, image: Image, changes: Changes) -> State:
         """Return a state with some changes: that of the image itself, if they are equal."""
-        before, canonical = image[0], image[2]
-        parts = [*image[1], before.links_]
+        before, old_parts, canonical = image
+        parts = [*old_parts, before.links_]
         for index, part in changes:
             parts[index] = self.cells.with_items(parts[index], part) if type(part) is tuple else part
         state = self._successors.get(key := tuple(parts))
         if state is None:
-            snapshots = map(self.cells.snapshot_of, parts[: self._size])
+            snapshots = self.cells.snapshots_of(parts[: self._size])
             new = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
             # Instances have different cells if their attributes were created in a different order.
             state = self._successors[key] = self._states.setdefault(new, new)
             if state is new:
-                self._remember(Image(new, key[:-1], new))
+                self._remember((new, key[:-1], new))
         return before if state is canonical else state
 
 

@@ -138,7 +138,7 @@ class StepMemo:
     any order that puts an outline before its items. So the run is valid for every state that reaches it.
     """
 
-    def __init__(self, fields: Sequence[Fields], *, is_lazy: Sequence[bool]) -> None:
+    def __init__(self, fields: Sequence[Fields], is_lazy: Sequence[bool]) -> None:
         self._members = [*zip(fields, is_lazy, strict=True)]
         self._items_of = fields[0].copier.cells.items_of
         self._roots: dict[Hashable, Any] = {}

@@ -12,7 +12,7 @@ from seatrial.objects.copying.cells import Cell, Cells, Part, copy_of
 from seatrial.objects.state.snapshot import PLAIN
 
 Read = tuple[int, int | None]
-"""The index of a field among all those of a step, and a position in its `Cell.items` or None for the whole."""
+"""The index of a field among those of a step, and a position in its `Cell.items` or None for the whole."""
 
 Reads = dict[Read, None]
 

@@ -163,7 +163,9 @@ class Proof:
         return [type(cls), *cls.__bases__, *members]
 
     def _of_function(self, function: FunctionType) -> Iterable[Any]:
-        code, namespace, module = original_code(function.__code__), function.__globals__, _module_of(function)
+        code = original_code(function.__code__)
+        namespace = function.__globals__
+        module = str(namespace.get("__name__"))
         held = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
         for cell in function.__closure__ or ():
             with suppress(ValueError):  # an empty cell
@@ -205,10 +207,6 @@ def _compares_identity(function: FunctionType) -> bool:
         if attributes and not (issubclass(cls, Enum) and attributes[0] in cls.__members__):
             return True
     return facts.compares_identity
-
-
-def _module_of(function: FunctionType) -> str:
-    return str(function.__globals__.get("__name__"))
 
 
 def _is_ours(module: str) -> bool:

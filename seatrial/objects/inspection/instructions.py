@@ -228,7 +228,7 @@ def use_of_attribute(frame: FrameType, name: str) -> Use:
     as its only argument; the literal strings that ``==``, ``!=`` or ``in`` compares it with; or "".
     """
     code = frame.f_code
-    if (key := (id(code), frame.f_lasti, name)) not in _uses:
+    if (entry := _uses.get(key := (id(code), frame.f_lasti, name))) is None:
         if len(_uses) >= 1 << 14:
             _uses.clear()
         raw = next((raw for raw in dis.get_instructions(code) if raw.offset == frame.f_lasti), None)
@@ -240,8 +240,8 @@ def use_of_attribute(frame: FrameType, name: str) -> Use:
             for index, op in enumerate(ops)
             if op.kind is Op.ATTRIBUTE and op.value == name and op.span == span
         }
-        _uses[key] = uses.pop() if len(uses) == 1 else "", code
-    return _uses[key][0]
+        entry = _uses[key] = uses.pop() if len(uses) == 1 else "", code
+    return entry[0]
 
 
 def _use_of(ops: Sequence[Instruction], load: int) -> Use:

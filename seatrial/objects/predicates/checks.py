@@ -47,7 +47,6 @@ class Check:
         self._mask = 0
         self._memo: dict[Hashable, tuple[Result, int]] = {}
         """Each result, with the mask of the fields that it depends on."""
-        self._has_networks = binding.has_messages
 
     def __call__(self, states: States) -> PropertyResult:
         """Return a message if the property is violated, or the witness is reached."""
@@ -96,7 +95,7 @@ class Check:
                     system, self._sides, predicate.footprint, linked=self._linked, shares=key[1]
                 )
             views = self._views[key]
-            views.used = LINKS if self._has_networks else 0
+            views.used = LINKS if self._binding.has_messages else 0
             try:
                 if runner.is_open:
                     result = runner.batch(
@@ -111,7 +110,7 @@ class Check:
             self._binding, states, Views(system, self._sides, linked=self._linked)
         )
         bits = map(predicate.footprint.bit, fields_read(states, [*reads, *self._assigned]))
-        return result, reduce(or_, bits, LINKS if self._has_networks else 0)
+        return result, reduce(or_, bits, LINKS if self._binding.has_messages else 0)
 
     def _extend(self, states: States, mask: int) -> None:
         """Add some fields to the keys of the memo."""

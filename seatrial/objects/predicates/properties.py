@@ -69,9 +69,8 @@ class PropertyDefinition:
             predicate.preflight.validate(system.participants)
             system.records_messages |= bool(whole.names)
             prop = self._property(Shape.TRANSITION, State, transition_check(predicate, whole))
-            if whole.names:
-                return [_reading_messages(system, prop)]
-            return [evolve(prop, skips=_changes_only_links, footprint=predicate.footprint)]
+            memoized = evolve(prop, skips=_changes_only_links, footprint=predicate.footprint)
+            return [_reading_messages(system, prop) if whole.names else memoized]
         if self.when is PropertyKind.STEP:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)

@@ -10,7 +10,6 @@ from typing import Any, Never
 from seatrial.core.errors import ModelError
 from seatrial.objects.copying.cells import Cell, NoCellError, copy_of
 from seatrial.objects.copying.copier import copiers_of
-from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.inspection.instructions import use_of_attribute
 from seatrial.objects.predicates.footprint import UNSEEN, FieldFootprint
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
@@ -143,15 +142,14 @@ class CachedViews(Views):
 class _Fields(dict[str, Any]):
     """The instance dictionary of a view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
 
-    __slots__ = ("_bits", "_cached", "_copies", "_labels", "_name", "_views", "key", "loaded", "view")
+    __slots__ = ("_bits", "_copies", "_labels", "_members", "_name", "_views", "key", "loaded", "view")
 
     def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
         system, self._views, self.key, self._name = views.system, views, key, name
         self.view: Participant = object.__new__(type(system.participants[name]))
         object.__setattr__(self.view, "name_", str(name))
         self._bits = {field: views.footprint.bit((key, field)) for field in system.start[name].names_}
-        members = (item for base in type(self.view).__mro__ for item in vars(base).items())
-        self._cached = {name for name, member in members if isinstance(member, cached_property)}
+        self._members = dict(item for base in type(self.view).__mro__[::-1] for item in vars(base).items())
         self.loaded: dict[str, Any] = {}
         self._copies: dict[tuple[str, int], tuple[Any, Cell, Any]] = {}
         """The copy, cell and snapshot of a value, by its field and the id of that snapshot."""
@@ -184,6 +182,8 @@ class _Fields(dict[str, Any]):
         if type(value) in PLAIN:
             if name == "at":
                 value = as_position(type(self.view), value)
+        elif value is _ABSENT and type(self._members.get(name)) is FunctionType and name not in WHOLE_OBJECT:
+            value = object.__getattribute__(self.view, name)  # a method, which is often called again
         elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
             return self._read_other(name)
         else:
@@ -202,9 +202,7 @@ class _Fields(dict[str, Any]):
             return self._views.states[self.key].is_stopped_
         if name in WHOLE_OBJECT:
             self._abandon()
-        if name in self._cached and isinstance(
-            descriptor := class_attribute(type(self.view), name), cached_property
-        ):
+        if isinstance(descriptor := self._members.get(name), cached_property):
             return descriptor.func(self.view)  # caching would change the state
         return object.__getattribute__(self.view, name)
 

@@ -45,7 +45,6 @@ _Run = tuple[_Delta | None, Choices, Sequence[Choices]]
 
 _Call = tuple[Invocation, StepMemo]
 
-_DISABLED: _Run = None, (), ()
 _UNUSUAL = (Exception, ModelError)
 """Copying a state runs the constructors and hashes of the model, which may raise anything."""
 
@@ -64,7 +63,7 @@ class _Actor:
         if isinstance(event, Crash | Stop):
             raise DetourError
         invocation = self.stepper.invocation(event)
-        call = self.calls[id(event)] = invocation, StepMemo(self.fields, is_lazy=self._is_lazy)
+        call = self.calls[id(event)] = invocation, StepMemo(self.fields, self._is_lazy)
         return call
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:
@@ -197,7 +196,7 @@ class DirectPath:
             other_delta, other_options = self._run(actor, images, invocation, choices, plan)
             if other_options != options or not self._are_alike(delta, other_delta):
                 raise DetourError
-        run = _DISABLED if delta is None and not choices else (delta, choices, ())
+        run: _Run = delta, choices, ()
         if options:
             run = delta, *branches_after(choices, options)
             if is_too_large(run[1], len(run[2]) + 1):
@@ -221,8 +220,7 @@ class DirectPath:
             if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
                 raise DetourError
         if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
-            memo = StepMemo(actor.fields, is_lazy=[False] * len(images))
-            actor.calls[id(invocation.event)] = invocation, memo
+            actor.calls[id(invocation.event)] = invocation, StepMemo(actor.fields, [False] * len(images))
             raise DetourError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
         return delta, step["options"]

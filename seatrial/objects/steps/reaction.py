@@ -50,7 +50,7 @@ from seatrial.objects.system import State, System, with_links
 MAX_KEPT = 1 << 16
 """How many results of steps with choices are kept, at least. An engine soon asks for each of them."""
 
-MAX_STREAMED = 256
+MAX_STREAMED = 32
 """How many results of one step `Reactions.results` computes in a batch."""
 
 _Found = Result | dict[Choices, Result] | None
@@ -165,14 +165,16 @@ class Reactions:
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
-        done, size = 0, 1
+        done = 0
         if path := self._direct_path():
             walk = path.explore(states, event, [()])
             with suppress(DetourError):
-                while chunk := path.batch(partial(list[Any], islice(walk, size))):
+                while True:
+                    chunk = path.batch(lambda: [*islice(walk, MAX_STREAMED)])
                     yield from chunk
-                    done, size = done + len(chunk), min(2 * size, MAX_STREAMED)
-                return
+                    done += len(chunk)
+                    if len(chunk) < MAX_STREAMED:
+                        return
         yield from islice(self._steppers[states[0].place_].results(states, event), done, None)
 
     def _results(self, states: StepStates, event: Event) -> _Found:

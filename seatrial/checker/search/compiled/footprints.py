@@ -62,7 +62,7 @@ class FootprintMemo:
     ) -> None:
         self._footprints, self._locals, self._repeats_true = footprints, local_states, repeats_true
         self._patterns: dict[Masks, _Pattern] = {}
-        self._covering: dict[Masks, _Pattern] = {}
+        self._union: Masks = (0,) * len(footprints)
 
     def results(self, rows: Array, function: Callable[[int], bool]) -> Array:
         """Return ``function(index)`` for each row. The calls that are needed are made in order."""
@@ -100,15 +100,12 @@ class FootprintMemo:
             footprint.used = 0
         result = function(index)
         masks = tuple([footprint.used for footprint in self._footprints])
-        return result, self._covering.get(masks) or self._cover(masks)
+        return result, self._patterns.get(masks) or self._cover(masks)
 
     def _cover(self, masks: Masks) -> _Pattern:
         """Return a pattern that includes some reads."""
-        wider = masks
-        if len(self._patterns) >= MAX_PATTERNS:
-            for known in self._patterns:
-                wider = tuple(map(or_, wider, known))
+        self._union = tuple(map(or_, self._union, masks))
+        wider = masks if len(self._patterns) < MAX_PATTERNS else self._union
         if wider not in self._patterns:
             self._patterns[wider] = _Pattern(wider, self._footprints, self._locals)
-        self._covering[masks] = self._patterns[wider]
         return self._patterns[wider]

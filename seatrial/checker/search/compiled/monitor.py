@@ -21,7 +21,7 @@ from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Local, ProcessId
-from seatrial.core.property import Property
+from seatrial.core.property import Property, Shape
 from seatrial.core.system import GlobalState
 
 if TYPE_CHECKING:
@@ -46,7 +46,8 @@ class PropertyMonitor:
         self._known_pairs, self._known_combinations, self._known_steps = set[int](), set[int](), set[int]()
         self._view_memos = [self._memo(properties, tables.locals) for properties in tables.views]
         self._pair_memo = self._memo([prop for group in tables.pairs for prop in group], tables.projections)
-        self._transition_memo = self._memo(tables.transitions, tables.locals)
+        self._transitions = [prop for prop in tables.properties if prop.shape is Shape.TRANSITION]
+        self._transition_memo = self._memo(self._transitions, tables.locals)
         self.witnesses: dict[str, str] = {}
         self.violated: set[str] = set()
         self.bad_locals: set[int] = set()
@@ -203,7 +204,7 @@ class PropertyMonitor:
 
     def check_transitions(self, rows: Array) -> None:
         """Check steps, each given as the local states of all processes before it and then those after it."""
-        footprints = [prop.footprint for prop in self._tables.transitions if prop.footprint]
+        footprints = [prop.footprint for prop in self._transitions if prop.footprint]
 
         def must_repeat(index: int) -> bool:
             is_violation = self._check_transition(rows[index].tolist())
@@ -222,9 +223,8 @@ class PropertyMonitor:
         size = len(processes)
 
         def evaluate(order: Sequence[ProcessId], *local_states: Local) -> Observations:
-            before, after = (
-                self._in_order(order, side) for side in (local_states[:size], local_states[size:])
-            )
+            before = self._in_order(order, local_states[:size])
+            after = self._in_order(order, local_states[size:])
             return self._inspector.of_transition(before, after)
 
         is_violation = self._violates(evaluate, processes, *map(self._tables.locals.__getitem__, local_ids))

@@ -47,7 +47,7 @@ from seatrial.support.clock import clock
 from seatrial.support.resources import defer_sigint, with_large_stack
 
 if TYPE_CHECKING:
-    from seatrial.checker.search.compiled.store.resume import Baseline
+    from seatrial.checker.search.compiled.resume import Baseline
 
 ENGINE = "compiled"
 
@@ -182,21 +182,25 @@ class Exploration(Expansion):
         The kernels would request them too, but scan all initial states for each batch, with Ctrl-C deferred.
         """
 
-        def memoize(actions: range, part: int) -> None:
+        def distinct_events(actions: range, part: int) -> Array:
             program = self.tables.program
             events = program.parts[program.actions[actions.start : actions.stop, FIRST] + part, PART_EVENT]
+            return np.extract(np.diff(events, prepend=-1), events)
+
+        def memoize(events: Array, part: int) -> None:
             self._memoize(np.stack([np.full(len(events), placeholder[part], np.int64), events], axis=1))
 
-        memoize(range(1), 0)
+        memoize(distinct_events(range(1), 0), 0)
         starts = self.tables.starts
         for part in range(len(placeholder)):
-            for done in range(0, len(starts), MAX_MISSES):
+            events = distinct_events(starts, part)
+            for done in range(0, len(events), MAX_MISSES):
                 self.on_progress(Progress(len(starts), 0, 0, len(starts) - done, monotonic() - self.started))
-                memoize(starts[done : done + MAX_MISSES], part)
+                memoize(events[done : done + MAX_MISSES], part)
 
     def _resume(self) -> tuple[Level, Level, int]:
         """Like `_begin`, but restored from the checkpoint."""
-        from seatrial.checker.search.compiled.store.resume import resume  # noqa: PLC0415  # rarely needed
+        from seatrial.checker.search.compiled.resume import resume  # noqa: PLC0415  # rarely needed
 
         restored, self.baseline = resume(self, self.digest)
         if restored is None:

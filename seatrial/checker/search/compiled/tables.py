@@ -103,11 +103,10 @@ class Tables:
         """A representative local state for each projection that the pairwise properties read."""
         self.bound_bits = {"in-flight": IN_FLIGHT_BIT, "copies": COPIES_BIT}
         self._last_renaming, self.max_parts = 0, 1
-        properties = tuple(properties)
+        properties = self.properties = tuple(properties)
         self.views = _group_by_projection(prop for prop in properties if prop.shape is Shape.ALL)
         """The global properties (over all processes), grouped by the projection that they read."""
         self.pairs = _group_by_projection(prop for prop in properties if prop.shape is Shape.PAIR)
-        self.transitions = [prop for prop in properties if prop.shape is Shape.TRANSITION]
         self._steps = tuple(prop.of for prop in properties if prop.shape is Shape.STEP)
         self._process_indices = {
             process: process_index for process_index, process in enumerate(system.processes)
@@ -362,17 +361,40 @@ class Tables:
         first, *others = actions
         first_id = self._add_action(first, 0)
         row = self._arrays["actions"].array[first_id].copy()
-        size, count, events = len(first.parts), len(others), len(self.events)
+        size = len(first.parts)
+        count = len(others)
         self.actions += others
-        self.events += [part for action in others for part in action.parts]
-        self._arrays["slots"].extend(np.full(count * size, -1))
-        ids = np.arange(count * size)
-        self._arrays["parts"].extend(np.column_stack([ids % size, events + ids, np.full(len(ids), -1)]))
+        ids = self._intern_start_events(others)
+        self._arrays["slots"].extend(np.full(len(self.events) - self._arrays["slots"].size, -1))
+        self._arrays["parts"].extend(
+            np.column_stack([np.arange(len(ids)) % size, ids, np.full(len(ids), -1)])
+        )
         rows = np.tile(row, (count, 1))
         rows[:, [FIRST, LAST]] += size * np.arange(1, count + 1)[:, None]
         self._arrays["actions"].extend(rows)
         self._arrays["branches"].extend(np.array(self.starts))
         return self._start_offset
+
+    def _intern_start_events(self, actions: list[Action]) -> list[int]:
+        """Return an event id for each part of some actions that choose an initial state.
+
+        Most processes start in few states. So if parts may be replaced, one with the same outcome as in the
+        previous action gets the same id, and needs no entry in the tables.
+        """
+        ids = []
+        placeholders = self.system.initial_locals
+        react = self.system.react if self._reorder and len(placeholders) > 1 else None
+        last_outcomes: list[Outcome | None] = [None] * len(placeholders)
+        last_ids = [0] * len(placeholders)
+        for action in actions:
+            for index, part in enumerate(action.parts):
+                outcome = react(part[0], placeholders[index], part[1]) if react else None
+                if outcome is None or outcome is not last_outcomes[index]:
+                    last_outcomes[index] = outcome
+                    last_ids[index] = len(self.events)
+                    self.events.append(part)
+            ids += last_ids
+        return ids
 
     def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if not self.system.trusts_symmetry:

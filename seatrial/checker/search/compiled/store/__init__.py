@@ -6,6 +6,6 @@ does, or at the end of the level, without changing the result. `disk` defers its
 has reached the memory limit: `candidates` holds the undecided successors until one sequential scan has
 compared them with the fingerprints on disk.
 
-The same files serve as a checkpoint. `resume` trusts them only after evaluating the stored reactions and
-properties again on the current model. Start at `memory`, which defines the interface.
+The same files serve as a checkpoint. `compiled.resume` trusts them only after evaluating the stored reactions
+and properties again on the current model. Start at `memory`, which defines the interface.
 """
