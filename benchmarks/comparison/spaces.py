@@ -91,6 +91,7 @@ TWO_TURNSTILES = "TwoTurnstiles", "INVARIANTS OneHolder OneGateIsShut PROPERTY R
 LIFE = "Life", "INVARIANT WellTyped"
 QUEUED_LOCK = "QueuedLock", "INVARIANT Exclusive PROPERTIES Reads Writes StopsReading StopsWriting"
 BEAN_CAN = "BeanCan", "PROPERTIES ShrinksAndKeepsParity OneIsLeft"
+MEETING_PLACE = "MeetingPlace", "INVARIANT EachMeetingCountsTwice"
 SAFRA = "Safra", "INVARIANT DetectionIsSound"
 STABILIZING_RING = "StabilizingRing", "PROPERTY OneToken"
 PAXOS_REGISTER = "PaxosRegister", "INVARIANT Linearizable"
@@ -109,6 +110,11 @@ PYTHON_MODELS = (
     ),
     Model("port", Space("benchmarks/ports/readers_writers.py", {"actors": 3}, *QUEUED_LOCK), {"actors": 2}),
     Model("port", Space("benchmarks/ports/coffee_can.py", {"beans": 100}, *BEAN_CAN), {"beans": 10}),
+    Model(
+        "port",
+        Space("benchmarks/ports/chameneos.py", {"creatures": 4, "meetings": 4}, *MEETING_PLACE),
+        {"creatures": 3, "meetings": 2},
+    ),
     Model("port", Space("benchmarks/ports/ewd998.py:anonymous", {"n": 3}, *SAFRA), {"n": 2}),
     Model("port", Space("benchmarks/ports/ewd998.py:ring", {"n": 3}, *SAFRA), {"n": 2}),
     Model(

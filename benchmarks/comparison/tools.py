@@ -44,10 +44,10 @@ Runs = dict[str, dict[str, list[Run]]]
 """Runs by state space and tool."""
 
 
-def run(command: list[str]) -> Run:
+def run(command: list[str], checkout: Path = ROOT) -> Run:
     """Run a search; raise SystemExit if a property is violated, or anything goes wrong."""
     start = perf_counter()
-    with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, cwd=checkout, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         output = process.stdout.read()
         _, status, usage = os.wait4(process.pid, 0)
