@@ -76,6 +76,9 @@ class Script(Protocol):
     def explicit(self) -> Collection[str]:
         """The names of the parameters that the user has set."""
 
+    def was_taken_by_hand(self, kind: str) -> bool:
+        """Return whether the user chose the latest step of a kind with ``take``."""
+
     def grow(self, name: str, value: int | None, what: str) -> None:
         """Raise a parameter that only limits the available actions, if the scenario has it.
 

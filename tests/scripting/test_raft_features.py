@@ -156,13 +156,6 @@ def test_only_a_leader_with_a_quorum_serves_a_read(scenario):
     assert "" == read.result
 
 
-def test_settle_answers_a_read_that_was_begun_with_take():
-    cluster = Cluster("raft-reads")
-    cluster.take("c2 asks n1")
-    cluster.settle()
-    assert [""] == [read.result for read in cluster.reads]
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["raft-reads", "raft-etcd-server"])
 def test_a_story_outgrows_the_workload_and_replays(scenario, tmp_path):

@@ -236,6 +236,7 @@ class Cluster:
                 f"cannot {what}: {len(choices)} steps match; add a word to choose one: {listing}"
             )
         self._run.take_first(found or matching(self._run.candidates()), what)
+        self._run.taken_by_hand |= {self._run.length - 1}
 
     @with_cleanup
     def _do(self, verb: Callable[..., T], /, *args: Any, **kwargs: Any) -> T:

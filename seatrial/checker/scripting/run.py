@@ -50,6 +50,7 @@ class Run:
         self._budgets = budgets_of(case) if build else []
         self._describer = Describer(case.scenario)
         self.actions: list[Action] = []
+        self.taken_by_hand: frozenset[int] = frozenset()  # indices into `actions`
         self.violation: Violation | None = None
         self._open(raised(case, case.parameters, dict.fromkeys(self._budgets, INITIAL_BUDGET)))
         self._raise_if_violated()
@@ -191,6 +192,10 @@ class Run:
     @property
     def parameters(self) -> Values:
         return self.case.scenario.with_defaults(self.case.parameters)
+
+    def was_taken_by_hand(self, kind: str) -> bool:
+        indices = (index for index, action in enumerate(self.actions) if action.kind == kind)
+        return bool(self.taken_by_hand) and max(indices, default=None) in self.taken_by_hand
 
     def grow(self, name: str, value: int | None, what: str) -> None:
         if self.parameters.get(name, value) != value:

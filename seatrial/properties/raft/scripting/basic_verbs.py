@@ -113,7 +113,10 @@ class BasicVerbs(Verbs):
         return [*self._view.members()]
 
     def _routine(self) -> Iterable[Action]:
-        return self.script.candidates("send", "send-snapshot", "timeout-now", "leave")
+        # A script that begins a compaction or a transfer with `take` also takes the step that follows it.
+        follow_ups = {"compact": "send-snapshot", "transfer": "timeout-now"}
+        kinds = [kind for first, kind in follow_ups.items() if not self.script.was_taken_by_hand(first)]
+        return self.script.candidates("send", *kinds, "leave")
 
     def _local(self, name: str) -> Any:
         """Return the local state of a server."""

@@ -90,7 +90,10 @@ class ClientVerbs(BasicVerbs):
         )
 
     def settle(self) -> None:
-        """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires."""
+        """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires.
+
+        If `take` began a compaction, a transfer or a read, its later steps are left to `take` too.
+        """
         super().settle()
         while self._confirm_reads():
             super().settle()
@@ -117,7 +120,9 @@ class ClientVerbs(BasicVerbs):
     def _confirm_reads(self) -> bool:
         """Send the heartbeats for pending reads, and return whether that changed anything."""
         confirmations = self.script.candidates("confirm")
-        if not confirmations:
+        readers = (str(item.id[0]) for item in self._operations() if item.method == GET)
+        # Scripts confirm the reads of c1, c2, … with `take`.
+        if not confirmations or all(reader.startswith("c") for reader in readers):
             return False
         length = self.script.length
         before = self.script.state.locals
