@@ -25,7 +25,7 @@ def study_result() -> StudyResult:
 
 
 def paths(chart):
-    return {label: path for path, label in re.findall(r' d="([^"]+)"><title>(.*?)</title>', draw(chart))}
+    return {label: path for path, label in re.findall(r' d="([^"]+)">\s*<title>(.*?)</title>', draw(chart))}
 
 
 def test_hosts_chart():

@@ -6,15 +6,16 @@ dependencies and draws text as outlines, pygal has no step charts, and leather h
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from html import escape
 from math import ceil, floor, log10
+from xml.etree.ElementTree import Element, indent, tostring
 
 from attrs import frozen
+
+from seatrial.render.pictures.blocks import svg_element, svg_root
 
 WIDTH, LEFT, RIGHT, TITLE_HEIGHT, TOP, BOTTOM, PANEL_HEIGHT = 800, 72, 624, 44, 40, 280, 332
 """Layout in pixels. LEFT, RIGHT, TOP and BOTTOM are the edges of the plot area within a panel."""
 
-ARIA = 'role="img" aria-labelledby="title description"'
 
 MIN_DISTANCE = 0.4
 """Points closer than this many pixels are merged."""
@@ -111,14 +112,10 @@ def _fitted_axis(label: str, values: Sequence[float], *, is_log: bool) -> Axis:
 
 def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
     """Return a chart as SVG text. The output is deterministic."""
-
-    def markup(text: str) -> str:
-        return escape(translate(text))
-
     labels = list(dict.fromkeys(curve.label for panel in chart.panels for curve in panel.curves))
     description = " ".join(
-        f"{markup(panel.x.label)} → {markup(panel.y.label)}. "
-        + " ".join(f"{markup(curve.label)}: {markup(curve.description)}." for curve in panel.curves)
+        f"{translate(panel.x.label)} → {translate(panel.y.label)}. "
+        + " ".join(f"{translate(curve.label)}: {translate(curve.description)}." for curve in panel.curves)
         for panel in chart.panels
     )
     light, dark = (
@@ -126,43 +123,47 @@ def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
         for theme in (0, 1)
     )
     height = TITLE_HEIGHT + PANEL_HEIGHT * len(chart.panels)
-    lines = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" {ARIA}>',
-        f'<title id="title">{markup(chart.title)}</title>',
-        f'<desc id="description">{description}</desc>',
-        f"<style>{STYLE}{light}@media(prefers-color-scheme:dark){{{DARK_STYLE}{dark}}}</style>",
-        '<rect width="100%" height="100%" class="paper"/>',
-        _text(LEFT, 28, markup(chart.title), "title"),
-    ]
+    root = svg_root(WIDTH, height)
+    del root.attrib["height"]  # it follows the width
+    root.set("aria-labelledby", "title description")
+    style = f"{STYLE}{light}@media(prefers-color-scheme:dark){{{DARK_STYLE}{dark}}}"
+    root.append(svg_element("title", "", translate(chart.title), id="title"))
+    root.append(svg_element("desc", "", description, id="description"))
+    root.append(svg_element("style", "", style))
+    root.append(svg_element("rect", "paper", width="100%", height="100%"))
+    root.append(svg_element("text", "title", translate(chart.title), x=LEFT, y=28))
     for index, panel in enumerate(chart.panels):
-        lines += [
-            f'<g transform="translate(0 {TITLE_HEIGHT + PANEL_HEIGHT * index})">',
-            *_panel(panel, labels, markup),
-            "</g>",
-        ]
-    return "\n".join([*lines, "</svg>", ""])
+        group = svg_element("g", transform=f"translate(0 {TITLE_HEIGHT + PANEL_HEIGHT * index})")
+        group.extend(_panel(panel, labels, translate))
+        root.append(group)
+    indent(root, space="")
+    return tostring(root, encoding="unicode") + "\n"
 
 
-def _panel(panel: Panel, labels: Sequence[str], markup: Callable[[str], str]) -> Iterator[str]:
+def _panel(panel: Panel, labels: Sequence[str], translate: Callable[[str], str]) -> Iterator[Element]:
     """Yield the axes, the curves and the legend. Curves with the same label look the same in every panel."""
-    yield _text(LEFT, TOP - 14, markup(panel.title), "head")
+    yield svg_element("text", "head", translate(panel.title), x=LEFT, y=TOP - 14)
     for tick in panel.x.ticks:
         x = panel.x.pixel(tick, LEFT, RIGHT)
-        yield f'<path class="grid" d="M{x:g} {TOP}V{BOTTOM}"/>'
-        yield _text(x, BOTTOM + 18, f"{tick:,g}", "middle")
+        yield svg_element("path", "grid", d=f"M{x:g} {TOP}V{BOTTOM}")
+        yield svg_element("text", "middle", f"{tick:,g}", x=x, y=BOTTOM + 18)
     for tick in panel.y.ticks:
         y = panel.y.pixel(tick, BOTTOM, TOP)
-        yield f'<path class="grid" d="M{LEFT} {y:g}H{RIGHT}"/>'
-        yield _text(LEFT - 8, y + 4, f"{tick:,g}", "end")
-    yield _text((LEFT + RIGHT) / 2, BOTTOM + 38, markup(panel.x.label), "middle")
-    yield f'<g transform="rotate(-90)">{_text(-(TOP + BOTTOM) / 2, 14, markup(panel.y.label), "middle")}</g>'
-    yield _text(RIGHT + 20, TOP + 4, markup(panel.legend))
+        yield svg_element("path", "grid", d=f"M{LEFT} {y:g}H{RIGHT}")
+        yield svg_element("text", "end", f"{tick:,g}", x=LEFT - 8, y=y + 4)
+    yield svg_element("text", "middle", translate(panel.x.label), x=(LEFT + RIGHT) / 2, y=BOTTOM + 38)
+    centre = (TOP + BOTTOM) / 2
+    yield svg_element("text", "middle", translate(panel.y.label), x=-centre, y=14, transform="rotate(-90)")
+    yield svg_element("text", "", translate(panel.legend), x=RIGHT + 20, y=TOP + 4)
     for index, curve in enumerate(panel.curves):
-        number, height = labels.index(curve.label), TOP + 24 + 20 * index
-        style = f'class="curve c{number}" stroke-dasharray="{COLOURS[number % len(COLOURS)][2]}"'
-        yield f'<path {style} d="{_path(curve, panel)}"><title>{markup(curve.label)}</title></path>'
-        yield f'<path {style} d="M{RIGHT + 20} {height}h28"/>'
-        yield _text(RIGHT + 56, height + 4, markup(curve.label))
+        number = labels.index(curve.label)
+        height = TOP + 24 + 20 * index
+        *_, dashes = COLOURS[number % len(COLOURS)]
+        path = svg_element("path", f"curve c{number}", stroke_dasharray=dashes, d=_path(curve, panel))
+        path.append(svg_element("title", "", translate(curve.label)))
+        yield path
+        yield Element("path", path.attrib, d=f"M{RIGHT + 20} {height}h28")
+        yield svg_element("text", "", translate(curve.label), x=RIGHT + 56, y=height + 4)
 
 
 def _path(curve: Curve, panel: Panel) -> str:
@@ -174,7 +175,3 @@ def _path(curve: Curve, panel: Panel) -> str:
             path += f"H{x:g}V{y:g}" if curve.is_stepped else f"L{x:g} {y:g}"
             last = x, y
     return path
-
-
-def _text(x: float, y: float, content: str, kind: str = "") -> str:
-    return f'<text x="{x:g}" y="{y:g}" class="{kind}">{content}</text>'

@@ -12,6 +12,7 @@ from seatrial.render.pictures.style import FONTS, INK, apply_style
 TITLE, NORMAL, SMALL = 19, 15, 13
 """Font sizes, in pixels."""
 
+NAMESPACE = "http://www.w3.org/2000/svg"
 LINE_HEIGHT = 1.3
 MARGIN = 16
 
@@ -64,12 +65,21 @@ def _number(value: float) -> str:
     return f"{value:.1f}".removesuffix(".0")
 
 
-def _element(tag: str, kind: str, **attributes: float | str) -> Element:
-    values = {
-        name.replace("_", "-"): value if isinstance(value, str) else _number(value)
-        for name, value in attributes.items()
-    }
-    return Element(tag, {"class": kind, **values} if kind else values)
+def svg_element(
+    tag: str, kind: str = "", content: str | None = None, /, **attributes: float | str
+) -> Element:
+    """Return an element of the class `kind`. Underscores in the names of attributes become hyphens."""
+    element = Element(tag, {"class": kind} if kind else {})
+    element.text = content
+    for name, value in attributes.items():
+        element.set(name.replace("_", "-"), value if isinstance(value, str) else _number(value))
+    return element
+
+
+def svg_root(width: int, height: int) -> Element:
+    """Return an empty image."""
+    box = f"0 0 {width} {height}"
+    return svg_element("svg", xmlns=NAMESPACE, width=width, height=height, viewBox=box, role="img")
 
 
 def text(content: str, width: float, size: float = NORMAL, kind: str = "", *, centred: bool = False) -> Block:
@@ -77,10 +87,9 @@ def text(content: str, width: float, size: float = NORMAL, kind: str = "", *, ce
     is_bold = "bold" in kind.split()
     lines, elements = wrap(content, width, size, is_bold=is_bold), []
     for index, line in enumerate(lines):
-        element = _element("text", kind, y=size * (1 + LINE_HEIGHT * index), font_size=size)
+        element = svg_element("text", kind, line, y=size * (1 + LINE_HEIGHT * index), font_size=size)
         if centred:
             element.attrib |= {"x": _number(width / 2), "text-anchor": "middle"}
-        element.text = line
         elements.append(element)
     widest = max((text_width(line, size, is_bold=is_bold) for line in lines), default=0)
     return Block(width if centred else widest, size * LINE_HEIGHT * len(lines), tuple(elements))
@@ -88,12 +97,12 @@ def text(content: str, width: float, size: float = NORMAL, kind: str = "", *, ce
 
 def rectangle(width: float, height: float, kind: str, **attributes: float | str) -> Block:
     """Draw a rectangle."""
-    return Block(width, height, (_element("rect", kind, width=width, height=height, **attributes),))
+    return Block(width, height, (svg_element("rect", kind, width=width, height=height, **attributes),))
 
 
 def line(x1: float, y1: float, x2: float, y2: float, kind: str) -> Block:
     """Draw a straight line."""
-    return Block(max(x1, x2), max(y1, y2), (_element("line", kind, x1=x1, y1=y1, x2=x2, y2=y2),))
+    return Block(max(x1, x2), max(y1, y2), (svg_element("line", kind, x1=x1, y1=y1, x2=x2, y2=y2),))
 
 
 def cross(width: float, height: float, kind: str) -> Block:
@@ -103,7 +112,7 @@ def cross(width: float, height: float, kind: str) -> Block:
 
 def circle(x: float, y: float, radius: float, kind: str) -> Block:
     """Draw a circle around a point."""
-    return Block(x + radius, y + radius, (_element("circle", kind, cx=x, cy=y, r=radius),))
+    return Block(x + radius, y + radius, (svg_element("circle", kind, cx=x, cy=y, r=radius),))
 
 
 def markup(source: str, width: float, height: float) -> Block:
@@ -164,20 +173,10 @@ def document(content: Block, title: str, language: str, *, has_classes: bool = T
     needs no groups, which makes it smaller.
     """
     width, height = round(content.width + 2 * MARGIN), round(content.height + 2 * MARGIN)
-    root = _element(
-        "svg",
-        "",
-        xmlns="http://www.w3.org/2000/svg",
-        width=width,
-        height=height,
-        viewBox=f"0 0 {width} {height}",
-        role="img",
-        font_family=FONTS,
-        fill=INK,
-    )
+    root = svg_root(width, height)
+    root.attrib |= {"font-family": FONTS, "fill": INK}
     root.set("xml:lang", language)  # selects the regional forms of Chinese characters
-    name = Element("title")
-    name.text = printable(title)
+    name = svg_element("title", "", printable(title))
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
     if not has_classes:

@@ -6,6 +6,7 @@ Widths are estimated for DejaVu Sans, the widest common fallback, so that text f
 import re
 import unicodedata
 from collections.abc import Iterator
+from math import fsum
 
 from seatrial.render.lines import UNITS
 from seatrial.support.printable import UNPRINTABLE
@@ -36,7 +37,7 @@ def printable(text: str) -> str:
 
 def text_width(text: str, size: float, *, is_bold: bool = False) -> float:
     """Estimate the width of one line of text, in pixels."""
-    return size * sum(_character_width(character, BOLD_FACTOR if is_bold else 1) for character in text)
+    return size * fsum(_character_width(character, BOLD_FACTOR if is_bold else 1) for character in text)
 
 
 def _character_width(character: str, weight: float) -> float:
