@@ -18,7 +18,7 @@ _COMPONENTS.update(
         "article": "seatrial.article.catalogue",
         "audit": "seatrial.audit.catalogue",
         "examples": "seatrial.examples",
-        "notebook": "seatrial.render.svg.notebook:notebook_svg",
+        "notebook": "seatrial.render.formats:notebook_svg",
     }
 )
 

@@ -9,8 +9,9 @@ Old names are data. `table` merges the files in ``tables/``, whose sections map 
 ====================  ======================================================================================
 ``modules``           A moved module. Both names import the same object.
 ``names``             A module's renamed or moved (``module:name``) global, served by its ``__getattr__``.
-``members``           Attributes of a ``Class``, or keywords of a ``function`` or ``Class.method``; see
+``members``           Methods of a ``Class``, or keywords of a ``function`` or ``Class.method``; see
                       `renamed`. These cost a call at each use, so keep them off the paths of a search.
+                      A record declares its own former fields, with `seatrial.support.former`.
 ``rules``             The rules of a protocol and its variants; see `rules`. An override under either name
                       takes effect, and a call costs nothing extra.
 ``properties``        A renamed property or lemma. Both names are accepted, and the old one is stored.
@@ -40,7 +41,7 @@ Layers
 ------
 
 `table`, `aliases`, `renamed`, `rules`, `own_members`, `patches`, `two_names`, `stored_names`, `migrations`
-and `zoo_checkpoint` import nothing from other packages, so any package may use them. Each of the others
-belongs to the layer of the code that it extends. ``tests/compatibility`` compares today's behaviour with
-recordings of every release.
+and `zoo_checkpoint` import no other package but `support`, so any package above it may use them. Each of the
+others belongs to the layer of the code that it extends. ``tests/compatibility`` compares today's behaviour
+with recordings of every release.
 """

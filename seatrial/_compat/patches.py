@@ -7,7 +7,7 @@ from typing import Any
 
 from seatrial._compat.migrations import released_model
 
-RENDERER = "seatrial.render.svg.notebook:notebook_svg"
+RENDERER = "seatrial.render.formats:notebook_svg"
 
 
 def patch_core(module: ModuleType) -> None:

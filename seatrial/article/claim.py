@@ -7,7 +7,7 @@ from which `seatrial.article.evaluation` computes one. Texts are in English and 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 from attrs.validators import min_len
 
 from seatrial.article.studies.study import Columns, Row, Study
@@ -125,7 +125,8 @@ def always(
     **overrides: int | str | None,
 ) -> Search:
     """Return evidence that expects a property to hold, or a witness to be unreachable."""
-    return Search(scenario, prop, _parameters(parameters, overrides), should_hold=True, protocol=protocol)
+    values = {name.replace("_", "-"): value for name, value in (*parameters.items(), *overrides.items())}
+    return Search(scenario, prop, values, should_hold=True, protocol=protocol)
 
 
 never = always
@@ -133,16 +134,7 @@ never = always
 
 
 def some_run(
-    scenario: Scenario,
-    prop: AnyProperty,
-    parameters: ParameterValues = NONE,
-    *,
-    protocol: type | None = None,
-    **overrides: int | str | None,
+    scenario: Scenario, prop: AnyProperty, parameters: ParameterValues = NONE, **options: Any
 ) -> Search:
-    """Return evidence that expects a trace that reaches a witness or violates a property."""
-    return Search(scenario, prop, _parameters(parameters, overrides), should_hold=False, protocol=protocol)
-
-
-def _parameters(parameters: ParameterValues, overrides: ParameterValues) -> dict[str, int | str | None]:
-    return {name.replace("_", "-"): value for name, value in (*parameters.items(), *overrides.items())}
+    """Like `always`, but expect a trace that reaches a witness or violates a property."""
+    return evolve(always(scenario, prop, parameters, **options), should_hold=False)

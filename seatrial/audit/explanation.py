@@ -148,7 +148,7 @@ def _why_in_phase(rules: Rules, index: int) -> Cause | None:
     if place.phase is Phase.PENDING:
         return _why_pending(rules, spec)
     if place.phase is Phase.GONE:
-        return _why_gone(rules, replica)
+        return _cause_of_loss(rules, replica)
     if contains(problem.down, place.node) or place.phase is Phase.MISSING:
         return _PHASES[place.phase]
     if spec.attached_claim:
@@ -159,7 +159,7 @@ def _why_in_phase(rules: Rules, index: int) -> Cause | None:
     return None
 
 
-def _why_gone(rules: Rules, replica: Replica) -> Cause:
+def _cause_of_loss(rules: Rules, replica: Replica) -> Cause:
     spec = rules.problem.specs[replica.spec]
     if replica.is_stateful and not spec.eligible:
         stranded = _why_pending(rules, spec)
@@ -268,7 +268,7 @@ def _why_refused(rules: Rules, index: int) -> Cause:
             cause = (
                 _why_pending(rules, problem.spec_of(other))
                 if phase is Phase.PENDING
-                else _why_gone(rules, problem.replicas[other])
+                else _cause_of_loss(rules, problem.replicas[other])
             )
             summary = f"a budget waits for a pod, but {cause.summary or cause.reason}"
             return Cause(f"{reason}, and another is {phase} ({cause.reason})", cause.remedy, summary)

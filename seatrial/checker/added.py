@@ -4,7 +4,6 @@ import sys
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from inspect import getattr_static, isfunction, ismethod
-from itertools import pairwise
 from types import MethodType
 from typing import Any
 
@@ -182,9 +181,10 @@ def cause_of(scenario: Scenario, system: System, violation: Violation) -> BaseEx
     evaluate = getattr(prop and prop.check, "evaluate", None)
     if prop is None or evaluate is None:
         return None
-    *_, step = pairwise([system.initial(), *states_of(system, violation.actions)])
+    *_, before, after = [system.initial(), *states_of(system, violation.actions)]
+    arguments = (before.locals, after.locals) if prop.shape is Shape.TRANSITION else (after.locals,)
     try:
-        evaluate(*(state.locals for state in step[0 if prop.shape is Shape.TRANSITION else 1 :]))
+        evaluate(*arguments)
     except Exception as error:  # noqa: BLE001  # the user's code
         entry = error.__traceback__
         while entry is not None and entry.tb_frame.f_globals["__name__"].startswith(

@@ -6,6 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
+from itertools import repeat
+from operator import is_
 from typing import Any
 
 from attrs import evolve, frozen
@@ -339,7 +341,10 @@ def _importable_name(target: object, known: Mapping[str, object], fallback: str)
         if value is target:
             return name
     for module in list(sys.modules.values()):
-        for name, value in list(getattr(module, "__dict__", {}).items()):
+        members = getattr(module, "__dict__", {})
+        if not any(map(is_, members.values(), repeat(target))):  # much faster than the loop below
+            continue
+        for name, value in list(members.items()):
             if value is target and not re.fullmatch(r"_+\d*", name):  # a notebook's output history
                 return f"{module.__name__}:{name}"
     return LocalName.of(target, fallback)

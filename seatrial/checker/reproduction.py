@@ -123,7 +123,9 @@ def _as_link(trace: Trace, scenario: Scenario) -> str | None:
     options = [*options_of(scenario, case.parameters, trace.mutant)]
     if not options and trace.mutant is None:  # `play` would then use its own defaults
         options = [*options_of(scenario, case.parameters, always=scenario.play_parameters)]
-    return _command("play", trace.scenario, trace.mutant, *options, "--run", link, "-o", f"{trace.id}.json")
+    return command_line(
+        "play", trace.scenario, trace.mutant, *options, "--run", link, "-o", f"{trace.id}.json"
+    )
 
 
 def search_command(
@@ -131,10 +133,10 @@ def search_command(
 ) -> str:
     """Return the ``seatrial check`` command for one property of the scenario called `name`."""
     selection = ["--deadlock"] if prop == DEADLOCK else ["--property", prop]
-    return _command("check", name, mutant, *selection, *options_of(scenario, parameters, mutant))
+    return command_line("check", name, mutant, *selection, *options_of(scenario, parameters, mutant))
 
 
-def _command(verb: str, scenario: str, mutant: str | None, *options: str) -> str:
+def command_line(verb: str, scenario: str, mutant: str | None, *options: str) -> str:
     injected = () if mutant is None else ("--mutant", typed_reference(mutant))
     return " ".join(map(quote, ("seatrial", verb, typed_reference(scenario), *injected, *options)))
 

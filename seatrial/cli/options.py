@@ -230,3 +230,12 @@ never_option = click.option(
     metavar="NAME",
     help="Allow this witness, property or action kind never to occur. Repeatable.",
 )
+
+
+availability_option = click.option(
+    "--host-availability",
+    "up",
+    type=PROBABILITY,
+    default="0.99",
+    help="Probability that a host is up, such as 0.99 or 99/100. [default: 0.99]",
+)

@@ -14,7 +14,7 @@ from seatrial.checker.table import confirm
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.options import (
     FORMATS,
-    PROBABILITY,
+    availability_option,
     language_option,
     report_options,
     trace_drivers,
@@ -143,13 +143,7 @@ def table_command(name: str, language: str | None, form: str | None, output: Pat
 
 
 @click.command("topology")
-@click.option(
-    "--host-availability",
-    "up",
-    type=PROBABILITY,
-    default="0.99",
-    help="Probability that a host is up, such as 0.99 or 99/100. [default: 0.99]",
-)
+@availability_option
 @language_option
 @report_options(FORMATS)
 def topology_command(up: Fraction, language: str | None, form: str | None, output: Path | None) -> int:

@@ -5,7 +5,7 @@ import logging
 import os
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from io import TextIOWrapper
 from itertools import count
 from time import monotonic
@@ -78,13 +78,11 @@ def format_simulation_progress(progress: Progress) -> str:
     )
 
 
-@contextmanager
 def progress_line(
     formatter: Callable[[Progress], str] = format_search_progress,
-) -> Iterator[Callable[[Progress], None]]:
+) -> AbstractContextManager[Callable[[Progress], None]]:
     """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
-    with _status_line(formatter) as on_progress:
-        yield on_progress
+    return _status_line(formatter)
 
 
 @contextmanager

@@ -21,6 +21,7 @@ from seatrial.checker.mutation.zoo import (
     simulate_mutant,
     zoo_entries,
 )
+from seatrial.checker.search.budget import MIB
 from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
 from seatrial.checker.search.verdict import INTERRUPTED, Limits
 from seatrial.checker.search.verdict import exit_code as combined_exit_code
@@ -45,8 +46,6 @@ from seatrial.render.text.zoo import (
     render_zoo,
     zoo_json,
 )
-
-MIB = 2**20
 
 
 @click.command(cls=GroupedCommand)

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.replay import Replay, replay
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.dot import trace_dot
 from seatrial.render.itf import trace_itf
@@ -74,3 +75,11 @@ _RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
     "pytest": lambda _, replayed: trace_pytest(replayed),
 }
 assert {*_RENDERERS, "html", "svg", "markdown"} == {*TRACE_FORMATS}
+
+
+def notebook_svg(run: Trace | Replay) -> str:
+    """Return the figure of a trace or a replay: a panel for each captioned phase, or else every step."""
+    replayed = run if isinstance(run, Replay) else replay(run)
+    if replayed.trace.captions:
+        return render_summary(replayed, ["svg"])[0]
+    return render_in_format(replayed, "svg")

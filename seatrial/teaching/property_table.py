@@ -83,21 +83,26 @@ def tabulate_property(prop: Property, table: TransitionTable) -> PropertyTable |
 
 def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query]:
     """Yield the arguments on which the property must be evaluated."""
-    shape, examples = results.prop.shape, results.representatives
+    shape = results.prop.shape
     if shape is Shape.MESSAGE:
         yield from (((index,), (message,)) for index, message in enumerate(table.messages))
-        return
-    if shape is Shape.STEP:
+    elif shape is Shape.STEP:
         for before, _, after, exceeds, *_ in table.delta.reactions:
             if after != before and not exceeds:
                 yield (before, after), (table.locals[before], table.locals[after])
-        return
-    if shape is Shape.TRANSITION:
+    elif shape is Shape.TRANSITION:
         for state, _, successor in reachable_steps(table.system):
             sides = state.locals, successor.locals
             yield tuple(table.local_numbers[item] for side in sides for item in enumerate(side)), sides
-        return
-    classes, processes = np.array(results.classes), range(len(table.bounded_locals))
+    else:
+        yield from _state_arguments(results, table)
+
+
+def _state_arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query]:
+    shape = results.prop.shape
+    examples = results.representatives
+    classes = np.array(results.classes)
+    processes = range(len(table.bounded_locals))
     if shape is Shape.ALL:
         for row in table.combinations(classes, processes).tolist():
             key = tuple(class_id for class_id in row if class_id >= 0)

@@ -20,7 +20,8 @@ from prerequisites import required_module
 from simulated import booting, on_one_host, passing, run
 
 from seatrial import WrongUsage
-from seatrial.aio.isolation import cpython, sandbox
+from seatrial.aio.isolation import sandbox
+from seatrial.core import interpreter
 from seatrial.support.clock import clock
 
 START = dt.datetime(2026, 1, 1, tzinfo=dt.UTC).timestamp()
@@ -276,10 +277,10 @@ def test_pytest_timeout_reports_its_own_failure(tmp_path):
 
 
 def test_an_untested_python_is_refused_unless_overridden(monkeypatch):
-    monkeypatch.setattr(cpython, "NEWEST_TESTED", (3, 10))
-    for value, message in (("", f"untested on .* set {cpython.OVERRIDE}=1"), ("yes", "set it to 1 or 0")):
-        monkeypatch.setenv(cpython.OVERRIDE, value)
+    monkeypatch.setattr(interpreter, "NEWEST_TESTED", (3, 10))
+    for value, message in (("", f"untested on .* set {interpreter.OVERRIDE}=1"), ("yes", "set it to 1 or 0")):
+        monkeypatch.setenv(interpreter.OVERRIDE, value)
         with pytest.raises(WrongUsage, match=message):
             on_one_host(read_clocks)
-    monkeypatch.setenv(cpython.OVERRIDE, "1")
+    monkeypatch.setenv(interpreter.OVERRIDE, "1")
     assert {7} == on_one_host(read_clocks)

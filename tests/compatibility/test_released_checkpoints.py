@@ -65,6 +65,7 @@ def current(tmp_path, run):
 
 @pytest.mark.slow_except("process")
 @pytest.mark.parametrize("name", COMMANDS)
+@pytest.mark.slow
 def test_format_1_resumes(name, tmp_path, run):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
     path, expected = copy_released_checkpoint(name, tmp_path), outcome(run(COMMANDS[name]))

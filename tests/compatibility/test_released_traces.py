@@ -46,6 +46,7 @@ def test_a_recorded_run_replays(trace):
 
 
 @pytest.mark.parametrize("trace", list(stored("-programs", ["2a64200"])))
+@pytest.mark.slow
 def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     module = trace["scenario"].partition(":")[0]
     monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards

@@ -75,8 +75,7 @@ def aliases(tmp_path_factory):
 def probes():
     for release in EXPECTED:
         for part in PARTS:
-            is_quick = (release, part) == ("c1399734", "api")  # the first release needs the wheel
-            marks = [] if is_quick else [pytest.mark.deep if part == "deep" else pytest.mark.slow]
+            marks = pytest.mark.deep if part == "deep" else pytest.mark.slow
             yield pytest.param(release, part, marks=marks)
 
 

@@ -139,6 +139,7 @@ def test_zoo_starts_again(tmp_path, run):
     assert 0 == assert_starts_again(run, "zoo --scenario kubernetes-topology --all", path)
 
 
+@pytest.mark.slow
 def test_a_kill_before_the_files_are_moved_loses_nothing(tmp_path, run, monkeypatch):
     path = copy_released_checkpoint("gap-finished", tmp_path)
     before = stored(path)

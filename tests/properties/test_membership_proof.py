@@ -56,7 +56,7 @@ def test_each_step_is_enabled_in_some_invariant_state() -> None:
     assert [] == [
         name
         for name, change in changes.items()
-        if not finite_model.is_satisfiable(change.conditions.values())
+        if not finite_model._is_consistent(*finite_model.state.unique_values(), *change.conditions.values())
     ]
 
 

@@ -63,7 +63,7 @@ def test_each_step_is_enabled_in_some_invariant_state() -> None:
     assert [] == [
         name
         for name, change in changes.items()
-        if not finite_model.is_satisfiable(change.conditions.values())
+        if not finite_model._is_consistent(*finite_model.state.unique_values(), *change.conditions.values())
     ]
 
 
@@ -100,7 +100,9 @@ def test_each_conjunct_is_needed(conjunct: Conjunct) -> None:
     finite_model = SmallStates(weaker)
     dependents = {goal for goal, conjuncts in load_hints(PROOF).items() if conjunct.name in conjuncts}
     assert any(
-        finite_model.is_satisfiable([*obligation.assumptions, ~obligation.goal])
+        finite_model._is_consistent(
+            *finite_model.state.unique_values(), *obligation.assumptions, ~obligation.goal
+        )
         for obligation in proof_obligations(weaker, finite_model.state)
         if obligation.name in dependents and obligation.after != FIRST
     ), "everything is proved without it"

@@ -4,7 +4,6 @@ The variants derive from `Kubernetes`, so they are imported only when they are n
 """
 
 from inspect import isfunction
-from types import ModuleType
 from typing import Any
 
 READ_POSITION = 14
@@ -12,12 +11,6 @@ READ_POSITION = 14
 
 SPEC_POSITION = 28
 """The index of ``as_released`` among the positional arguments of `Spec`."""
-
-
-def patch_parameters(module: ModuleType) -> None:
-    from seatrial._compat.kubernetes.scenario import ClusterScenario  # noqa: PLC0415  # see above
-
-    vars(module)["ClusterScenario"] = ClusterScenario
 
 
 def is_released(variant: type | None) -> bool:

@@ -1,6 +1,7 @@
 """Open the traces that earlier releases recorded before the controllers were corrected."""
 
 from collections.abc import Callable, Mapping, Sequence
+from types import ModuleType
 from typing import Any
 
 from attrs import evolve, field, frozen
@@ -75,3 +76,7 @@ def _matches(action: Action, stored: Json) -> bool:
     key, value = ("parts", action.parts) if action.message is None else ("message", action.message)
     encoded = encode(value)
     return stored.get(key) in (encoded, to_format_v1(encoded))
+
+
+def patch_parameters(module: ModuleType) -> None:
+    vars(module)["ClusterScenario"] = ClusterScenario

@@ -2,23 +2,15 @@
 
 import ctypes
 import gc
-import os
-import sys
-import sysconfig
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from types import BuiltinFunctionType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import WrongUsage
+from seatrial.core.interpreter import REMEDY
 
-NEWEST_TESTED = (3, 15)
-
-OVERRIDE = "SEATRIAL_ALLOW_UNTESTED_PYTHON"
-
-_REMEDY = "use a standard build of CPython 3.11 to {}.{}".format(*NEWEST_TESTED)
-
-_UNKNOWN_LAYOUT = f"this Python cannot simulate asyncio programs; {_REMEDY}"
+_UNKNOWN_LAYOUT = f"this Python cannot simulate asyncio programs; {REMEDY}"
 
 _METH_VARARGS_AND_KEYWORDS = 0x0003
 _TPFLAGS_IMMUTABLETYPE = 1 << 8
@@ -55,22 +47,6 @@ _increment = _api("Py_IncRef", None, ctypes.py_object)
 _decrement = _api("Py_DecRef", None, ctypes.py_object)
 _type_modified = _api("PyType_Modified", None, ctypes.py_object)
 _CALL = ctypes.cast(ctypes.pythonapi.PyObject_Call, ctypes.c_void_p)
-
-
-def require_tested_python() -> None:
-    """Raise WrongUsage on an interpreter that this module has not been tested with, unless overridden."""
-    override = os.environ.get(OVERRIDE, "")
-    if override not in {"", "0", "1"}:
-        raise WrongUsage(f"{OVERRIDE} is {override!r}; set it to 1 or 0")
-    name = sys.implementation.name
-    if sysconfig.get_config_var("Py_GIL_DISABLED"):
-        name = f"free-threaded {name}"
-    major, minor = sys.version_info[:2]
-    if override != "1" and (name != "cpython" or (major, minor) > NEWEST_TESTED):
-        raise WrongUsage(
-            f"FuzzAsyncio changes the interpreter's internals, and is untested on {name} {major}.{minor}; "
-            f"{_REMEDY}, or set {OVERRIDE}=1 at the risk of a crash"
-        )
 
 
 def redirect_builtin(undo: ExitStack, function: BuiltinFunctionType, wrap: Callable[[Any], Any]) -> None:

@@ -16,7 +16,6 @@ from typing import Any
 
 from seatrial.aio.isolation.anyio_threads import patch_anyio
 from seatrial.aio.isolation.assertions import stored_assertions, watch_assertions
-from seatrial.aio.isolation.cpython import require_tested_python
 from seatrial.aio.isolation.determinism import patch_clocks, patch_randomness, reset_shared_state
 from seatrial.aio.isolation.exceptions import keep_exceptions
 from seatrial.aio.isolation.files import guard_files
@@ -34,6 +33,7 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import World
 from seatrial.core.errors import ModelError
+from seatrial.core.interpreter import require_tested_python
 from seatrial.support.platform import memory_directory
 
 MAX_CLOSE_ATTEMPTS = 10
@@ -52,7 +52,7 @@ def sandbox() -> Iterator[Path]:
     """Install the patches, and undo all of them afterwards. Yield a directory for the hosts' disks."""
     if current.loop is not None:
         refuse("starts another simulation", "give it a test of its own")
-    require_tested_python()
+    require_tested_python("FuzzAsyncio changes the interpreter's internals")
     with _lock, outside_signals(_patched, isolated_run), _patched() as directory:
         yield directory
 

@@ -1,12 +1,11 @@
 """A Raft scenario in which an administrator adds members in a fixed order, and a client then writes."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
 
 from attrs import evolve
 
 from seatrial.core.faults import ENVIRONMENT, Environment
-from seatrial.core.parameter import NameSet, Parameter
+from seatrial.core.parameter import NameSet, Parameter, Values
 from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.system import ActionKind, System
@@ -21,8 +20,6 @@ from seatrial.properties.raft.operations import REPLACED_ONE, names_of, servers_
 from seatrial.properties.raft.parameters import invalid
 from seatrial.properties.raft.safety import election_safety, leader_completeness
 from seatrial.support.text import say
-
-Values = Mapping[str, Any]
 
 LATER_WRITE = Value("v2")
 """The write that follows the changes. The setup commits ``v1``."""

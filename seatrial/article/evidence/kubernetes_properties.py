@@ -12,7 +12,7 @@ from attrs import evolve
 from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.model.kubernetes.api.objects import Address, Pod, ProcessState, Thing
+from seatrial.model.kubernetes.api.objects import Address, ProcessState, Thing
 from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -24,7 +24,8 @@ from seatrial.model.kubernetes.spec import apiserver_on
 from seatrial.model.kubernetes.store.raft_store import APISERVER
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.liveness import BUSY
-from seatrial.properties.kubernetes.store import stores_and_users
+from seatrial.properties.kubernetes.pods import sandboxes_in, stored_pods
+from seatrial.properties.kubernetes.store import instances, stores_and_users
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.support.text import say
 
@@ -39,9 +40,7 @@ Pods created later have higher UIDs.
 
 def _running(parts: tuple[Any, ...]) -> Iterator[tuple[Kubelet, Sandbox]]:
     """Yield each running sandbox with its kubelet."""
-    for kubelet in parts:
-        if isinstance(kubelet, Kubelet):
-            yield from ((kubelet, sandbox) for sandbox in in_order(kubelet.sandboxes) if sandbox.is_running)
+    return ((kubelet, sandbox) for kubelet, sandbox in sandboxes_in(parts) if sandbox.is_running)
 
 
 # Pods and nodes
@@ -61,19 +60,16 @@ def address_reused(kubelet: Kubelet) -> PropertyResult:
 @sometimes(Shape.ALL, ProcessState, cites="the article, Pod")
 def bound_without_address(parts: Parts) -> PropertyResult:
     """A pod is bound to a node but has no address yet."""
-    started = {sandbox.pod for part in parts if isinstance(part, Kubelet) for sandbox in part.sandboxes}
-    for store in (part for part in parts if isinstance(part, Store)):
-        for pod in store.members[0].data.values(Pod):
-            if pod.node is not None and pod.name not in started and pod.address is None:
-                return say(
-                    "{} is bound to {}, is not started there yet, and has no address", pod.name, pod.node
-                )
+    started = {sandbox.pod for _, sandbox in sandboxes_in(parts)}
+    for pod in stored_pods(parts):
+        if pod.node is not None and pod.name not in started and pod.address is None:
+            return say("{} is bound to {}, is not started there yet, and has no address", pod.name, pod.node)
     return None
 
 
 def _routed_pod(parts: Parts) -> tuple[str, Address] | None:
     """Return the name and address of a running pod that a kube-proxy routes to, if any."""
-    backends = frozenset[Address]().union(*(part.backends for part in parts if isinstance(part, Proxy)))
+    backends = frozenset[Address]().union(*(part.backends for part in instances(Proxy, parts)))
     pods = ((sandbox.pod, sandbox.address) for _, sandbox in _running(parts) if sandbox.address in backends)
     return next(pods, None)
 
@@ -188,7 +184,7 @@ def a_key_has_one_value(store: Store) -> PropertyResult:
 
 def _dead_hosts(parts: tuple[Any, ...]) -> list[str]:
     """Return the hosts that are dead."""
-    return sorted(host for part in parts if isinstance(part, Faults) for host in part.dead)
+    return sorted(host for part in instances(Faults, parts) for host in part.dead)
 
 
 def control_plane_is_up(parts: tuple[Any, ...]) -> GoalResult:
@@ -220,10 +216,8 @@ def a_replacement_runs(parts: tuple[Any, ...]) -> GoalResult:
 
 def _failed_components(parts: tuple[Any, ...], host: str) -> list[str]:
     """List the components that are down on a host: an apiserver, an etcd member or both."""
-    apiservers = (part for part in parts if isinstance(part, Apiserver) and part.id == apiserver_on(host))
-    members = (
-        process for part in parts if isinstance(part, Store) for process in part.members if process.id == host
-    )
+    apiservers = (part for part in instances(Apiserver, parts) if part.id == apiserver_on(host))
+    members = (process for part in instances(Store, parts) for process in part.members if process.id == host)
     return ["an apiserver" for process in apiservers if not process.is_up] + [
         "a member of etcd" for process in members if not process.is_up
     ]

@@ -1,13 +1,12 @@
 """Kubernetes scenarios that test the article's claims. See `outages` for those with failed components."""
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 
 from attrs import evolve
 
 from seatrial.article.evidence import kubernetes_properties as article_properties
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, Values
 from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
@@ -22,8 +21,6 @@ from seatrial.properties.kubernetes import reachability, scenarios, store
 from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of
 from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
-
-Values = Mapping[str, Any]
 
 
 def _extend(

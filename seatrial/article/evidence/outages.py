@@ -3,9 +3,9 @@
 from attrs import evolve
 
 from seatrial.article.evidence import kubernetes_properties as article_properties
-from seatrial.article.evidence.kubernetes_scenarios import Values, scenario_of, switch, without
+from seatrial.article.evidence.kubernetes_scenarios import scenario_of, switch, without
 from seatrial.article.evidence.readings import HostNetwork
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, Values
 from seatrial.core.process import Local
 from seatrial.core.system import ActionKind, System
 from seatrial.model.kubernetes.api.data import Data

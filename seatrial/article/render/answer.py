@@ -8,7 +8,7 @@ from seatrial.article.question import AnsweredQuestion, LineResult
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import table_lines, trace_lines
 from seatrial.article.render.report import evidence_json
-from seatrial.checker.reproduction import options_of, search_command
+from seatrial.checker.reproduction import command_line, options_of, search_command
 from seatrial.core.encoding import Json
 from seatrial.core.lemma import Lemma
 from seatrial.core.rule import description_of
@@ -127,10 +127,8 @@ def play_command(item: EvidenceResult) -> str:
     """Return the ``seatrial play`` command for a search's scenario."""
     assert item.case is not None, "a search has a case"
     case = item.case
-    mutant = () if case.mutant is None else ("--mutant", case.mutant)
-    return " ".join(
-        ("seatrial play", case.name, *mutant, *options_of(case.scenario, case.parameters, case.mutant))
-    )
+    options = options_of(case.scenario, case.parameters, case.mutant)
+    return command_line("play", case.name, case.mutant, *options)
 
 
 def question_json(result: AnsweredQuestion, formatter: Formatter) -> Json:

@@ -47,7 +47,7 @@ def find_trace(identifier: str) -> Json:
 
 def is_shipped(identifier: str) -> bool:
     """Return whether a trace is built in, so that its id opens anywhere."""
-    return any(content["id"] == identifier for content in _shipped())
+    return identifier in _shipped_ids()
 
 
 @cache
@@ -77,3 +77,8 @@ def _candidates(identifier: str) -> Iterator[Json]:
     for directory in (".", TRACES):
         with suppress(OSError, ValueError, RecursionError):
             yield json.loads(read_text(Path(directory, f"{identifier}.json")))
+
+
+@cache
+def _shipped_ids() -> frozenset[str]:
+    return frozenset(content["id"] for content in _shipped())

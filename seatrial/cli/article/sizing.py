@@ -13,7 +13,7 @@ from seatrial.article.studies import writes
 from seatrial.article.studies.practice import EXACT_TABLES
 from seatrial.article.studies.study import run_study
 from seatrial.cli.article.options import plot_option, seed_option, trials_option
-from seatrial.cli.options import FORMATS, PROBABILITY, language_option, report_options
+from seatrial.cli.options import FORMATS, availability_option, language_option, report_options
 from seatrial.cli.output import publish, write_text
 from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.encoding import with_fractions
@@ -21,13 +21,7 @@ from seatrial.core.errors import WrongUsage
 
 
 @click.command()
-@click.option(
-    "--host-availability",
-    "up",
-    type=PROBABILITY,
-    default="0.99",
-    help="Probability that a host is up, as a decimal or a fraction. [default: 0.99]",
-)
+@availability_option
 @trials_option
 @seed_option
 @plot_option

@@ -3,11 +3,11 @@
 A pod's UID is its creation revision, so the UID of an initial pod is its position in ``stored``, from 1.
 """
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 
 from attrs import evolve
 
+from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.api.objects import (
     Address,
     DetailedNode,
@@ -28,7 +28,6 @@ from seatrial.model.kubernetes.variants import StandbyAfterLeaseLoss
 
 W1, W2, W3 = NodeName("w1"), NodeName("w2"), NodeName("w3")
 
-Values = Mapping[str, Any]
 
 A, B, C = (Create(Thing(name)) for name in "abc")
 

@@ -1,11 +1,12 @@
 """Small clusters for the Kubernetes course. Each has only the components that its lessons are about."""
 
+from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.api.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.spec import Spec, Worker
 from seatrial.model.kubernetes.topology import single, stacked
 from seatrial.properties.kubernetes import reachability as witnesses
-from seatrial.properties.kubernetes.clusters import W1, W2, Values, address, budgets, lease, topology_of
+from seatrial.properties.kubernetes.clusters import W1, W2, address, budgets, lease, topology_of
 from seatrial.properties.kubernetes.parameters import scenario
 from seatrial.properties.kubernetes.scenarios import RUNNING
 

@@ -6,11 +6,15 @@ Properties that read ``members[0]`` are used only in scenarios with a single etc
 from typing import Any
 
 from seatrial.core.liveness import Fairness, GoalResult, eventually, leads_to
-from seatrial.model.kubernetes.api.objects import Pod, ProcessState
+from seatrial.model.kubernetes.api.objects import ProcessState
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.runtime import State, in_order
-from seatrial.model.kubernetes.store.state import Store
-from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
+from seatrial.model.kubernetes.runtime import State
+from seatrial.properties.kubernetes.pods import (
+    running_pods,
+    sandboxes_in,
+    stored_and_running_pods,
+    stored_pods,
+)
 from seatrial.properties.kubernetes.traffic import backends_and_running_pods, stale_backend
 from seatrial.support.text import say
 
@@ -29,10 +33,9 @@ WORKING = Fairness(
 
 def container_failed(states: tuple[Any, ...]) -> GoalResult:
     """Describe a failed container that has not been restarted, if any."""
-    for kubelet in states:
-        for sandbox in in_order(kubelet.sandboxes) if isinstance(kubelet, Kubelet) else ():
-            if State.FAILED in sandbox.containers:
-                return say("a container of {} on {} has failed", sandbox.pod, kubelet.node)
+    for kubelet, sandbox in sandboxes_in(states):
+        if State.FAILED in sandbox.containers:
+            return say("a container of {} on {} has failed", sandbox.pod, kubelet.node)
     return None
 
 
@@ -50,17 +53,10 @@ def failed_containers_are_restarted(states: tuple[Any, ...]) -> GoalResult:
 
 def terminating_pod_runs(states: tuple[Any, ...]) -> GoalResult:
     """Describe a terminating pod that still has a sandbox, if any."""
-    terminating = {
-        (pod.name, pod.uid)
-        for store in states
-        if isinstance(store, Store)
-        for pod in store.members[0].data.values(Pod)
-        if pod.deleting
-    }
-    for kubelet in states:
-        for sandbox in in_order(kubelet.sandboxes) if isinstance(kubelet, Kubelet) else ():
-            if (sandbox.pod, sandbox.uid) in terminating:
-                return say("{} is marked for deletion, but runs on {}", sandbox.pod, kubelet.node)
+    terminating = {(pod.name, pod.uid) for pod in stored_pods(states) if pod.deleting}
+    for kubelet, sandbox in sandboxes_in(states):
+        if (sandbox.pod, sandbox.uid) in terminating:
+            return say("{} is marked for deletion, but runs on {}", sandbox.pod, kubelet.node)
     return None
 
 

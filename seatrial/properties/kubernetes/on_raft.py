@@ -14,6 +14,7 @@ from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.display.description import ON_RAFT_DESCRIPTION
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.support.text import say
 
@@ -33,8 +34,8 @@ def disks_and_apiserver(local: Any) -> Any:
 )
 def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> PropertyResult:
     """An acknowledged object is in the logs of a majority of the Raft group."""
-    servers = [state for state in states if isinstance(state, Server)]
-    apiservers = [state for state in states if isinstance(state, RaftApiserver)]
+    servers = instances(Server, states)
+    apiservers = instances(RaftApiserver, states)
     for value in sorted(value for state in apiservers for value in state.acknowledged):
         holders = [
             server.id for server in servers if any(entry.value == value for entry in server.durable.log)
@@ -54,16 +55,13 @@ def object_acknowledged(apiserver: RaftApiserver) -> PropertyResult:
 @sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", projection=disks_and_apiserver)
 def object_committed_before_ack(states: tuple[Any, ...]) -> PropertyResult:
     """An object is committed but not yet acknowledged by the API server."""
-    acknowledged = {
-        value for state in states if isinstance(state, RaftApiserver) for value in state.acknowledged
-    }
-    for server in states:
-        if isinstance(server, Server) and server.volatile is not None:
-            for entry in server.durable.log[: server.volatile.commit_index]:
-                if entry.value not in acknowledged:
-                    return say(
-                        "{} has committed {}, but the apiserver does not know it", server.id, entry.value
-                    )
+    acknowledged = {value for state in instances(RaftApiserver, states) for value in state.acknowledged}
+    for server in instances(Server, states):
+        if server.volatile is None:
+            continue
+        for entry in server.durable.log[: server.volatile.commit_index]:
+            if entry.value not in acknowledged:
+                return say("{} has committed {}, but the apiserver does not know it", server.id, entry.value)
     return None
 
 

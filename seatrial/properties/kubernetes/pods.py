@@ -3,13 +3,26 @@
 Properties that read ``members[0]`` are used only in scenarios with a single etcd member.
 """
 
+from collections.abc import Iterable, Iterator
+
 from seatrial.core.property import PropertyResult, Shape, always, each_step
 from seatrial.model.kubernetes.api.objects import Node, Pod, ProcessState
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.runtime import in_order
+from seatrial.model.kubernetes.runtime import Sandbox, in_order
 from seatrial.model.kubernetes.store.state import Member, Store
-from seatrial.properties.kubernetes.store import IGNORED_STATE
+from seatrial.properties.kubernetes.store import IGNORED_STATE, instances
 from seatrial.support.text import say
+
+
+def sandboxes_in(states: Iterable[object]) -> Iterator[tuple[Kubelet, Sandbox]]:
+    """Yield every sandbox with its kubelet, in a fixed order."""
+    for kubelet in instances(Kubelet, states):
+        yield from ((kubelet, sandbox) for sandbox in in_order(kubelet.sandboxes))
+
+
+def stored_pods(states: Iterable[object]) -> list[Pod]:
+    """Return the pods that etcd's first member has."""
+    return [pod for store in instances(Store, states) for pod in store.members[0].data.values(Pod)]
 
 
 def running_pods(state: ProcessState) -> ProcessState:
@@ -95,18 +108,15 @@ def bound_once(before: Store, after: Store) -> PropertyResult:
 )
 def unbound_never_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A kubelet runs only pods that are bound to its node, removed since then, or static."""
-    stores = [state for state in states if isinstance(state, Store)]
+    stores = instances(Store, states)
     newest = [
         max((member.data for member in store.members), key=lambda data: data.revision) for store in stores
     ]
     pods = {(pod.name, pod.uid): pod.node for data in newest for pod in data.values(Pod)}
-    for state in states:
-        if not isinstance(state, Kubelet):
-            continue
-        for sandbox in in_order(state.sandboxes):
-            node = pods.get((sandbox.pod, sandbox.uid), state.node)
-            if node != state.node and sandbox.pod not in state.static:
-                return say("{} runs on {}, but is bound to {}", sandbox.pod, state.node, node or "no node")
+    for kubelet, sandbox in sandboxes_in(states):
+        node = pods.get((sandbox.pod, sandbox.uid), kubelet.node)
+        if node != kubelet.node and sandbox.pod not in kubelet.static:
+            return say("{} runs on {}, but is bound to {}", sandbox.pod, kubelet.node, node or "no node")
     return None
 
 
@@ -118,16 +128,13 @@ def unbound_never_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
 )
 def no_orphaned_pods(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Every running pod stays in etcd until its kubelet confirms termination."""
-    stores = [state for state in states if isinstance(state, Store)]
+    stores = instances(Store, states)
     stored = {
         (pod.name, pod.uid) for store in stores for member in store.members for pod in member.data.values(Pod)
     }
-    for state in states:
-        if not isinstance(state, Kubelet):
-            continue
-        for sandbox in in_order(state.sandboxes):
-            if (sandbox.pod, sandbox.uid) not in stored and sandbox.pod not in state.static:
-                return say("{} runs on {}, but is not in the store", sandbox.pod, state.node)
+    for kubelet, sandbox in sandboxes_in(states):
+        if (sandbox.pod, sandbox.uid) not in stored and sandbox.pod not in kubelet.static:
+            return say("{} runs on {}, but is not in the store", sandbox.pod, kubelet.node)
     return None
 
 
@@ -180,13 +187,9 @@ def never_overbooked(store: Store) -> PropertyResult:
     for member in store.members:
         bound = [pod.node for pod in member.data.values(Pod)]
         for node in member.data.values(Node):
-            if bound.count(node.name) > node.capacity:
-                return say(
-                    "{} pods are bound to {}, which has room for {}",
-                    bound.count(node.name),
-                    node.name,
-                    node.capacity,
-                )
+            count = bound.count(node.name)
+            if count > node.capacity:
+                return say("{} pods are bound to {}, which has room for {}", count, node.name, node.capacity)
     return None
 
 

@@ -3,6 +3,8 @@
 One occurrence is enough for a witness, so these read only the first etcd member.
 """
 
+from itertools import product
+
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.model.kubernetes.api.data import data_of
 from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod, ProcessState
@@ -12,8 +14,13 @@ from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.runtime import State, in_order
 from seatrial.model.kubernetes.store.state import Member, Store
-from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
-from seatrial.properties.kubernetes.store import IGNORED_STATE
+from seatrial.properties.kubernetes.pods import (
+    running_pods,
+    sandboxes_in,
+    stored_and_running_pods,
+    stored_pods,
+)
+from seatrial.properties.kubernetes.store import IGNORED_STATE, instances
 from seatrial.support.text import say
 
 
@@ -115,30 +122,17 @@ def evicted_pod_removed(before: Store, after: Store) -> PropertyResult:
 )
 def evicted_pod_still_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
     """An evicted pod still runs on its unreachable node while its replacement runs elsewhere."""
-    evicted = {
-        (pod.name, pod.uid)
-        for store in states
-        if isinstance(store, Store)
-        for pod in store.members[0].data.values(Pod)
-        if pod.evicted
-    }
-    kubelets = [state for state in states if isinstance(state, Kubelet)]
-    running = [
-        (kubelet, (sandbox.pod, sandbox.uid))
-        for kubelet in kubelets
-        for sandbox in kubelet.sandboxes
-        if sandbox.is_running
-    ]
-    old = [kubelet for kubelet, pod in running if pod in evicted]
-    new = [kubelet for kubelet, pod in running if pod not in evicted]
-    for kubelet in old:
-        for other in new:
-            if kubelet.id != other.id:
-                return say(
-                    "the pod evicted from {} still runs there, while {} runs its replacement",
-                    kubelet.node,
-                    other.node,
-                )
+    evicted = {(pod.name, pod.uid) for pod in stored_pods(states) if pod.evicted}
+    running = [(kubelet, sandbox) for kubelet, sandbox in sandboxes_in(states) if sandbox.is_running]
+    old = [kubelet for kubelet, sandbox in running if (sandbox.pod, sandbox.uid) in evicted]
+    new = [kubelet for kubelet, sandbox in running if (sandbox.pod, sandbox.uid) not in evicted]
+    for kubelet, other in product(old, new):
+        if kubelet.id != other.id:
+            return say(
+                "the pod evicted from {} still runs there, while {} runs its replacement",
+                kubelet.node,
+                other.node,
+            )
     return None
 
 
@@ -218,10 +212,8 @@ def nodes_and_disruption(state: ProcessState) -> ProcessState:
 @sometimes(Shape.ALL, ProcessState, cites="kubernetes/kubernetes#111385", projection=nodes_and_disruption)
 def no_execute_outlasts_disruption(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A NoExecute taint arrives after the controller has stopped evicting, and is not removed."""
-    nodes = [
-        node for state in states if isinstance(state, Store) for node in state.members[0].data.values(Node)
-    ]
-    memories = (state.memory for state in states if isinstance(state, Component) and state.memory)
+    nodes = [node for state in instances(Store, states) for node in state.members[0].data.values(Node)]
+    memories = (state.memory for state in instances(Component, states) if state.memory)
     for entry in (entry for memory in memories for entry in memory.remembered):
         for node in nodes:
             if isinstance(entry, FullDisruption) and node.no_execute and node.name not in entry.spared:

@@ -1,7 +1,9 @@
 """Properties of etcd and its clients: durability, read consistency, watch caches and restores."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
+from itertools import product
+from typing import TypeVar
 
 from attrs import evolve
 
@@ -16,6 +18,8 @@ from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
+
+T = TypeVar("T")
 
 IGNORED_STATE = ProcessState(ProcessId(""))
 """The projection of a process that a property does not depend on."""
@@ -61,12 +65,14 @@ def store_and_watchers(state: ProcessState) -> ProcessState:
     return Kubelet(state.id, state.node, memory=state.memory) if isinstance(state, Kubelet) else IGNORED_STATE
 
 
+def instances(cls: type[T], states: Iterable[object]) -> list[T]:
+    """Return the local states of one class."""
+    return [state for state in states if isinstance(state, cls)]
+
+
 def stores_and_users(states: tuple[ProcessState, ...]) -> Iterator[tuple[Store, User]]:
     """Yield the etcd state paired with each user's state."""
-    for store in states:
-        for user in states:
-            if isinstance(store, Store) and isinstance(user, User):
-                yield store, user
+    return product(instances(Store, states), instances(User, states))
 
 
 @always(
@@ -132,20 +138,18 @@ def created_once(user: User) -> PropertyResult:
 )
 def watch_cache_is_consistent(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A watch cache at or beyond etcd's revision has the same contents as etcd."""
-    stores = [state for state in states if isinstance(state, Store)]
-    for store in stores:
-        for state in states:
-            if not isinstance(state, Apiserver) or state.cache is None or store.leading is None:
-                continue
-            data, cache = store.leading.data, state.cache
-            if cache.revision >= data.revision and cache.items != data.items:
-                return say(
-                    "{} has seen all events up to revision {}, "
-                    "but at revision {} the store has something else",
-                    state.id,
-                    cache.revision,
-                    data.revision,
-                )
+    for store, apiserver in product(instances(Store, states), instances(Apiserver, states)):
+        if apiserver.cache is None or store.leading is None:
+            continue
+        data = store.leading.data
+        cache = apiserver.cache
+        if cache.revision >= data.revision and cache.items != data.items:
+            return say(
+                "{} has seen all events up to revision {}, but at revision {} the store has something else",
+                apiserver.id,
+                cache.revision,
+                data.revision,
+            )
     return None
 
 
@@ -157,15 +161,13 @@ def watch_cache_is_consistent(states: tuple[ProcessState, ...]) -> PropertyResul
 )
 def no_watcher_ahead_of_etcd(states: tuple[ProcessState, ...]) -> PropertyResult:
     """No kubelet has seen a revision beyond etcd's, which would make it ignore new events."""
-    for store in states:
-        for state in states:
-            if not isinstance(store, Store) or store.leading is None or not isinstance(state, Kubelet):
-                continue
-            seen, current = state.memory.seen if state.memory else 0, store.leading.data.revision
-            if seen > current:
-                return say(
-                    "{} has seen revision {}, but the store is at revision {}", state.id, seen, current
-                )
+    for store, kubelet in product(instances(Store, states), instances(Kubelet, states)):
+        if store.leading is None:
+            continue
+        seen = kubelet.memory.seen if kubelet.memory else 0
+        current = store.leading.data.revision
+        if seen > current:
+            return say("{} has seen revision {}, but the store is at revision {}", kubelet.id, seen, current)
     return None
 
 
@@ -220,11 +222,8 @@ def unacknowledged_write_lost(before: Store, after: Store) -> PropertyResult:
         return None
     old_names = frozenset[str]().union(*(objects_in(member.data_on_disk) for member in before.members))
     new_names = frozenset[str]().union(*(objects_in(member.data_on_disk) for member in after.members))
-    return (
-        say("{} was on a disk, and is on none now", min(old_names - new_names))
-        if old_names - new_names
-        else None
-    )
+    lost = old_names - new_names
+    return say("{} was on a disk, and is on none now", min(lost)) if lost else None
 
 
 @sometimes(Shape.ONE, User, cites="etcd documentation, KV API guarantees: serializable reads")

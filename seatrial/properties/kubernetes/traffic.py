@@ -19,7 +19,7 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
-from seatrial.properties.kubernetes.store import IGNORED_STATE
+from seatrial.properties.kubernetes.store import IGNORED_STATE, instances
 from seatrial.support.text import say
 
 
@@ -70,9 +70,9 @@ def forwards_only_to_healthy(balancer: Balancer) -> PropertyResult:
 
 def stale_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
     """Return a proxy and one of its backend addresses that has no pod, if any."""
-    nodes = {str(state.node): state for state in states if isinstance(state, Kubelet)}
-    for state in states:
-        for address in sorted(state.backends) if isinstance(state, Proxy) else ():
+    nodes = {str(state.node): state for state in instances(Kubelet, states)}
+    for state in instances(Proxy, states):
+        for address in sorted(state.backends):
             node = nodes.get(address.split("/")[0])  # an address is NODE/NUMBER
             if node is not None and address not in {sandbox.address for sandbox in node.sandboxes}:
                 return state.id, address
@@ -83,8 +83,8 @@ def stale_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
 def dead_backend_kept(states: tuple[Any, ...]) -> PropertyResult:
     """A partitioned kube-proxy routes traffic to an endpoint that has been removed."""
     stale = stale_backend(states)
-    partitioned = [state.cut for state in states if isinstance(state, Faults)]
-    stores = [state.members[0].data for state in states if isinstance(state, Store)]
+    partitioned = [state.cut for state in instances(Faults, states)]
+    stores = [state.members[0].data for state in instances(Store, states)]
     current = {
         address for data in stores for service in data.values(Endpoints) for address in service.addresses
     }
@@ -108,12 +108,12 @@ def dead_backend_dropped(before: Proxy, after: Proxy) -> PropertyResult:
 )
 def stuck_on_dead_apiserver(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Two requests time out because the load balancer uses an unresponsive API server."""
-    unresponsive = {state.id for state in states if isinstance(state, Apiserver) and not state.answers}
+    unresponsive = {state.id for state in instances(Apiserver, states) if not state.answers}
     timed_out = any(
         isinstance(state, User) and [result for _, result in state.outcomes].count(Result.UNKNOWN) > 1
         for state in states
     )
-    last = {state.last for state in states if isinstance(state, Balancer) and state.last is not None}
+    last = {state.last for state in instances(Balancer, states) if state.last is not None}
     stuck = last & unresponsive
     return say("the user gave up twice on {}", min(stuck)) if timed_out and stuck else None
 

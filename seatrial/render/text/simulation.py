@@ -18,7 +18,7 @@ from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.report import scope_lines, suggest_never
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
-from seatrial.support.text import listed
+from seatrial.support.text import listed, plural
 
 
 def render_simulation(
@@ -40,25 +40,25 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
     if report.trace is not None:
         trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
         yield f"\n{trace}\n\nStatistics:"
-    yield from paragraph(
-        f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}", "  "
-    )
+    for line in _statistics(report, verbose=verbose):
+        yield from paragraph(line, "  ")
+
+
+def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
+    simulation = report.simulation
+    yield f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}"
     if simulation.runs:
         yield from _runs(report, verbose=verbose)
     for search in report.macro_searches:
         end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
-        yield from paragraph(
+        yield (
             f"macro-step search, delayed messages: {search.late}; {search.states:,} states, "
             f"depth {search.depth}, "
-            f"{search.seconds:.2f} s{end}",
-            "  ",
+            f"{search.seconds:.2f} s{end}"
         )
     yield from _scope(report)
     if report.verdict is Verdict.VACUOUS:
-        yield from paragraph(
-            f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}",
-            "  ",
-        )
+        yield f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}"
     recovery = report.case.recovery() if report.plan.recovery_steps and simulation.runs else None
     goals = [*(prop.name for prop in report.case.liveness), *(recovery.goals if recovery else ())]
     if goals and report.trace is None and simulation.unmet is None:
@@ -69,54 +69,51 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
             met = checks - simulation.inconclusive
             status = f"met after {met:,} of {checks:,} recoveries (bounded evidence, not a proof)"
             status += ", and the others were inconclusive" if simulation.inconclusive else ""
-        yield from paragraph(f"{status}: {names}", "  ")
+        yield f"{status}: {names}"
     if report.shortened is not None:
-        yield from paragraph(_describe_shrinking(report), "  ")
+        yield _describe_shrinking(report)
 
 
 def _scope(report: SimulationReport) -> Iterator[str]:
     """Describe the wide runs and, if no run failed, what the runs could not have found."""
     if report.wide is not None:
         wide = report.wide.simulation
-        runs = "1 more run" if wide.runs == 1 else f"{wide.runs:,} more runs"
+        runs = plural(wide.runs, "more run")
         bounds = format_pairs(size_bounds(report.wide.case))
         end = f" (stopped: {wide.stopped_by})" if wide.stopped_by else ""
-        yield from paragraph(
-            f"wide bounds: {bounds}; {runs}, {wide.steps:,} steps, {wide.seconds:.2f} s{end}", "  "
-        )
+        yield f"wide bounds: {bounds}; {runs}, {wide.steps:,} steps, {wide.seconds:.2f} s{end}"
         first = report.simulation.witnesses
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
-            yield from paragraph(f"witnesses reached only with wide bounds: {', '.join(reached)}", "  ")
+            yield f"witnesses reached only with wide bounds: {', '.join(reached)}"
     if report.trace is None and report.simulation.unmet is None:
         if off := faults_off(report.case):
-            yield from paragraph(f"faults that were off: {', '.join(off)}", "  ")
+            yield f"faults that were off: {', '.join(off)}"
         if calls := report.rule_calls:
-            yield from paragraph(describe_survivor(calls), "  ")
+            yield describe_survivor(calls)
 
 
 def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
     """Describe the number and coverage of the random runs. `verbose` adds the speed and the frequencies."""
     simulation = report.simulation
     rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if verbose and simulation.seconds else ""
-    runs = "1 run" if simulation.runs == 1 else f"{simulation.runs:,} runs"
-    yield from paragraph(
+    runs = plural(simulation.runs, "run")
+    yield (
         f"{runs} of up to {report.plan.steps:,} steps, "
         f"{simulation.steps:,} steps in all, "
-        f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})",
-        "  ",
+        f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})"
     )
     if verbose:
         taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
-        yield from paragraph(f"actions taken: {taken}", "  ")
+        yield f"actions taken: {taken}"
     reached = {name: count / simulation.runs for name, count in simulation.witnesses.items() if count}
     if reached:
         shares = ", ".join(f"{name} in {share:.1%}" for name, share in reached.items())
         names = f"{shares} of the runs" if verbose else ", ".join(reached)
-        yield from paragraph(f"witnesses reached: {names}", "  ")
+        yield f"witnesses reached: {names}"
     wide = report.wide.simulation.witnesses if report.wide else {}
     missed = [name for name, count in simulation.witnesses.items() if not count and not wide.get(name)]
     if missed and report.trace is None:
-        yield from paragraph(f"witnesses not reached: {', '.join(missed)}", "  ")
+        yield f"witnesses not reached: {', '.join(missed)}"
 
 
 def _describe_sampling(report: SimulationReport) -> str:

@@ -1,8 +1,8 @@
 """Turn the parameters of a whole cluster into its hosts, zones and initial objects."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
 
+from seatrial.core.parameter import Values
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.objects import (
     DetailedNode,
@@ -24,8 +24,6 @@ from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET, stateful_name
 from seatrial.properties.kubernetes.clusters import address, lease
 from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS, ZONES, zones_in
-
-Values = Mapping[str, Any]
 
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 

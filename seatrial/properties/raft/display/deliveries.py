@@ -1,4 +1,4 @@
-"""Summarize the effect of delivering a Raft message, such as "n3 votes for n2 in term 2"."""
+"""Summarize Raft's deliveries, such as "n3 votes for n2 in term 2", and the milestones of a run."""
 
 from collections.abc import Sequence
 
@@ -103,3 +103,17 @@ def newly_committed(before: Server, after: Server) -> list[object]:
         return []
     entries = after.durable.log[before.volatile.commit_index : after.volatile.commit_index]
     return [entry.value for entry in entries]
+
+
+def describe_milestone(before: Server, after: Server) -> Text | None:
+    """Describe a step of a server as a milestone, or return None for a routine step, a crash or a restart."""
+    if before.volatile is None or after.volatile is None:
+        return None
+    if after.leads() and not before.leads():
+        return say("{} wins the election of term {}", after.id, after.durable.current_term)
+    committed = newly_committed(before, after)
+    if committed and before.leads() and not after.leads() and before.durable == after.durable:
+        return say("{} commits {} and steps down", after.id, committed)
+    if committed and after.leads():
+        return say("{} commits {}", after.id, committed)
+    return describe_log_change(before, after)

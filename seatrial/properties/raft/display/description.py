@@ -18,9 +18,8 @@ from seatrial.model.raft.messages import (
 )
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
 from seatrial.properties.raft.display.console import RaftConsole
-from seatrial.properties.raft.display.deliveries import describe_delivery
+from seatrial.properties.raft.display.deliveries import describe_delivery, describe_milestone
 from seatrial.properties.raft.display.explanation import explain_violation, leaders_cut_off, majorities_lost
-from seatrial.properties.raft.display.milestones import describe_milestone
 from seatrial.properties.raft.scripting.verbs import RaftVerbs
 from seatrial.properties.raft.view import RaftView
 from seatrial.support.text import Text, clauses, joined, listed, say

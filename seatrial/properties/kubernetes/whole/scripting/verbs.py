@@ -160,9 +160,8 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         leader = self._require_change(host, what, adds=adds)
         self._allow("member-changes", what)
         self.script.take_first(self.script.with_event(Query(events.ChangeMembers(leader, host, adds))), what)
-        if (
-            self._survey().leader is not None
-        ):  # a second member must start before the first has a quorum again
+        # A second member must start before the first has a quorum again.
+        if self._survey().leader is not None:
             self._commit(everywhere=True)
         if joins:
             self._join(host)
