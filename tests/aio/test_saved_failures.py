@@ -7,13 +7,14 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+from types import ModuleType
 from xml.etree import ElementTree as ET
 
 import pytest
 from attrs import evolve
 from console import ROOT, assert_usage_error, run_in_process
 from hypothesis import settings
-from simulated import booting
+from simulated import booting, fuzzed
 
 from seatrial import CheckFailed, operation
 from seatrial.aio import saved as saved_module
@@ -203,6 +204,7 @@ def test_figure(capsys):
         (["show", "--summary"], "--summary does not apply"),
         (["show", "--format", "itf"], "use text, json or svg"),
         (["show", "--steps", "1-999"], "choose --steps within"),
+        (["show", "--format", "json", "--steps", "1-2"], "JSON has every event"),
         (["replay", "--play"], "--play does not apply"),
         (["cite"], "open it with seatrial show"),
     ],
@@ -280,3 +282,28 @@ def test_a_long_timeline_keeps_its_steps(monkeypatch):
     short = saved.with_events(saved.events)
     assert [event for event in saved.events if event.kind not in saved_module.TRAFFIC] == [*short.events]
     assert (saved.id, len(saved.events)) == (short.id, len(short.events) + short.omitted)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("seconds = 3,", "seconds = 2,", "needs the hosts n1, n2, n3"),
+        ("def spread", "def share", "needs the operation spread(self, host, value)"),
+        ("host, value)", "host, number)", "needs the operation spread(self, host, value)"),
+    ],
+)
+def test_a_failure_does_not_replay_on_another_test(capsys, monkeypatch, old, new, message):
+    module = ModuleType("test_gossip")
+    monkeypatch.setitem(sys.modules, module.__name__, module)
+    exec(PROGRAM.replace(old, new), vars(module))  # noqa: S102  # the edited test
+    assert_usage_error(run_in_process(capsys, "replay", FIXTURE, "--import", module.__name__), message)
+
+
+def test_a_failure_of_a_local_class_does_not_replay(capsys):
+    async def boot(self, host):
+        raise KeyError
+
+    with pytest.raises(CheckFailed, match="KeyError"):
+        fuzzed(booting(boot, hosts=1))
+    (file,) = Path().rglob("ST-*.json")
+    assert_usage_error(run_in_process(capsys, "replay", file), "is of a class inside a function")

@@ -170,3 +170,20 @@ shared_program.IDS = itertools.count()
 """
     with pytest.raises(WrongUsage, match=r"share shared_program\.IDS,"):
         fuzzed(load("STORE", addition))
+
+
+def test_an_operation_must_not_succeed_only_through_a_global(load):
+    addition = """
+    specification = None
+    faults = ()
+    async def boot(self, host):
+        shared_program.STORE[host.name] = True
+        return shared_program.Node()
+    @operation
+    async def read(self, host):
+        if len(shared_program.STORE) < 3:
+            raise Rejected
+    def before_run(self): shared_program.STORE.clear()
+"""
+    with pytest.raises(WrongUsage, match="If each has its own copy, read never succeeds"):
+        fuzzed(load("STORE", addition))

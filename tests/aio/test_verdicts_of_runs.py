@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import socket
 import sys
 from contextlib import suppress
 
@@ -292,6 +293,14 @@ INVALID = {
     "one host cannot have a partition": {"faults": ["partition"]},
     "no operation or fault 'wrte'": {"weights": {"wrte": 1}},
     "invalid Variant.tolerates": {"tolerates": ["OSError"]},
+    "invalid Variant.max_job_seconds": {"max_job_seconds": 1e-9},
+    "invalid Variant.settings": {"settings": {"max_examples": 5}},
+    "invalid Variant.weights": {"weights": {"write": -1}},
+    "invalid Variant.shared_globals": {"shared_globals": "fakes.DB"},
+    "invalid Variant.specification": {"specification": Register()},
+    "invalid Variant.history_key": {"specification": Register, "history_key": "key"},
+    "before_run runs before there is an event loop": {"before_run": raising(None)},
+    r"boot must take \(self, host\)": {"boot": taking_value()},
     "invalid Variant.traces": {"traces": None},
     "invalid Variant.log_level": {"log_level": "LOUD"},
     "no setting 'specificaton'; did you mean specification": {"specificaton": Register},
@@ -408,3 +417,23 @@ def test_a_time_budget_replaces_max_examples(monkeypatch):
 def test_max_job_seconds_is_the_slowest_disk(longest):
     definition = define(variant(max_job_seconds=longest)())
     assert longest == max(draw_plan(definition, number, {}).job_seconds for number in range(40))
+
+
+def test_there_is_no_time_outside_a_run():
+    with pytest.raises(AttributeError, match="now exists only during a run"):
+        _ = Local().now
+
+
+def test_a_check_must_pass_a_host_to_an_operation():
+    async def reads(self):
+        await self.read("n1")
+
+    assert "read takes a host first" in run(variant(reads=after_recovery(reads))).failure.message
+
+
+def test_an_address_without_a_port_fails():
+    async def boot(self, host):
+        with socket.socket() as listener:
+            listener.bind(host.address)
+
+    assert "AF_INET address must be a pair" in run(variant(boot=boot)).failure.message

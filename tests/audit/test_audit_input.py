@@ -7,10 +7,10 @@ import sys
 import pytest
 import yaml
 from audit_helpers import audit, case_of, find, two_nodes
-from audit_objects import as_list, container, node, pod, workload, write_dump
+from audit_objects import as_list, budget, container, node, pod, workload, write_dump
 from console import assert_usage_error, run_in_process
 
-from seatrial import audit_cluster
+from seatrial import WrongUsage, audit_cluster
 from seatrial.audit.dump import documents, reader
 from seatrial.audit.dump.quantity import thousandths
 
@@ -135,6 +135,10 @@ def test_finished_pod_takes_no_room(tmp_path):
     assert audit(tmp_path, [*two_nodes(), finished], drain="a")
 
 
+def dump_with(item):
+    return json.dumps([*OBJECTS, item]).encode()
+
+
 MALFORMED = {
     "empty": (b"", "is empty"),
     "cut short": (json.dumps(as_list(OBJECTS)).encode()[:-30], "not valid JSON at line 1"),
@@ -143,11 +147,23 @@ MALFORMED = {
     "table": (b"NAME STATUS\na Ready\n", "something other than Kubernetes objects"),
     "no nodes": (json.dumps(OBJECTS[2:]).encode(), "no nodes"),
     "no name": (b'{"kind": "Node"}', "without a name"),
-    "deep JSON": (b"[" * 20_000, "nested too deeply"),
+    "deep JSON": (b"[" * 1_000_000, "nested too deeply"),
     "deep YAML": (b"a: " + b"[" * 300 + b"]" * 300, "not valid"),
     "one page": (b'{"kind": "List", "metadata": {"continue": "x"}, "items": []}', "only one page"),
     "quantity": (json.dumps([node("a", cpu="lots")]).encode(), "allocatable.cpu must be a quantity"),
     "type": (json.dumps([node("a", taints="none")]).encode(), "taints must be a list"),
+    "Latin-1": ("kind: Nöde".encode("latin-1"), "is not UTF-8 or UTF-16 text"),
+    "integer": (dump_with(pod("p", "a", priority="high")), "priority must be an integer"),
+    "flag": (dump_with(node("c", unschedulable="maybe")), "unschedulable must be true or false"),
+    "time": (dump_with(pod("p", "a") | {"status": {"startTime": "noon"}}), "startTime must be a time"),
+    "choice": (
+        dump_with(budget("b", {}, selector={"matchExpressions": [{"key": "k", "operator": "Near"}]})),
+        "operator must be one of In, NotIn",
+    ),
+    "object": (dump_with(node("c") | {"spec": "none"}), "spec must be an object"),
+    "single value": (dump_with(pod("p", ["a", "b"])), "nodeName must be a single value"),
+    "percentage": (dump_with(budget("b", {}, minAvailable="most")), "must be a number or a percentage"),
+    "two clusters": (dump_with(node("a") | {"metadata": {"name": "a", "uid": "2"}}), "a second node named a"),
     "name with a line break": (json.dumps([node("a\nb", taints="none")]).encode(), "taints must be a list"),
 }
 
@@ -184,3 +200,15 @@ def test_size_limit(capsys, monkeypatch, tmp_path):
 def test_node_limit(capsys, monkeypatch, tmp_path):
     monkeypatch.setattr(reader, "MAX_NODES", 1)
     assert_usage_error(run_in_process(capsys, "audit", write_dump(tmp_path, OBJECTS)), "more than 1 nodes")
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"max_states": 0}, "invalid max_states: 0"),
+        ({"lose": ["a", "b"], "rolling": True}, "every node is lost, not ready or cordoned"),
+    ],
+)
+def test_invalid_options(tmp_path, options, message):
+    with pytest.raises(WrongUsage, match=message):
+        audit(tmp_path, OBJECTS, **options)

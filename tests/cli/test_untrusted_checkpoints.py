@@ -84,6 +84,36 @@ def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
     assert_harmless(capsys, path, "is damaged")
 
 
+@pytest.mark.parametrize(
+    ("edits", "message"),
+    [
+        ({("mark", "search", "counts", 1): 99}, "a level is missing"),
+        ({("mark", "search", "digest"): "other", ("told", "levels"): [1]}, "a level is missing"),
+        ({("mark", "search", "digest"): "other", ("mark", "search", "done"): 10**6}, "levels do not match"),
+    ],
+)
+def test_inconsistent_header(edits, message, path, capsys):
+    """With another digest, the search would be repeated and compared with the stored counts."""
+    for keys, value in edits.items():
+        edit_header(path, keys, value)
+    assert_harmless(capsys, path, message)
+
+
+def test_duplicate_state(path, capsys):
+    for name, dtype in (("prints", np.uint64), ("buckets", np.uint16)):
+        numbers = np.fromfile(path / name, dtype)
+        numbers[1] = numbers[0]
+        numbers.tofile(path / name)
+        edit_header(path, ("mark", "logs", name, 1), sum(numbers.tolist()) % 2**64)
+    assert_harmless(capsys, path, "it contains a duplicate state")
+
+
+def test_directory_in_place_of_a_file(path, capsys):
+    (path / "prints").unlink()
+    (path / "prints").mkdir()
+    assert_harmless(capsys, path, "prints cannot be read")
+
+
 def test_a_hard_link_backup_stays_unchanged(path, capsys):
     backup = shutil.copytree(path, path.with_name("backup"), copy_function=os.link)
     before = contents(backup)

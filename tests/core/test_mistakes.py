@@ -37,6 +37,8 @@ from seatrial.core import (
     sometimes,
 )
 from seatrial.core.errors import WrongUsage
+from seatrial.core.liveness import Fairness, eventually
+from seatrial.core.system import Passed
 from seatrial.render.text.simulation import render_simulation
 
 A, B = ProcessId("a"), ProcessId("b")
@@ -170,6 +172,10 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
     "processes given as a string": (with_system(processes="ab"), "invalid processes: 'ab'"),
     "unhashable state": (with_system(initial_locals=([], [])), "unhashable type: 'list'"),
     "kinds not a tuple": (with_system(kinds=BEGIN), "invalid kinds: ActionKind("),
+    "event instead of an action": (
+        with_system(kinds=(ActionKind("begin", "", (Begin(),)),)),
+        "contains Action objects",
+    ),
     "actions not a tuple": (
         lambda: scenario(lambda _, __: system(kinds=(ActionKind("begin", "", BEGIN.static[0]),))),
         "actions of the kind begin",
@@ -216,6 +222,10 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
         lambda: scenario(properties=(never_three, never_three)),
         "2 properties named never-three",
     ),
+    "nothing to pass on": (
+        with_system(kinds=(kind("begin", Passed()),)),
+        "is Passed; start with an actual event",
+    ),
     "parameters not a tuple": (
         lambda: Scenario("work", "", Parameter("n", "", 1), lambda _, __: system(), (never_three,)),
         "invalid parameters: Parameter(",
@@ -226,9 +236,11 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
 @pytest.mark.slow_except(
     "too few initial states",
     "processes given as a string",
+    "event instead of an action",
     "actions not a tuple",
     "build without return",
     "properties not a tuple",
+    "nothing to pass on",
 )
 @pytest.mark.parametrize("case", MALFORMED)
 def test_malformed_model_is_rejected(case: str) -> None:
@@ -525,3 +537,22 @@ def test_frozen_dataclasses_are_supported() -> None:
         assert ("violated", 16, 24, 6) == (
             report.verdict, report.result.states, report.result.transitions, len(report.trace.actions)
         )  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("of", "message"),
+    [(Worker, "is-busy returned False; return None"), (News, "is-busy applies to News, but")],
+)
+def test_invalid_goal_is_rejected(of: type, message: str) -> None:
+    @eventually(of, fairness=Fairness("none"), cites="")
+    def is_busy(workers: tuple[Worker, ...]) -> Any:
+        """Some worker is busy."""
+        return any(worker.busy for worker in workers)
+
+    with pytest.raises(WrongUsage, match=message):
+        check(evolve(scenario(), liveness=(is_busy,)))
+
+
+def test_a_kind_has_one_source_of_actions() -> None:
+    with pytest.raises(ValueError, match="sets both static and for_message"):
+        evolve(BEGIN, for_message=deliver)

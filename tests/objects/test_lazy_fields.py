@@ -55,6 +55,8 @@ def read(self):
     return {expression}
 """
 
+pytestmark = pytest.mark.filterwarnings("ignore:'return' in a 'finally' block:SyntaxWarning")  # Python 3.14
+
 READS = {
     "self.b": "",
     "vars(self)['b']": "",

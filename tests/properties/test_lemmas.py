@@ -280,3 +280,9 @@ def test_probability_assumptions(members: int, p: Fraction) -> None:
     assert at_least(members, needed) == at_least(members, needed + 1) + exactly(members, needed)
     assert at_least(members + 1, needed + 1) == at_least(members, needed + 1) + p * exactly(members, needed)
     assert at_least(members, needed) == availability.available(members, p)
+
+
+def test_a_variable_of_another_sort_is_refused() -> None:
+    lemma = Lemma("bits", "Every byte is 0.", "", lambda: z3.BitVec("byte", 8) == 0, str)
+    with pytest.raises(TypeError, match="only integer, real and Boolean variables"):
+        prove(lemma)

@@ -284,3 +284,8 @@ def test_availability_is_rounded_down(capsys: pytest.CaptureFixture[str]) -> Non
     assert "1.000000000" not in out
     assert "0.999999999" in out
     assert "1.000000000" in run_in_process(capsys, "topology", "--host-availability", "1").out
+
+
+def test_a_single_topology_has_one_node() -> None:
+    with pytest.raises(ValueError, match="one control-plane node, not 3"):
+        Topology(Kind.SINGLE, 3, 3)

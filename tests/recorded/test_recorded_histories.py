@@ -326,3 +326,14 @@ def test_a_malformed_history_stays_refused(events, message):
 def test_misuse_is_refused(options, message):
     with pytest.raises(WrongUsage, match=message):
         check_history(**{"history": recorded(*done("put", "x", "1")), "specification": Store, **options})
+
+
+def test_a_violation_that_the_specification_does_not_repeat_is_refused():
+    answers = count()
+
+    class Forgetful:
+        def get(self):
+            return min(next(answers), 1)
+
+    with pytest.raises(WrongUsage, match=r"Forgetful\.get gave two results in one state"):
+        check_history(recorded(*done("get", result=1)), Forgetful)

@@ -12,15 +12,16 @@ from xml.etree import ElementTree as ET
 from zlib import decompress
 
 import pytest
+from attrs import evolve
 from console import run_in_process
-from narratives import TRACES
+from narratives import TRACES, zoo_narrative
 from pages import ParsedPage
 
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import find_trace
 from seatrial.cli import screen
 from seatrial.core.errors import WrongUsage
-from seatrial.teaching.course import load_course, load_courses
+from seatrial.teaching.course import load_course, load_courses, quiz_answer
 from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
@@ -292,3 +293,29 @@ def test_a_walkthrough_without_pictures_has_no_figure(tmp_path):
     )
     files = build_gallery(tmp_path)
     assert ".svg" not in "".join([*files, files["lesson-election.html"]])
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"property": "absent"}, "no property 'absent'"),
+        ({"property": "log-matching"}, "has no step that violates or reaches log-matching"),
+        ({"phase": "absent"}, "phase of zoo/vote-twice 'absent'"),
+    ],
+)
+def test_a_question_needs_an_answer(fields, message):
+    with pytest.raises(WrongUsage, match=message):
+        quiz_answer(evolve(LESSONS["election"].question, **fields), zoo_narrative("vote-twice"))
+
+
+def test_a_lesson_name_cannot_be_a_path(tmp_path):
+    text = (TRACES / "course.toml").read_text(encoding="utf-8")
+    (tmp_path / "course.toml").write_text(text.replace('"election"', '"../election"'), encoding="utf-8")
+    with pytest.raises(WrongUsage, match="cannot be part of a file name"):
+        load_course(tmp_path)
+
+
+def test_a_trace_cannot_replace_the_index(tmp_path):
+    shutil.copy(TRACES / "zoo" / "vote-twice.json", tmp_path / "index.json")
+    with pytest.raises(WrongUsage, match="would replace the index"):
+        build_gallery(tmp_path)

@@ -459,8 +459,48 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
         (lambda c: c.crash_zone("a"), "has no zones"),
         (lambda c: c.cut("w1", "w1"), "no link to itself"),
         (lambda c: c.stop("w1", "etcd"), "no program 'etcd'"),
+        (lambda c: c.start("cp1", "scheduler"), "it is running, or"),
+        (lambda c: (c.cut("cp1", "cp2"), c.cut("cp1", "cp2")), "already cut"),
+        (lambda c: c.outcomes("delete"), "no request 'delete'"),
+        (lambda c: c.outcomes("write") == "timeout", "but is a set; use in"),
+        (lambda c: c.scale("wbe", 1), "no workload 'wbe'"),
+        (lambda c: c.delete("absent"), "no pod, Node or object 'absent'"),
+        (lambda c: c.delete("w1", force=True), "only a pod can be deleted by force"),
+        (
+            lambda c: (
+                [c.stop(host, "controller-manager") for host in members(c)],
+                c.crash("w1"),
+                c.delete("w1"),
+            ),
+            "no controller manager runs",
+        ),
+        (lambda c: c.add_member("cp2", zone="a"), "cp2 exists, and stays in its zone"),
+        (lambda c: (c.crash("cp1"), c.backup("cp1")), "no member is running on cp1"),
+        (lambda c: (c.backup(), c.crash(*members(c)), c.restore()), "the hosts of all members are down"),
+        (
+            lambda c: (c.remove_member("cp3"), c.isolate("cp3"), c.add_member("cp3")),
+            "reaches no running member",
+        ),
+        (lambda _: settled(revision=1), "a story needs the current model"),
     ],
 )
 def test_a_mistake_gets_its_cause(script, message):
     with pytest.raises(WrongUsage, match=message):
         script(settled())
+
+
+@pytest.mark.parametrize(
+    ("script", "message"),
+    [
+        (lambda c: c.crash_zone("c"), "it is already down"),
+        (lambda c: c.restart_zone("a"), "it is already up"),
+        (lambda c: c.crash_zone("d"), "no zone 'd'"),
+        (lambda c: (c.remove_member("cp3"), c.add_member("cp4", zone="c")), "the zone c is down or cut off"),
+        (lambda c: c.replace_member("cp3"), "the zone c is down; restart the host"),
+    ],
+)
+def test_a_mistake_after_the_loss_of_a_zone_gets_its_cause(script, message):
+    cluster = settled(zones=3)
+    cluster.crash_zone("c")
+    with pytest.raises(WrongUsage, match=message):
+        script(cluster)

@@ -388,3 +388,18 @@ def test_each_case_of_a_fixture_has_its_own_settings(tmp_path):
     assert "TestModule {'crashes': 2}" in output
     assert "the mutant is an instance of list" in output
     assert "TestFixture.properties is a fixture" in output
+
+
+@pytest.mark.parametrize(
+    ("members", "message"),
+    [
+        ({"weights": ["crash"]}, "use a dictionary from action kinds to numbers"),
+        (
+            {"mutant": pytest.fixture(lambda _: "vote-twice")},
+            "mutant is a fixture, whose result the test does not get",
+        ),
+    ],
+)
+def test_a_setting_of_the_wrong_kind_is_refused(members, message):
+    with pytest.raises(WrongUsage, match=message):
+        in_base_class(Quick, members).test_keeps_its_properties()
