@@ -8,6 +8,7 @@ from hypothesis import HealthCheck, Phase, reproduce_failure, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
 from seatrial.checker.hypothesis_internals import REPRODUCE_FAILURE, SEED
+from seatrial.testing.time_budget import REPLICA
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -29,7 +30,11 @@ def decoration(test: Any, name: str) -> Any:
 
 def with_decorators(test: object, target: F) -> F:
     """Apply a test's ``@seed`` and ``@reproduce_failure`` to the function or machine that Hypothesis runs."""
-    if (number := decoration(test, SEED)) is not None:
+    number = decoration(test, SEED)
+    if replica := REPLICA.get():  # it must not repeat the examples of the original
+        number = replica.default_seed if number is None else number
+        number = None if number is None else f"{number}/{replica.name}"
+    if number is not None:
         target = seed(number)(target)
     if (example := decoration(test, REPRODUCE_FAILURE)) is not None:
         target = reproduce_failure(*example)(target)

@@ -20,8 +20,10 @@ import pytest
 import _seatrial_pytest
 from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import printable
+from seatrial.testing import pytest_workers
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
+from seatrial.testing.pytest_workers import is_fuzz_test
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
 MAX_LISTED = 10
@@ -45,10 +47,9 @@ def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
         pluginmanager.register(_seatrial_pytest, None if is_taken else "seatrial")
 
 
-def _is_fuzz_test(item: pytest.Item) -> bool:
-    cls = getattr(item, "cls", None)
-    is_fuzz_class = cls is not None and issubclass(cls, FuzzTest)
-    return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption(OPTION) is not None:
+        config.pluginmanager.register(pytest_workers)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -57,10 +58,10 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     seconds, stash = item.config.getoption(OPTION), item.config.stash
     if seconds is None:
         return
-    if not _is_fuzz_test(item):
+    if not is_fuzz_test(item):
         TIME_BUDGET.set(None)
         return
-    tests, started = sum(map(_is_fuzz_test, item.session.items)), stash.get(_STARTED, 0)
+    tests, started = sum(map(is_fuzz_test, item.session.items)), stash.get(_STARTED, 0)
     TIME_BUDGET.set(share(seconds, tests, started, is_last=nextitem is None))
     stash[_STARTED] = started + 1
 

@@ -1,10 +1,20 @@
 """The time budget that ``pytest --fuzz-time`` gives to a `Fuzz` test."""
 
 from contextvars import ContextVar
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 """Seconds for the current test, or None to run the number of examples in the Hypothesis settings."""
+
+
+class Replica(NamedTuple):
+    """A copy of a test that another worker runs too. `default_seed` is that of ``--hypothesis-seed``."""
+
+    name: str
+    default_seed: str | None
+
+
+REPLICA: ContextVar[Replica | None] = ContextVar("replica", default=None)
 
 
 class FuzzTest:

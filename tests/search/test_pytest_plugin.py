@@ -194,3 +194,46 @@ def test_a_test_can_read_the_time(tmp_path):
         "test_own.py": "def test_own(request): assert request.config.getoption('--fuzz-time') == 60",
     }
     assert "1 passed" in run(tmp_path, files, "--fuzz-time", "1m")
+
+
+ONE_TEST = """
+import os
+import pytest
+from hypothesis import seed, strategies as st
+from seatrial import Fuzz
+from seatrial.testing.examples import OutOfTime
+from seatrial.testing.time_budget import TIME_BUDGET
+
+drawn = []
+
+def record(number):
+    drawn.append(number)
+    if len(drawn) == 4:
+        with open(os.environ["PYTEST_XDIST_WORKER"] + ".drawn", "w") as file:
+            print(TIME_BUDGET.get(), *drawn, file=file)
+    if len(drawn) >= 4:
+        raise OutOfTime
+    return 3
+
+{decorator}
+class TestRaft(Fuzz):
+    scenario = "raft"
+    parameters = dict(servers=st.integers(0, 2**40).map(record))
+
+def test_other():
+    pass
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("decorator", "arguments"),
+    [("", []), ("@seed(1)", []), ("", ["--hypothesis-seed=1"]), ("@seed(1)", ["--dist", "each"])],
+)
+def test_one_test_keeps_every_worker_busy_with_other_examples(decorator, arguments, tmp_path):
+    required_module("xdist")
+    files = {"test_mine.py": ONE_TEST.format(decorator=decorator)}
+    run(tmp_path, files, "-n", "2", "--fuzz-time", "1h", *arguments)
+    first, second = (path.read_text().split() for path in tmp_path.glob("*.drawn"))
+    assert "3600.0" == first[0] == second[0]
+    assert first != second
