@@ -13,6 +13,7 @@ Each trial is a fresh process with its own seed, which fuzzes until it fails or 
 times include shrinking. The output is a Markdown table.
 """
 
+import gc
 import json
 import os
 import signal
@@ -20,6 +21,7 @@ import subprocess
 import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Callable, Mapping, Sequence
+from compileall import compile_dir
 from importlib import import_module
 from itertools import product
 from pathlib import Path
@@ -178,6 +180,7 @@ def fuzz(subject: Subject, seconds: float, number: int) -> Trial:
             servers = (trace := getattr(failure, "trace", None)) and trace.parameters.get("servers")
         finally:
             signal.setitimer(signal.ITIMER_PROF, 0)
+    gc.collect()  # or a release would gain by postponing this work
     statistics: Any = Test.fuzzed
     return Trial(length, statistics["steps"], process_time() - start, servers)
 
@@ -216,20 +219,30 @@ def report_bugs(subjects: Sequence[Subject], seconds: float, trials: int) -> Non
         print(f"Shrunk length over the shortest known: median {median(ratios):.2f}, worst {max(ratios):.2f}.")
 
 
-def report_speed(baseline: str, seconds: float) -> None:
-    """Print the step rates of this checkout and of an earlier commit, measured in turn."""
-    synced = Subject("synced_five:synced_five", {})
+def report_speed(baseline: str, seconds: float, trials: int) -> None:
+    """Print the median step rates of this checkout and of an earlier commit, measured in turn."""
+    whole_tests = [
+        Subject("raft", RAFT_BOUNDS, examples=100),
+        Subject("raft", FIVE_SERVERS, examples=100),
+        Subject("kubernetes-stacked", {}, examples=10),
+    ]
+    short_runs = [Subject(subject.scenario, subject.parameters) for subject in KUBERNETES]
+    short_runs.append(Subject("synced_five:synced_five", {}))
     print("| scenario | steps per CPU second | baseline | ratio |\n|---|---|---|---|")
     with TemporaryDirectory() as directory:
         archive = subprocess.check_output(["git", "archive", baseline, "seatrial"], cwd=ROOT)  # noqa: S607
         subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607
-        ratios = []
-        for subject in [*CORRECT[:-2], synced]:
-            trials = (run_trial(subject, seconds, 0, checkout) for checkout in (ROOT, Path(directory)))
-            new, old = (trial.steps / trial.seconds for trial in trials)
-            ratios.append(new / old)
-            print(f"| {subject.scenario} | {new:,.0f} | {old:,.0f} | {new / old:.1f} |", flush=True)
-    print(f"\nMedian ratio on the built-in scenarios: {median(ratios[:-1]):.1f}.")
+        for checkout in (ROOT, Path(directory)):
+            compile_dir(checkout / "seatrial", quiet=1)
+        for subject in whole_tests + short_runs:
+            rates: dict[Path, list[float]] = {ROOT: [], Path(directory): []}
+            is_whole = subject in whole_tests
+            for number, checkout in product(range(trials if is_whole else 1), rates):
+                trial = run_trial(subject, 3600 if is_whole else seconds, number, checkout)
+                rates[checkout].append(trial.steps / trial.seconds)
+            new, old = map(median, rates.values())
+            name = f"{subject.scenario} {subject.parameters.get('servers', '')}"
+            print(f"| {name} | {new:,.0f} | {old:,.0f} | {new / old:.2f} |", flush=True)
 
 
 def report_invariant(trials: int) -> None:
@@ -268,10 +281,10 @@ def main() -> None:
     )
     parser.add_argument("--seconds", type=float, help="CPU seconds for each trial")
     parser.add_argument("--trials", type=int, help="trials for each subject")
-    parser.add_argument("--baseline", default="34ba862", help="a commit (default: %(default)s)")
+    parser.add_argument("--baseline", default="c1399734", help="a commit (default: %(default)s)")
     options = parser.parse_args()
     if options.suite == "speed":
-        report_speed(options.baseline, options.seconds or 5)
+        report_speed(options.baseline, options.seconds or 5, options.trials or 3)
     elif options.suite == "invariant":
         report_invariant(options.trials or 3)
     else:

@@ -184,4 +184,4 @@ class Bound:
 
 def exceeded(bounds: Iterable[Bound], local: Local) -> tuple[str, ...]:
     """Return the names of the bounds that a local state exceeds."""
-    return tuple(bound.name for bound in bounds if bound.is_exceeded(local))
+    return tuple([bound.name for bound in bounds if isinstance(local, bound.of) and bound.is_exceeded(local)])

@@ -89,7 +89,7 @@ def say(template: str, /, *arguments: object, **named: object) -> Text:
         >>> say("{} hold the lock", ["a", "b"])
         'a and b hold the lock'
     """
-    arguments = tuple(listed(value) if isinstance(value, list | tuple) else value for value in arguments)
+    arguments = tuple([listed(value) if isinstance(value, (list, tuple)) else value for value in arguments])
     return Text(template.format(*arguments, **named), template, arguments, named)
 
 

@@ -35,6 +35,7 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
+from seatrial.support.collector import collecting_rarely
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
@@ -131,7 +132,8 @@ class Fuzz(FuzzTest):
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
-        _fuzz(self, TIME_BUDGET.get())
+        with collecting_rarely():
+            _fuzz(self, TIME_BUDGET.get())
 
 
 SETTINGS = tuple(Fuzz.__annotations__)
@@ -200,6 +202,8 @@ class _Runner:
             raise failure.with_traceback(None) from failure.__cause__
         finally:
             type(self._test).fuzzed = self._coverage.statistics()
+            models.release()
+            wide.release()
         self._coverage.assert_reached()
 
     def _run_both_series(self, wide: Models) -> None:

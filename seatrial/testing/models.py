@@ -80,6 +80,8 @@ class Models:
         """Make the model for a size the current one."""
         model = self._kept.pop(size, None)
         if model is None or model.target.table.size >= MAX_SIZE:
+            if model is not None:
+                model.target.table.clear()
             model = self.build(size) if model is None else self._model_of(size, model.case)
             model.target.table.inspector.evaluated = self.evaluated
             self._check_fits(model.case)
@@ -89,6 +91,11 @@ class Models:
         ):
             self._inspect_rule(self._kept.pop(next(iter(self._kept))))
         return model
+
+    def release(self) -> None:
+        """Free the tables at the end of a test. Hypothesis keeps its state machines, and so this object."""
+        for model in self._kept.values():
+            model.target.table.clear()
 
     def build(self, size: Size) -> Model:
         """Return a new model. Its runs do not count towards the coverage of the test."""

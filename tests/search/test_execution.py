@@ -2,6 +2,9 @@
 
 # ruff: noqa: S311  # seeded, and not for secrets
 
+import gc
+from contextlib import suppress
+from functools import partial
 from random import Random
 
 import pytest
@@ -14,6 +17,7 @@ from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
 from seatrial.checker.fuzzing.shrink import replayed, shrink
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.inspection import Inspector
+from seatrial.support.collector import collecting_rarely
 
 
 @pytest.mark.slow_except("0", "9", "20", "31", "41", "50", "60", "70")
@@ -86,3 +90,56 @@ def test_shrinking_is_dependable(seed):
     case = make_case("raft", large_bounds(3), "vote-twice")
     violation = first_violation(case.system, case.checked, seed, runs=500)
     assert assert_minimal(case.system, case.checked, violation) in {3, 4}
+
+
+class WithoutShortcuts(Execution):
+    def effect(self, move, **_):
+        effect = super().effect(move)
+        move.obstacle = None
+        return effect
+
+
+def runs_of(execution, seed, max_steps):
+    random = Random(seed)
+    runs = []
+    with suppress(Violated):
+        explorer = Explorer(execution, random, max_steps=max_steps)
+        for failure in FAILURES:
+            getattr(explorer, failure)()
+            runs.append([move.action for move in execution.moves()])
+    return runs, execution.taken, random.random()
+
+
+@pytest.mark.slow_except("0", "9", "20", "raft")
+@pytest.mark.parametrize("source", [*range(80), "raft", "kubernetes-stacked"])
+def test_skipping_obstructed_moves_changes_no_run(source):
+    if isinstance(source, int):
+        system = seeded(source).build({}, None)
+    else:
+        system = make_case(source, {"crashes": 1, "duplicates": 1} if source == "raft" else {}).system
+    table = Table(system, ())
+    for seed, max_steps in enumerate([5, 200, 200]):
+        expected = runs_of(WithoutShortcuts(Table(system, ())), seed, max_steps)
+        assert expected == runs_of(Execution(table), seed, max_steps)
+
+
+def test_a_cleared_table_is_empty_and_still_finds_violations():
+    case = make_case("raft", {}, "quorum-half")
+    table = Table(case.system, case.checked)
+    expected = runs_of(Execution(table), 0, 200)
+    table.clear()
+    assert 0 == table.size
+    execution = Execution(table)
+    assert expected == runs_of(execution, 0, 200)
+    assert execution.is_violated
+
+
+@pytest.mark.parametrize(("first", "is_changed"), [(700, True), (0, False), (100_000, False)])
+def test_the_collector_gets_its_thresholds_back(first, is_changed, request):
+    request.addfinalizer(partial(gc.set_threshold, *gc.get_threshold()))
+    gc.set_threshold(first, 10, 10)
+    before = gc.get_threshold()
+    with suppress(KeyError), collecting_rarely():
+        assert is_changed == (gc.get_threshold() != before)
+        raise KeyError
+    assert before == gc.get_threshold()

@@ -3,12 +3,19 @@
 from collections.abc import Callable, Iterator
 
 
-def chunks_to_remove(length: Callable[[], int]) -> Iterator[tuple[int, int]]:
-    """Yield the start and size of adjacent steps, down to single steps. `length` may fall meanwhile."""
+def chunks_to_remove(length: Callable[[], int], *, restarts: bool = False) -> Iterator[tuple[int, int]]:
+    """Yield the start and size of adjacent steps, down to single steps. `length` may fall meanwhile.
+
+    With `restarts`, the chunks of the current size then begin again.
+    """
     size = max(1, length() // 2)
     # Large chunks are aligned and halved, for speed. The few smallest sizes are tried at every offset.
     while size:
-        for start in range(length() - size, -1, -1 if size < 4 else -size):
+        before = length()
+        for start in range(before - size, -1, -1 if size < 4 else -size):
             if start < length():
                 yield start, size
-        size = size - 1 if size < 4 else size // 2
+            if restarts and length() < before:
+                break
+        else:
+            size = size - 1 if size < 4 else size // 2

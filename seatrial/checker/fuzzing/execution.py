@@ -54,6 +54,8 @@ class Execution:
     def __init__(self, table: Table) -> None:
         self.table, self._system, self._network = table, table.system, table.system.network
         self._urgent = [index for index, kind in enumerate(self._system.kinds) if kind.urgent]
+        self._has_local_bounds = self._system.quotient is None and not self._system.may_branch
+        """Whether one local state beyond a bound is enough to prune a move."""
         self.nodes = table.initial
         self.in_flight: dict[Packet, int] = {**Counter(map(table.packet, self._system.initial().messages))}
         self.history: History = None
@@ -103,27 +105,36 @@ class Execution:
         for kind in range(len(self.taken)):
             yield from self.candidates(kind)
 
-    def effect(self, move: Move) -> Effect | None:
-        """Return the effect of a move without taking it, or None if it is disabled."""
+    def effect(self, move: Move, *, skips_pruned: bool = False) -> Effect | None:
+        """Return the effect of a move without taking it, or None if it is disabled.
+
+        With `skips_pruned`, the result may also be None if the move exceeds a bound, which saves work.
+        """
         if move.packet is not None and move.packet not in self.in_flight:
             return None
         nodes = self.nodes
         sends: tuple[Packet, ...] = ()
         branches: tuple[Action, ...] = ()
-        passed, is_pruned = PASSED, False
+        passed = PASSED
+        is_pruned = False
+        depends_on_others = False
         for process, event in move.parts:
             node = nodes[process]
             if event == PASSED:
                 event = passed  # noqa: PLW2901
-            try:
-                reaction = node.reactions[event]
-            except KeyError:
-                reaction = self.table.react(node, event)
+                depends_on_others = True
+            reaction = node.reactions[event] if event in node.reactions else self.table.react(node, event)
             if reaction is None:
+                move.obstacle = None if depends_on_others else self.nodes[process]
                 return None
             after, sent, passed, is_out_of_bounds, offered = reaction
             if after is not node:
-                nodes = (*nodes[:process], after, *nodes[process + 1 :])
+                if is_out_of_bounds and skips_pruned and self._has_local_bounds and not move.waits:
+                    move.obstacle = None if depends_on_others else self.nodes[process]
+                    return None
+                changed = list(nodes)
+                changed[process] = after
+                nodes = tuple(changed)
             sends += sent
             is_pruned |= is_out_of_bounds
             branches = offered or branches
@@ -139,14 +150,17 @@ class Execution:
         by default, it is the first.
         """
         effect = self.effect(move)
-        if effect is None:
-            return None
+        return None if effect is None else self.choose_branch(move, effect, random)
+
+    def choose_branch(self, move: Move, effect: Effect, random: Callable[[], float]) -> tuple[Move, Effect]:
+        """Like `resolve`, for an enabled move and its effect."""
         _, _, _, branches = effect
         first = int(random() * len(branches)) if branches else 0
         for index in range(first - len(branches), first):
             move = self.table.move_of(branches[index])
-            effect = self.effect(move)
-            assert effect is not None, f"the branch is not enabled: {move.action}"
+            branch_effect = self.effect(move)
+            assert branch_effect is not None, f"the branch is not enabled: {move.action}"
+            effect = branch_effect
             if self.network_after(move, effect) is not None:
                 break
         return move, effect
@@ -196,7 +210,7 @@ class Execution:
             if packet.result is None:
                 packet.result = self.table.mask(self.table.inspector.of_message(packet.value))
             result |= packet.result
-        if result:
+        if result & ~(self.reached & self.ever_reached):
             self._record(result)
         return sends
 
@@ -208,12 +222,12 @@ class Execution:
     def _check_change(self, move: Move, before: tuple[Node, ...]) -> int:
         """Evaluate the properties that the processes of a move can have changed."""
         table, nodes, result = self.table, self.nodes, 0
-        changed = [
-            (before[process], node)
-            for process, _ in move.parts
-            if (node := nodes[process]) is not before[process]
-        ]
-        for old, new in changed:
+        with_new_views = []
+        for process, _ in move.parts:
+            old = before[process]
+            new = nodes[process]
+            if new is old:
+                continue
             result |= table.check_local(new) if new.result is None else new.result
             step_result = old.step_results.get(new)
             if step_result is None:
@@ -221,9 +235,10 @@ class Execution:
                 old.step_results[new] = step_result
                 table.size += 1
             result |= step_result
-        for old, new in changed:
             if new.views != old.views:
-                result |= self._check_views(new, old.views)
+                with_new_views.append((old, new))
+        for old, new in with_new_views:
+            result |= self._check_views(new, old.views)
         if table.inspector.has_transitions:
             values = (tuple([node.value for node in side]) for side in (before, nodes))
             result |= table.mask(table.inspector.of_transition(*values))

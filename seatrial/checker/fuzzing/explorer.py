@@ -384,7 +384,7 @@ class Explorer:
 
 def _is_visible(before: Snapshot, nodes: tuple[Node, ...]) -> bool:
     """Return whether anything that the properties of several processes read has changed."""
-    return any(
-        old.views != new.views if new.views else old is not new
-        for old, new in zip(before.nodes, nodes, strict=True)
-    )
+    for old, new in zip(before.nodes, nodes, strict=True):
+        if old is not new and (old.views != new.views or not new.views):
+            return True
+    return False

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from attrs import frozen
 
+from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.stalls import find_stall, shrink_stall
 from seatrial.checker.fuzzing.table import Move, Node
@@ -201,20 +202,9 @@ def _as_violation(
 
 def _shrink_lasso(system: System, prop: LivenessProperty, best: Violation) -> Violation:
     """Remove steps from a lasso, for as long as it remains a counterexample."""
-    size = max(1, len(best.actions) // 2)
-    while size:
+    for start, size in chunks_to_remove(lambda: len(best.actions), restarts=True):
         assert best.loop is not None
-        actions, loop = best.actions, best.loop
-        # As in `shrink`: large chunks are aligned and halved, and the smallest are tried at every offset.
-        attempts = (
-            _as_violation(
-                system,
-                prop,
-                actions[:start] + actions[start + size :],
-                loop - max(0, min(size, loop - start)),
-            )
-            for start in range(len(actions) - size, -1, -1 if size < 4 else -size)
-        )
-        shorter = next(filter(None, attempts), None)
-        best, size = (best, size - 1 if size < 4 else size // 2) if shorter is None else (shorter, size)
+        actions = best.actions[:start] + best.actions[start + size :]
+        removed_before_loop = max(0, min(size, best.loop - start))
+        best = _as_violation(system, prop, actions, best.loop - removed_before_loop) or best
     return best

@@ -1,7 +1,10 @@
 """Choose and take random steps: the building blocks of the explorer's turns."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from itertools import filterfalse
+from math import floor
 from random import Random
+from typing import Any
 
 from seatrial.checker.fuzzing.execution import Effect, Execution, Violated
 from seatrial.checker.fuzzing.table import Move, Packet
@@ -10,6 +13,8 @@ MAX_REPLIES = 60
 """Replies to deliver before moving on, since some protocols never fall silent."""
 
 Sent = tuple[Packet, ...]
+Taken = tuple[Move, Sent]
+Accept = Callable[[Move, Effect], bool]
 
 
 class OutOfStepsError(Exception):
@@ -49,8 +54,8 @@ class Scheduler:
         self,
         kinds: Iterable[int],
         moves: Mapping[int, Sequence[Move]] | None = None,
-        accept: Callable[[Move, Effect], bool] | None = None,
-    ) -> tuple[Move, Sent] | None:
+        accept: Accept | None = None,
+    ) -> Taken | None:
         """Take a random enabled move, and return it with the messages that it sent.
 
         Moves are tried in a weighted random order, so those after the first enabled one are never computed.
@@ -60,34 +65,53 @@ class Scheduler:
             moves: The candidates of each kind. By default, all moves are candidates.
             accept: A further condition on the move.
         """
-        random, weights, table, resolve = self._random, self.weights, self._table, self._execution.resolve
-        kinds = [kind for kind in kinds if weights[kind]]
-        total = sum([weights[kind] for kind in kinds])
+        weights = self.weights
+        candidates = self._table.static if moves is None else moves
+        kinds = list(filter(weights.__getitem__, kinds))
+        total = sum(map(weights.__getitem__, kinds))
         while kinds:
-            draw = random() * total
+            draw = self._random() * total
             for kind in kinds:
                 draw -= weights[kind]
                 if draw < 0:
                     break
+            if taken := self._take_of_kind(kind, candidates[kind], accept):
+                return taken
             kinds.remove(kind)
             total -= weights[kind]
-            untried: list[Move | Packet] = [*(table.static if moves is None else moves)[kind]]
-            if kind in table.message_kinds:
-                untried += [packet for packet in self._execution.in_flight if packet not in self.delayed]
-            while untried:
-                item = untried.pop(int(random() * len(untried)))
-                move = table.message_move(item, kind) if isinstance(item, Packet) else item
-                resolved = None if move is None else resolve(move, random)
-                if resolved is None or (accept and not accept(*resolved)):
+        return None
+
+    def _take_of_kind(self, kind: int, moves: Sequence[Move], accept: Accept | None) -> Taken | None:
+        """Try the moves of one kind in random order, or its moves for the messages that are not delayed."""
+        random = self._random
+        execution = self._execution
+        nodes = execution.nodes
+        has_steps = execution.steps < self._last_step and execution.depth < self._max_steps
+        is_for_messages = kind in self._table.message_kinds
+        untried: list[Any] = list(
+            filterfalse(self.delayed.__contains__, execution.in_flight) if is_for_messages else moves
+        )
+        for count in range(len(untried), 0, -1):
+            move = untried.pop(floor(random() * count))
+            if is_for_messages:
+                move = move.moves.get(kind) or self._table.message_move(move, kind)
+                if move is None:
                     continue
-                if (sent := self._apply(*resolved)) is not None:
-                    return resolved[0], sent
+            # At the limit on steps, even a pruned move ends the run.
+            if has_steps and (obstacle := move.obstacle) and nodes[obstacle.process] is obstacle:
+                continue
+            effect = execution.effect(move, skips_pruned=has_steps)
+            if effect and (taken := self._apply(move, effect, accept)):
+                return taken
         return None
 
     def take(self, move: Move) -> Sent | None:
         """Take a move, and return the messages that it sends; None if that is not possible."""
-        resolved = self._execution.resolve(move, self._random) if self.user_weights[move.kind] else None
-        return None if resolved is None else self._apply(*resolved)
+        execution = self._execution
+        has_steps = execution.steps < self._last_step and execution.depth < self._max_steps
+        effect = execution.effect(move, skips_pruned=has_steps) if self.user_weights[move.kind] else None
+        taken = effect and self._apply(move, effect, None)
+        return taken[1] if taken else None
 
     def deliver_all(self, packets: Iterable[Packet], unreachable: Collection[int] = ()) -> None:
         """Deliver messages and their replies in random order, until the network is quiet."""
@@ -95,7 +119,7 @@ class Scheduler:
         for _ in range(len(queue) + MAX_REPLIES):
             if not queue:
                 return
-            packet = queue.pop(int(random() * len(queue)))
+            packet = queue.pop(floor(random() * len(queue)))
             if packet.destination in unreachable or packet in self.delayed:
                 continue
             if (
@@ -110,7 +134,7 @@ class Scheduler:
     def deliver(self, packet: Packet, *, duplicate: bool = False) -> Sent | None:
         """Deliver a message if possible, and return the replies. A `duplicate` leaves it in flight."""
         for kind in self._table.message_kinds:
-            move = self._table.message_move(packet, kind)
+            move = packet.moves.get(kind) or self._table.message_move(packet, kind)
             if move is None or move.is_fault != duplicate or (duplicate and move.action.consumes):
                 continue
             if (sent := self.take(move)) is not None:
@@ -124,8 +148,13 @@ class Scheduler:
             self.take(move) is not None for move in moves if move and move.is_fault and move.action.consumes
         )
 
-    def _apply(self, move: Move, effect: Effect) -> Sent | None:
+    def _apply(self, move: Move, effect: Effect, accept: Accept | None) -> Taken | None:
         execution = self._execution
+        _, _, _, branches = effect
+        if branches:
+            move, effect = execution.choose_branch(move, effect, self._random)
+        if accept and not accept(move, effect):
+            return None
         if execution.steps >= self._last_step or execution.depth >= self._max_steps:
             raise OutOfStepsError
         if self.delays_stale and move.packet and effect[0] is execution.nodes and not effect[1]:
@@ -136,7 +165,7 @@ class Scheduler:
             self._raise_if_violated()
         if sent and self.delay_rate:
             self.delayed.update([packet for packet in sent if self._random() < self.delay_rate])
-        return sent
+        return None if sent is None else (move, sent)
 
     def _raise_if_violated(self) -> None:
         if self._execution.is_violated:

@@ -33,6 +33,8 @@ class View:
     """A class of local states with equal projections. `pairs` memoizes the pair properties."""
 
     pairs: dict["View", int] = Factory(dict)
+    result: int | None = None
+    """The result of the properties that pair a process with itself."""
 
 
 @define(eq=False)
@@ -59,6 +61,8 @@ class Move:
     packet: "Packet | None"
     waits: bool
     is_fault: bool
+    obstacle: Node | None = None
+    """The latest local state that was found to disable or prune it, whatever the other processes hold."""
 
 
 @define(eq=False)
@@ -96,13 +100,18 @@ class Table:
         self.system, self.properties = system, properties
         self.inspector = Inspector(properties, raise_model_errors=True)
         self.bits = {prop.name: 2 << index for index, prop in enumerate(properties) if prop.is_witness}
-        self.groups = _group(properties)
         self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
+        self._start_empty()
+
+    def _start_empty(self) -> None:
+        system = self.system
+        self.groups = _group(self.properties)
         self._nodes: list[dict[Local, Node]] = [{} for _ in system.processes]
         self._packets: dict[Message, Packet] = {}
         self._branches: dict[Action, Move] = {}
         self._event_ids: dict[Event, int] = {}
         self._events: list[Event] = []
+        self._no_event = self._event_id(None)
         self.size = 0
         """The number of memoized reactions and property results."""
         self.static = [
@@ -118,9 +127,10 @@ class Table:
         reaction = None
         if outcome is not None:
             after = node if outcome.local is node.value else self._node(node.process, outcome.local)
-            sent = tuple(map(self.packet, outcome.sends))
+            sent = tuple(map(self.packet, outcome.sends)) if outcome.sends else ()
             branches = outcome.branches if isinstance(outcome, Branching) else ()
-            reaction = after, sent, self._event_id(outcome.passes), after.is_out_of_bounds, branches
+            passed = self._no_event if outcome.passes is None else self._event_id(outcome.passes)
+            reaction = after, sent, passed, after.is_out_of_bounds, branches
         node.reactions[event] = reaction
         self.size += 1
         return reaction
@@ -130,19 +140,18 @@ class Table:
         packet = self._packets.get(message)
         if packet is None:
             # A low-level model may use a message class of its own, without these fields.
-            source, destination = (getattr(message, end, None) for end in ("source", "destination"))
+            source = getattr(message, "source", None)
+            destination = getattr(message, "destination", None)
             packet = Packet(message, self._index.get(source, -1), self._index.get(destination, -1))
             self._packets[message] = packet
         return packet
 
     def message_move(self, packet: Packet, kind: int) -> Move | None:
         """Return the move of one of the `message_kinds` for a message, if it has one."""
-        try:
-            return packet.moves[kind]
-        except KeyError:
+        if kind not in packet.moves:
             action = self.system.kinds[kind].for_message(packet.value)  # type: ignore[misc]  # never None here
-            move = packet.moves[kind] = None if action is None else self._move(action, kind, packet)
-            return move
+            packet.moves[kind] = None if action is None else self._move(action, kind, packet)
+        return packet.moves[kind]
 
     def move_of(self, action: Action) -> Move:
         """Return the move for one of the system's actions."""
@@ -166,10 +175,30 @@ class Table:
         table.inspector.evaluated = self.inspector.evaluated
         return table
 
+    def clear(self) -> None:
+        """Forget all results, between executions. This frees them without a full garbage collection."""
+        for nodes in self._nodes:
+            for node in nodes.values():
+                node.reactions.clear()
+                node.step_results.clear()
+        for packet in self._packets.values():
+            packet.moves.clear()
+        self._start_empty()
+
     def check_local(self, node: Node) -> int:
         """Evaluate the properties of one process on a newly reached local state, and find its views."""
-        result = self.mask(self.inspector.evaluate_local(node.value))
-        node.views = tuple([_view(group, node) for group in self.groups])
+        local = node.value
+        result = self.mask(self.inspector.evaluate_alone(local))
+        views = []
+        for group in self.groups:
+            view = _view(group, node)
+            views.append(view)
+            if view is not None and group.is_pair:
+                if view.result is None:
+                    reflexive = [prop for prop in group.properties if prop.include_self]
+                    view.result = self.mask(self.inspector.evaluate(reflexive, (), local, local))
+                result |= view.result
+        node.views = tuple(views)
         node.result = result
         return result
 
@@ -203,12 +232,12 @@ class Table:
         return event_id
 
     def _move(self, action: Action, kind: int, packet: Packet | None = None) -> Move:
-        parts = tuple(
+        parts = [
             (self._index[process], PASSED if isinstance(event, Passed) else self._event_id(event))
             for process, event in action.parts
-        )
+        ]
         waits = self.system.kinds[kind].waits_for_urgent
-        return Move(action, kind, parts, packet, waits, self.system.is_fault(action))
+        return Move(action, kind, tuple(parts), packet, waits, self.system.is_fault(action))
 
 
 def _group(properties: Sequence[Property]) -> list[PropertyGroup]:

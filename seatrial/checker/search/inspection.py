@@ -117,11 +117,14 @@ class Inspector:
         return self._sorted(observations)
 
     def evaluate_local(self, local: Local) -> Observations:
+        return self.evaluate_alone(local) + self.evaluate(self._reflexive, (local,), local, local)
+
+    def evaluate_alone(self, local: Local) -> Observations:
+        """Evaluate the properties that take one local state."""
         if self._raise_model_errors and isinstance(local, Refusal):
             raise_if_interrupted()
             raise WrongUsage(local.error)
-        observations = self.evaluate(self._by_shape[Shape.ONE], (local,), local)
-        return observations + self.evaluate(self._reflexive, (local,), local, local)
+        return self.evaluate(self._by_shape[Shape.ONE], (local,), local)
 
     def evaluate_pair(self, a: Local, b: Local) -> Observations:
         return self.evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
@@ -147,7 +150,8 @@ class Inspector:
         observations, subject_type, applies = [], None, False
         for prop in properties:
             if prop.of is not subject_type:  # consecutive properties usually share a type
-                subject_type, applies = prop.of, all(map(isinstance, subjects, repeat(prop.of)))
+                subject_type = prop.of
+                applies = not subjects or all(map(isinstance, subjects, repeat(subject_type)))
             if not applies:
                 continue
             self.evaluated.add(prop.name)

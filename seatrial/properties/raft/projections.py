@@ -4,50 +4,66 @@ A property selects one with ``projection=``. All other fields are reset to their
 evaluates the property only once for states with equal projections.
 """
 
-from seatrial.model.raft.state import Durable, History, Role, Server, Volatile
+from functools import lru_cache
 
-NO_LEADERSHIP, LEADING = (Durable(), Volatile()), Volatile(role=Role.LEADER)
+from seatrial.core.property import PROJECTION_CACHE_SIZE
+from seatrial.model.raft.state import Durable, History, Log, Role, Server, ServerId, Volatile
+
+FOLLOWING = Volatile()
+LEADING = Volatile(role=Role.LEADER)
+NO_LEADERSHIP = (Durable(), FOLLOWING)
 
 
 def elections(server: Server) -> Server:
     """Keep the terms in which the server was elected and, for a leader, its current term."""
-    history = History(elected=server.history.elected)
-    return Server(server.id, *_leadership(server), history)
+    leads = server.leads()
+    term = server.durable.current_term if leads else 0
+    return _projected(server.id, term, leads=leads, elected=server.history.elected)
 
 
 def log(server: Server) -> Server:
     """Keep the log."""
-    return Server(server.id, Durable(log=server.durable.log))
+    return _projected(server.id, entries=server.durable.log)
 
 
 def commits(server: Server) -> Server:
     """Keep the history of committed entries."""
-    return Server(server.id, history=server.history.commits_only)
+    return _projected(server.id, history=server.history.commits_only)
 
 
 def log_and_commits(server: Server) -> Server:
     """Keep the log and the history of committed entries."""
-    return Server(server.id, Durable(log=server.durable.log), history=server.history.commits_only)
+    return _projected(server.id, entries=server.durable.log, history=server.history.commits_only)
 
 
 def leader_log_and_commits(server: Server) -> Server:
     """Keep the history of committed entries and, for a leader, its term and log."""
-    durable, volatile = _leadership(server)
-    if server.leads():
-        durable = Durable(current_term=durable.current_term, log=server.durable.log)
-    return Server(server.id, durable, volatile, server.history.commits_only)
+    if not server.leads():
+        return commits(server)
+    durable = server.durable
+    history = server.history.commits_only
+    return _projected(server.id, durable.current_term, leads=True, entries=durable.log, history=history)
 
 
 def vote(server: Server) -> Server:
     """Keep the term and the vote."""
-    durable = server.durable
-    return Server(server.id, Durable(durable.current_term, durable.voted_for))
+    return _projected(server.id, server.durable.current_term, voted_for=server.durable.voted_for)
 
 
-def _leadership(server: Server) -> tuple[Durable, Volatile]:
-    if not server.leads():
-        return NO_LEADERSHIP
-    return Durable(current_term=server.durable.current_term), LEADING
+@lru_cache(PROJECTION_CACHE_SIZE, typed=True)
+def _projected(
+    server: ServerId,
+    term: int = 0,
+    *,
+    voted_for: ServerId | None = None,
+    entries: Log = (),
+    leads: bool = False,
+    elected: tuple[int, ...] = (),
+    history: History | None = None,
+) -> Server:
+    """Build a projection. Few steps change one, and a shared object is cheaper to hash and to compare."""
+    volatile = LEADING if leads else FOLLOWING
+    return Server(server, Durable(term, voted_for, entries), volatile, history or History(elected))
 
 
 def term_and_role(server: Server) -> Server:

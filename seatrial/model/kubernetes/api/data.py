@@ -3,9 +3,9 @@
 A deleted key leaves a tombstone, so that watches report the deletion. Compaction is not modelled.
 """
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from attrs import frozen
 
@@ -16,7 +16,7 @@ from seatrial.support.text import joined, say
 V = TypeVar("V")
 
 CACHE_SIZE = 1 << 12
-"""The number of writes to memoize. Most members apply the same writes to the same data."""
+"""The number of reads and writes to memoize. Most members and clients see the same data."""
 
 
 @frozen(cache_hash=True)
@@ -56,7 +56,7 @@ class Data:
 
     def values(self, kind: type[V]) -> tuple[V, ...]:
         """Return the stored values of a class, in the order of their keys."""
-        return values_in(self.items, kind)
+        return _memoized_values(self.items, kind)
 
     def __str__(self) -> str:
         items = joined(", ", sorted(map(str, self.items)))
@@ -76,6 +76,9 @@ def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
     """Return the values of a class among items, in the order of their keys."""
     found = [(item.key, item.value) for item in items if isinstance(item.value, kind)]
     return tuple([value for _, value in sorted(found, key=lambda pair: pair[0])])
+
+
+_memoized_values: Callable[..., tuple[Any, ...]] = lru_cache(CACHE_SIZE)(values_in)
 
 
 def data_of(values: Iterable[Value]) -> Data:

@@ -5,13 +5,17 @@ This models the API server's compare-and-swap loop.
 """
 
 from enum import Enum
+from functools import lru_cache
 
 from attrs import frozen
 
 from seatrial.core.process import ProcessId
-from seatrial.model.kubernetes.api.data import Item
+from seatrial.model.kubernetes.api.data import CACHE_SIZE, Item
 from seatrial.model.kubernetes.api.objects import Address, Key, NodeName, TaintEffect, Value
 from seatrial.support.text import joined, say
+
+_describe = lru_cache(CACHE_SIZE)(str)
+"""An object is listed many times, and each listing is described in its action."""
 
 
 @frozen(cache_hash=True)
@@ -191,5 +195,5 @@ class Listing(Payload):
     revision: int = 0
 
     def __str__(self) -> str:
-        values = joined(", ", sorted(str(item.value) for item in self.items if item.value is not None))
+        values = joined(", ", sorted(_describe(item.value) for item in self.items if item.value is not None))
         return say("list (cached) [{}]" if self.is_cached else "list [{}]", values)

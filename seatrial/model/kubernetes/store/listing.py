@@ -4,10 +4,11 @@ Omitting the rest keeps the state space small.
 """
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 
 from seatrial.core.process import replace
-from seatrial.model.kubernetes.api.data import Data, Item
+from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data, Item
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import (
     BarePod,
@@ -43,16 +44,25 @@ def listing_for(
 
     The ReplicaSet controller reads the status of pods only if there are more than `rules` ask for.
     """
-    items = frozenset(
-        Item(item.key, visible, item.revision if isinstance(visible, VERSIONED_KINDS) else 0)
-        for item in data.items
-        if (visible := _project(role, node, item.value)) is not None
-    )
+    items = _visible_items(role, node, data)
     if role is Role.REPLICA_SET and rules is not None and rules.needs_pod_status(data.values(Pod)):
         items = _with_status(items, data)
     if role is Role.STATEFUL_SET and data.values(Scale):  # several pods start in order, each once it is ready
         items |= {Item(value.key, value, 0) for value in data.values(Node)}
     return Listing(items, session, is_cached, revision)
+
+
+@lru_cache(CACHE_SIZE)
+def _visible_items(role: Role, node: NodeName | None, data: Data) -> frozenset[Item]:
+    return frozenset([visible for item in data.items if (visible := _visible_item(role, node, item))])
+
+
+@lru_cache(CACHE_SIZE)
+def _visible_item(role: Role, node: NodeName | None, item: Item) -> Item | None:
+    value = _project(role, node, item.value)
+    if value is None:
+        return None
+    return Item(item.key, value, item.revision if isinstance(value, VERSIONED_KINDS) else 0)
 
 
 def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:

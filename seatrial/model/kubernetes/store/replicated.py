@@ -5,7 +5,9 @@ by number and each member's applied data. As in etcd, a request's preconditions 
 applied, so all members reach the same result. `seatrial.model.kubernetes.whole.writes` has the handlers.
 """
 
-from attrs import frozen
+from functools import cached_property
+
+from attrs import field, frozen
 
 from seatrial.core.process import Message
 from seatrial.model.kubernetes.api.data import Data
@@ -53,7 +55,8 @@ class ReplicatedStore(Store):
     """
 
     queued: tuple[Proposal, ...] = ()
-    batches: tuple[tuple[Message, ...], ...] = ()
+    # It grows with the run, so hashing or printing it in each step would make long runs quadratic.
+    batches: tuple[tuple[Message, ...], ...] = field(default=(), hash=False, repr=False)
     applied: tuple[int, ...] = ()
     failover: int | None = None
     founders: frozenset[str] = frozenset()
@@ -62,12 +65,12 @@ class ReplicatedStore(Store):
     strays: tuple[Proposal, ...] = ()
     disowned: frozenset[int] = frozenset()
 
-    @property
+    @cached_property
     def hosts(self) -> tuple[str, ...]:
         """The hosts that have a member, or may get one."""
         return tuple([member.id for member in self.members])
 
-    @property
+    @cached_property
     def latest(self) -> Data:
         """The latest data that any member has applied."""
         return max((member.data for member in self.members), key=lambda data: data.revision)

@@ -33,7 +33,7 @@ class Network(Faults):
     restores: int = 0
 
     def are_linked(self, first: str, second: str) -> bool:
-        return frozenset((first, second)) not in self.links
+        return not self.links or frozenset((first, second)) not in self.links
 
     def choice_of(self, chooser: str) -> str | None:
         return dict(self.choices).get(chooser)

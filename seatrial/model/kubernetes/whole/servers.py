@@ -20,7 +20,7 @@ MAX_ENTRIES = 100_000
 """The limit on one AppendEntries, which no log reaches."""
 
 CACHE_SIZE = 1 << 10
-"""The number of statuses to memoize. Every read asks each server for its own."""
+"""The number of statuses and surveys to memoize. Every read asks each server for its status."""
 
 
 @frozen(cache_hash=True)
@@ -73,13 +73,18 @@ def status_of(group: Group, server: Server) -> Status:
     return replace(status, commit_index=commit_index, is_established=term_at(log, commit_index) == term)
 
 
+@lru_cache(CACHE_SIZE)
+def _with_status(survey: Survey, status: Status) -> Survey:
+    return Survey(survey.question, survey.network, (*survey.statuses, status))
+
+
 def react(group: Group, rules: Raft, server: Server, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
     """Handle an event of the cluster, or else one of Raft."""
     match event:
-        case Survey(question, network, statuses):
+        case Survey():
             if server.volatile is None:
                 return Outcome(server, passes=event)
-            return Outcome(server, passes=Survey(question, network, (*statuses, status_of(group, server))))
+            return Outcome(server, passes=_with_status(event, status_of(group, server)))
         case Lead():
             append = Append(group.host_of(server.id), server.durable.current_term)
             return Outcome(server, passes=Query(append)) if server.leads() else None

@@ -6,7 +6,7 @@ from functools import lru_cache
 from attrs import evolve
 
 from seatrial.core.process import replace
-from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
+from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyResult, Shape, always, sometimes
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.objects import Pod, ProcessState, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -42,11 +42,16 @@ def writes_need_a_link(etcd: ReplicatedStore) -> PropertyResult:
     )
 
 
+_member = lru_cache(PROJECTION_CACHE_SIZE)(Member)
+_store = lru_cache(PROJECTION_CACHE_SIZE)(ReplicatedStore)
+"""Few steps change a projection, and a shared object is cheaper to hash and to compare."""
+
+
 def pending_requests(state: ProcessState) -> ProcessState:
     """Project a local state onto the pending requests, and on whether their holders are running."""
     if isinstance(state, ReplicatedStore):
-        members = tuple(Member(member.id, member.is_up) for member in state.members)
-        return ReplicatedStore(state.id, members, queued=state.queued)
+        members = tuple([_member(member.id, member.is_up) for member in state.members])
+        return _store(state.id, members, queued=state.queued)
     return Apiserver(state.id, state.is_up) if isinstance(state, Apiserver) else IGNORED_STATE
 
 
@@ -75,7 +80,7 @@ def requests_die_with_their_host(states: States) -> PropertyResult:
 def objects_and_user(state: ProcessState) -> ProcessState:
     """Project a local state onto the committed objects and the user's results."""
     if isinstance(state, ReplicatedStore):
-        return ReplicatedStore(state.id, _holding(state.latest, Thing))
+        return _store(state.id, _holding(state.latest, Thing))
     if isinstance(state, ClusterUser) and state.id == USER:
         return ClusterUser(state.id, state.who, state.outcomes, forgotten=state.forgotten)
     return IGNORED_STATE
@@ -99,6 +104,7 @@ def _store_in(states: States) -> ReplicatedStore:
 
 
 @lru_cache(CACHE_SIZE)
+@lru_cache(PROJECTION_CACHE_SIZE)
 def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
     """Return one member with only the objects of a kind, without revisions."""
     items = frozenset(Item(item.key, item.value, 0) for item in data.items if isinstance(item.value, kind))
@@ -111,7 +117,7 @@ def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
 def latest_and_running_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto the committed pods and the sandboxes."""
     if isinstance(state, ReplicatedStore):
-        return ReplicatedStore(state.id, _holding(state.latest, Pod), disowned=state.disowned)
+        return _store(state.id, _holding(state.latest, Pod), disowned=state.disowned)
     return pods.running_pods(state)
 
 
@@ -157,7 +163,7 @@ def failover_and_pods(state: ProcessState) -> ProcessState:
     if not isinstance(state, ReplicatedStore):
         return pods.running_pods(state)
     has_eviction = any(pod.evicted for pod in state.latest.values(Pod))
-    return ReplicatedStore(state.id, (), failover=state.failover if has_eviction else None)
+    return _store(state.id, (), failover=state.failover if has_eviction else None)
 
 
 @sometimes(Shape.ONE, ReplicatedStore)
