@@ -16,7 +16,7 @@ ROOT = DOCS.parent
 sys.path[:0] = [str(ROOT), str(DOCS)]
 
 from generator.evidence import bundle
-from generator.picture import picture, summary_picture
+from generator.picture import picture, zone_outage_picture
 from generator.reports import evaluate
 from generator.tables import SLOW_TABLES, TABLES
 from generator.transcripts import with_transcripts
@@ -44,7 +44,7 @@ def counterexample() -> dict[Path, str]:
     """Return the pictures of the README."""
     return {
         DOCS / "counterexample.svg": picture(ROOT / "seatrial" / "traces" / "zoo" / "vote-twice.json"),
-        DOCS / "kubernetes.svg": summary_picture("ST-3NIJ76HHWS"),
+        DOCS / "kubernetes.svg": zone_outage_picture(),
     }
 
 
