@@ -202,7 +202,7 @@ def _as_violation(
 
 def _shrink_lasso(system: System, prop: LivenessProperty, best: Violation) -> Violation:
     """Remove steps from a lasso, for as long as it remains a counterexample."""
-    for start, size in chunks_to_remove(lambda: len(best.actions), restarts=True):
+    for start, size in chunks_to_remove(lambda: len(best.actions), restarts=True):  # noqa: B023  # the latest
         assert best.loop is not None
         actions = best.actions[:start] + best.actions[start + size :]
         removed_before_loop = max(0, min(size, best.loop - start))

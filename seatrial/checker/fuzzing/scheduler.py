@@ -88,11 +88,11 @@ class Scheduler:
         nodes = execution.nodes
         has_steps = execution.steps < self._last_step and execution.depth < self._max_steps
         is_for_messages = kind in self._table.message_kinds
-        untried: list[Any] = list(
-            filterfalse(self.delayed.__contains__, execution.in_flight) if is_for_messages else moves
-        )
-        for count in range(len(untried), 0, -1):
-            move = untried.pop(floor(random() * count))
+        untried: list[Any] = [*execution.in_flight] if is_for_messages else [*moves]
+        if is_for_messages and self.delayed:
+            untried = [*filterfalse(self.delayed.__contains__, untried)]
+        while untried:
+            move = untried.pop(floor(random() * len(untried)))
             if is_for_messages:
                 move = move.moves.get(kind) or self._table.message_move(move, kind)
                 if move is None:
