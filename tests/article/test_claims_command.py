@@ -58,6 +58,7 @@ def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
     assert report["correct"].startswith("A group starts with no leader")
 
 
+@pytest.mark.slow
 def test_mutant_option(run: Run) -> None:
     """The claim is evaluated on the mutant, which must exist and affect the claim."""
     result = run("claims", "apiserver-authorises", "--mutant", "no-authoriser", "--format", "json")

@@ -133,6 +133,7 @@ def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[st
     assert result.out.count("Assumption:") == 4
 
 
+@pytest.mark.slow
 def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
     """Each fraction appears both as a number and as an exact string."""
     report = run_in_process(capsys, "sizing", "--format", "json").json

@@ -1,8 +1,13 @@
 """What the table of fields does not model is unknown by name, until that name is accepted."""
 
+import sys
+from pathlib import Path
+
 import pytest
 from audit_helpers import audit, case_of, find, two_nodes
 from audit_objects import HOST, budget, container, mount, node, node_selector, pod, volume, workload
+
+sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from conformance.schema import default_plugins, differences
 from seatrial.core.errors import WrongUsage
@@ -18,6 +23,9 @@ def assert_named(directory, objects, name, **failure):
     audit(directory, objects, accept=name, **failure).assert_survives()
 
 
+@pytest.mark.slow_except(
+    "spec0-readinessGates-template", "spec1-novel-template", "spec1-novel-pod", "spec2-hostUsers-template"
+)
 @pytest.mark.parametrize("place", ["template", "pod"])
 @pytest.mark.parametrize(
     ("spec", "name"),

@@ -167,6 +167,7 @@ def test_resume_names_the_damaged_file(
     assert_usage_error(run(*SMALL, "--resume", checkpoint), str(checkpoint), message)
 
 
+@pytest.mark.slow
 def test_checkpoint_directory_belongs_to_one_run(checkpoint: Path, run: Run, tmp_path: Path) -> None:
     """Concurrent use, reuse by another run, and directories without a checkpoint are rejected."""
     assert_usage_error(

@@ -401,6 +401,7 @@ def test_workers(run: Run) -> None:
     assert [run(*args, workers).json["workers"] for workers in ("2", "auto")] == [2, cpus]
 
 
+@pytest.mark.slow
 def test_symmetry_reduces_state_count(run: Run) -> None:
     args = ("check", "raft-election", "--format", "json")
     full, reduced = run(*args).json, run(*args, "--symmetry").json
@@ -1042,6 +1043,7 @@ def test_replay_reproduces_deadlock(run: Run, tmp_path: Path) -> None:
     assert result.out.endswith(": reproduced after 2 steps: no action is enabled.\n")
 
 
+@pytest.mark.slow
 def test_show(run: Run, report: Path) -> None:
     """`show` prints the same trace as `check`, plus a note where the run leaves the proof."""
     checked = run("check", "raft", "--mutant", "quorum-half", *REFERENCE)

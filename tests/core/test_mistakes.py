@@ -289,6 +289,7 @@ FAILING: Mapping[str, tuple[Callable[[Worker], Any], str]] = {
 }
 
 
+@pytest.mark.slow_except("raises", "returns a mutable state", "sends a message outside a tuple")
 @pytest.mark.parametrize("case", FAILING)
 def test_failing_handler_gives_a_counterexample(case: str) -> None:
     handler, message = FAILING[case]

@@ -155,6 +155,7 @@ def test_a_trace_file_replays_and_shows_in_every_format(run, tmp_path, model):
     assert any(name.startswith("test_") for name in generated)
 
 
+@pytest.mark.slow
 def test_a_trace_with_a_choice_that_is_gone_does_not_replay(report, run, tmp_path):
     """The correct server has no choice to make."""
     trace = report("check", *mutated("Stale"))[1]["trace"]

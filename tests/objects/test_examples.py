@@ -72,7 +72,7 @@ MUTANTS = [
 ]
 
 
-@pytest.mark.slow_except("peterson-Selfish", "saga-Impatient", "two_phase_commit-Hasty")
+@pytest.mark.slow_except("peterson-Selfish")
 @pytest.mark.parametrize(("name", "mutant", "violated"), MUTANTS)
 def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
     trace = check(load_scenario(name), mutant=mutant, violates=violated).trace
@@ -80,6 +80,7 @@ def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) ->
     assert trace.property.startswith(violated.__name__.replace("_", "-"))
 
 
+@pytest.mark.slow
 def test_failure_names_the_mutant_and_lists_the_steps() -> None:
     mutant, violated = next(iter(import_module("seatrial.examples.work_queue").MUTANTS.items()))
     report = check(load_scenario("work_queue"), mutant=mutant, violates=violated)

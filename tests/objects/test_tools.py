@@ -91,6 +91,7 @@ def test_check_rejects_misused_arguments(kwargs: Any, expected: str) -> None:
         check(lease_lock, **kwargs)
 
 
+@pytest.mark.slow
 def test_unqualified_names(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -105,6 +106,7 @@ def test_unqualified_names(
     assert expected in " ".join(run_in_process(capsys, "check", LOCK, "--mutant", "Trusting").err.split())
 
 
+@pytest.mark.slow
 def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]) -> None:
     """They show that part of a protocol never ran. Methods that a class calls itself are not messages."""
     missed = ["Client.grant", "Lock.release", "Store.write"]

@@ -71,7 +71,7 @@ def write_trace(directory: Path, trace: Trace) -> Path:
     return path
 
 
-@pytest.mark.slow_except("text", "mermaid", "pytest")
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "format_name",
     ["text", *(format_name for format_name in TRACE_FORMATS if format_name not in {"itf", "html", "svg"})],

@@ -59,6 +59,7 @@ def embedded_data(page: str) -> dict[str, object]:
     return content
 
 
+@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_under_300_kb(name: str) -> None:
     assert len(page_of(name).encode()) < 300_000
@@ -99,6 +100,7 @@ def test_page_is_self_contained(name: str) -> None:
         assert f"'sha256-{b64encode(sha256(text.encode()).digest()).decode()}'" in policy
 
 
+@pytest.mark.slow_except("vote-twice", "candidate-ignores-same-term-append")
 @pytest.mark.parametrize("name", NAMES)
 def test_steps_are_readable_without_javascript(name: str) -> None:
     """The static HTML has each step's description, changed values and sent messages."""

@@ -272,6 +272,7 @@ def test_a_missing_feature_is_not_taken_for_the_protocols_refusal(verb):
     assert not isinstance(error.value, NotPossible)
 
 
+@pytest.mark.slow_except("raft-reads-forwarding-0-read", "raft+snapshots-compactions-0-compact")
 @pytest.mark.parametrize(
     ("scenario", "name", "value", "verb"),
     [

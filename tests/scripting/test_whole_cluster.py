@@ -80,6 +80,7 @@ def test_a_write_that_timed_out_exists_only_if_its_log_returns(returning, object
     assert not any("request 1 acknowledged" in step for step in cluster.steps)
 
 
+@pytest.mark.slow_except("stacked-False-objects0", "stacked-True-objects1")
 @pytest.mark.parametrize(
     ("topology", "is_admitted", "objects"),
     [("stacked", False, ()), ("stacked", True, ()), ("external", False, ()), ("external", True, ("a",))],
@@ -286,6 +287,7 @@ def test_control_planes_count_towards_the_health_of_a_zone(workers, phases):
     assert phases == sorted(str(pod.phase) for pod in cluster.pods)
 
 
+@pytest.mark.slow_except("2-unreachable-crash_zone-stacked", "3-acknowledged-isolate_zone-stacked")
 @TOPOLOGIES
 @pytest.mark.parametrize("verb", ["crash_zone", "isolate_zone"])
 @pytest.mark.parametrize(("zones", "result"), [(2, "unreachable"), (3, "acknowledged")])
@@ -337,6 +339,7 @@ def test_a_stateful_set_waits_for_its_unreachable_pod():
     assert ("db-0",) == cluster.running
 
 
+@pytest.mark.slow
 def test_force_runs_a_stateful_pod_twice():
     cluster = settled(replicas=0, stateful_replicas=2)
     cluster.isolate("w1")

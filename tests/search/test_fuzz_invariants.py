@@ -230,6 +230,7 @@ def only_n2_leads(cluster):
     return all(server.name == "n2" for server in cluster.leaders)
 
 
+@pytest.mark.slow_except("elected")
 @pytest.mark.parametrize("start", [elected, lambda self: elected().trace, staticmethod(saved)])
 def test_every_run_continues_the_starting_run(start):
     trace = failure_of(start_from=start, properties=[only_n2_leads]).trace

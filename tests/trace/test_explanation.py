@@ -68,6 +68,10 @@ def test_a_run_without_fairness_is_given_no_cause():
     assert "" == narrate(replay(report.trace)).cause
 
 
+@pytest.mark.slow_except(
+    "first-endpoint-only-the pod is never stored, although etcd has a quorum: 2 of 3 members are up",
+    "trust-cache-after-restart-w1 started the old db-0 after its Pod object was removed",
+)
 @pytest.mark.parametrize(
     ("mutant", "explanation"),
     [
