@@ -26,7 +26,7 @@ from types import (
     TracebackType,
     WrapperDescriptorType,
 )
-from typing import Any
+from typing import Any, Protocol
 
 from seatrial.objects.inspection.instructions import Op, facts_of
 from seatrial.objects.inspection.origin import is_generated, is_process, is_user_module, original_code
@@ -153,6 +153,7 @@ class Proof:
                 return ()
         else:
             _require(is_user_module(getattr(sys.modules.get(cls.__module__), "__dict__", {"__name__": "_"})))
+        _require(Protocol not in cls.__bases__)  # from Python 3.12, `isinstance` reads ``__dict__`` for these
         self.definitions.append(cls)
         members = (
             value
@@ -196,10 +197,8 @@ def _require(condition: object) -> None:
 
 def _compares_identity(function: FunctionType) -> bool:
     """Return whether a function applies ``is`` to more than constants, classes and members of enums."""
-    facts, built_in = (
-        facts_of(original_code(function.__code__)),
-        object.__getattribute__(function, "__builtins__"),
-    )
+    facts = facts_of(original_code(function.__code__))
+    built_in = object.__getattribute__(function, "__builtins__")
     for name, *attributes in facts.identity_operands:
         cls = function.__globals__.get(name, built_in.get(name))
         if not issubclass(type(cls), type):

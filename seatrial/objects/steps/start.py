@@ -150,7 +150,8 @@ class _Starts:
 
     def _run(self, before: list[Outcome], index: int) -> Iterator[_Initial]:
         """Yield what each result of one method adds to an initial state."""
-        (name, events), changes = self.calls[index], []
+        name, events = self.calls[index]
+        changes: list[_Initial] = []
         states = tuple([outcome.local for outcome in before])
         for event in events:
             arguments = tuple([value for _, value in event.arguments])
