@@ -112,7 +112,7 @@ def labels_after(before: System, after: System):
 
 
 def two_tests(before: System, after: System):
-    return after.x.at in {"a", "b"} or after.x.at == "c"
+    return after.y.at in {"a", "b"} or after.y.at == "c"
 
 
 def label_then_value(before: System, after: System):
@@ -120,7 +120,7 @@ def label_then_value(before: System, after: System):
 
 
 def order_of_labels(before: System, after: System):
-    return after.x.at <= "b"
+    return before.y.at <= "b" or after.y.at > "b"
 
 
 def substring(before: System, after: System):

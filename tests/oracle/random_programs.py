@@ -169,13 +169,21 @@ class _Writer:
 
     def thread_block(self, depth):
         if not depth:
+            # Code that uses vars() may reassign any field, so seatrial refuses to keep one across a yield.
+            loans = (
+                ()
+                if "instance dictionaries" in self.features
+                else (
+                    "cells = self.memory.cells\nyield\ncells[0] ^= 1",
+                    "for cell in self.memory.cells:\n    yield\n    self.n = cell",
+                )
+            )
             return self.pick(
                 f"{self.update()}\nyield",
                 "old = self.n\nyield\nself.n = (old + 1) % 3",
                 f"held = {self.value()}\nyield\nself.slot = held",
                 "yield\nrequire(any(self.n == k for k in range(2)))",
-                *self.options_of("shared", "cells = self.memory.cells\nyield\ncells[0] ^= 1"),
-                *self.options_of("shared", "for cell in self.memory.cells:\n    yield\n    self.n = cell"),
+                *self.options_of("shared", *loans),
                 *self.options_of(
                     "thread helpers",
                     "yield from self.exchange(1)",
