@@ -105,7 +105,7 @@ def test_the_wheel_installs_seatrial_only(wheel: Path) -> None:
     """A top-level `model` package in the wheel would shadow the user's."""
     with ZipFile(wheel) as archive:
         directories = {name.split("/")[0] for name in archive.namelist()}
-    assert {"seatrial", f"seatrial-{version('seatrial')}.dist-info"} == directories
+    assert {"seatrial", "_seatrial_pytest.py", f"seatrial-{version('seatrial')}.dist-info"} == directories
 
 
 def test_user_model_with_installed_wheel(user_directory: Path) -> None:

@@ -9,6 +9,7 @@ from itertools import product
 from math import prod
 
 import numpy as np
+from attrs import evolve
 
 from seatrial.checker.search.backend import precompile
 from seatrial.checker.search.compiled.arrays import Array
@@ -87,6 +88,7 @@ def reachable_rows(table: TransitionTable, limits: Limits, on_progress: Progress
 
 def _search(system: System, limits: Limits, on_progress: ProgressCallback) -> tuple[Tables, Array] | None:
     """Return a search's tables and the combinations of local states that it reached, unless it is stopped."""
+    system = evolve(system, reorder=None)  # the page applies the parts of an action as they are declared
     precompile(system, ())
     search = Exploration(system, (), limits, on_progress, None, False, 1)  # noqa: FBT003  # not symmetric
     search.keeps_rows = True

@@ -1,6 +1,7 @@
 """Draw the summary of a trace: a panel for each phase, with the state at its end."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from math import fsum
 
 from seatrial.checker.narration.narrative import Moment, Narrative, StateView
 from seatrial.checker.narration.summary import Phase, Summary
@@ -116,9 +117,9 @@ def _processes(
     for phase, cells in zip(phases, columns, strict=True):
         is_violating = violation is not None and phase is phases[-1]
         kind = "broken" if is_violating else "frame looped" if phase.repeats else "frame"
-        border = rectangle(width + 2 * PADDING, sum(heights), kind)
+        border = rectangle(width + 2 * PADDING, fsum(heights), kind)
         crashed = (
-            rectangle(border.width, heights[row], "crashed").at(0, sum(heights[:row]))
+            rectangle(border.width, heights[row], "crashed").at(0, fsum(heights[:row]))
             for row, index in enumerate(shown, 1)
             if phase.states[index].down
         )
@@ -150,7 +151,7 @@ def _column(cells: Sequence[Block], heights: Sequence[float]) -> Block:
 def _rules(heights: Sequence[float], width: float) -> Block:
     """Draw a line above the row of each process, and one below the last."""
     return overlay(
-        *(rectangle(width, 0.6, "rule").at(0, sum(heights[:row])) for row in range(1, len(heights)))
+        *(rectangle(width, 0.6, "rule").at(0, fsum(heights[:row])) for row in range(1, len(heights)))
     )
 
 
