@@ -263,6 +263,8 @@ class System:
         for name, value in (dict(zip(names, args, strict=False)) | kwargs).items():
             if name in {"processes", "initial_locals", "kinds"}:
                 check_tuple(name, value)
+            if name == "kinds":
+                _check_kind_types(value)
 
     @reaction.default
     def _memoize_react(self) -> Callable[[ProcessId, Local, Event], Reaction]:
@@ -475,11 +477,15 @@ def _check_processes(processes: Sequence[str], local_states: Sequence[Local]) ->
             raise WrongUsage(f"invalid initial local state: {error}; use an immutable value") from None
 
 
-def _check_kinds(kinds: Sequence[ActionKind], processes: Sequence[str]) -> None:
-    """Raise WrongUsage if an action kind or one of its static actions is malformed."""
+def _check_kind_types(kinds: Any) -> None:
     for kind in kinds:
         if not isinstance(kind, ActionKind) or not all(isinstance(action, Action) for action in kind.static):
             raise WrongUsage(f"invalid kind: {kind!r}; pass an ActionKind that contains Action objects")
+
+
+def _check_kinds(kinds: Sequence[ActionKind], processes: Sequence[str]) -> None:
+    """Raise WrongUsage if a static action is malformed."""
+    for kind in kinds:
         for action in kind.static:
             check_parts(action, processes)
             if action.message is not None:

@@ -172,6 +172,7 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
     "processes given as a string": (with_system(processes="ab"), "invalid processes: 'ab'"),
     "unhashable state": (with_system(initial_locals=([], [])), "unhashable type: 'list'"),
     "kinds not a tuple": (with_system(kinds=BEGIN), "invalid kinds: ActionKind("),
+    "name instead of a kind": (with_system(kinds=("begin",)), "invalid kind: 'begin'"),
     "event instead of an action": (
         with_system(kinds=(ActionKind("begin", "", (Begin(),)),)),
         "contains Action objects",
