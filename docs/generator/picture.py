@@ -23,7 +23,8 @@ DARK = {
 
 def zone_outage_picture() -> str:
     """Return the summary of the outage that the README's check finds, as SVG."""
-    replayed = replay(check("kubernetes-stacked", zones=2, events=1).trace)
+    report = check("kubernetes-stacked", zones=2, events=1, violates="writes-succeed")
+    replayed = replay(report.trace)
     return summary_svg(summarize(replayed), narrate(replayed)) + "\n"
 
 
