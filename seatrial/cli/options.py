@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Callable
+from contextlib import suppress
 from fractions import Fraction
 from math import inf
 from pathlib import Path
@@ -111,6 +112,8 @@ class Output(click.ParamType[Path]):
         """Return the path given for an option. Raises WrongUsage if it cannot be written."""
         parent = path.absolute().parent
         try:
+            with suppress(FileNotFoundError, NotADirectoryError):
+                path.stat()  # from Python 3.14, `exists` hides the other errors
             is_device = path.exists() and not path.is_file() and not path.is_dir()
         except OSError as error:  # its directory cannot be searched, or its name is too long
             raise WrongUsage(f"invalid {option}: {path} ({str(error.strerror).lower()})") from None
