@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import sys
+from importlib import metadata
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -145,7 +146,8 @@ def test_cache_directory_depends_only_on_the_source_text(cache_dir: Path, tmp_pa
 def test_cache_directory_depends_on_the_version_of_numba(
     cache_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(loader.metadata, "version", {"numba": "0.0"}.get)
+    assert any(metadata.version("numba") in name for name in loader._numba_version())
+    monkeypatch.setattr(loader, "_numba_version", lambda: ["numba-0.0.dist-info"])
     loader._cache_directories.cache_clear()
     assert loader._cache_directories()[0] != cache_dir
 

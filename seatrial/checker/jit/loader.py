@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 from ctypes import CFUNCTYPE, c_char_p, c_int64
 from functools import cache
 from hashlib import sha256
-from importlib import metadata
+from importlib.util import find_spec
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -113,12 +113,15 @@ def source_digest() -> str:
     return sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()[:16]
 
 
-def _numba_version() -> str | None:
-    """Return the installed version of Numba without importing it, or None."""
+def _numba_version() -> list[str]:
+    """Return the names of Numba's metadata, with its version. `importlib.metadata` is slow to import."""
     try:
-        return metadata.version("numba")
-    except metadata.PackageNotFoundError:
-        return None
+        spec = find_spec("numba")
+    except (ImportError, ValueError):
+        return []
+    if spec is None or spec.origin is None:
+        return []
+    return sorted(path.name for path in Path(spec.origin).parent.parent.glob("numba-*-info"))
 
 
 @cache
