@@ -20,8 +20,7 @@ from seatrial.render.formats import render_in_format, render_summary
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.pictures import step_pictures
 from seatrial.render.pictures.blocks import document, line, overlay, rectangle
-from seatrial.render.pictures.hosts import picture_legend
-from seatrial.render.pictures.strip import Panel, draw_strip, picture_svg, titled
+from seatrial.render.pictures.strip import picture_svg, strip_svg
 from seatrial.render.svg.panels import moments_svg
 from seatrial.render.svg.trace import trace_svg
 
@@ -165,11 +164,6 @@ def test_a_script_has_a_panel_for_each_phase_and_marks_the_changes() -> None:
     assert [set(), {"cp3"}, {"cp3"}] == [hosts_with(panel, "dead") for panel in panels]
     assert "load balancer forwards to cp1, cp2, cp3" == words(hosts(panels[0])["load"])
     assert facts(panels[1])[1].startswith("etcd: 2 of 3 up, quorum 2")
-
-
-def strip_svg(panels, title):
-    body = draw_strip([Panel(*panel) for panel in panels], "en")
-    return titled(body, picture_legend([picture for picture, _ in panels], "en"), title, "en")
 
 
 @pytest.mark.slow

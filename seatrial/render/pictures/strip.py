@@ -50,6 +50,13 @@ def picture_svg(
     return document(block, facts, language, has_classes=False)
 
 
+def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
+    """Return pictures with their captions, a legend and an optional title as an SVG file."""
+    body = draw_strip([Panel(*panel) for panel in panels], language)
+    entries = picture_legend([picture for picture, _ in panels], language)
+    return titled(body, entries, title, language)
+
+
 def titled(body: Block, entries: Legend, title: str, language: str) -> str:
     """Return panels below a title and above a legend, as an SVG file that a page can embed."""
     heading = text(localize(title, language), body.width, TITLE, "bold")
