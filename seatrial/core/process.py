@@ -7,6 +7,7 @@ because the engines memoize it.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
+from enum import Enum
 from functools import partial
 from typing import Any, TypeAlias, TypeVar
 
@@ -39,6 +40,16 @@ def replace(record: Record, /, **changes: Any) -> Record:
         if argument not in changes:
             changes[argument] = getattr(record, name)
     return cls(**changes)
+
+
+class TextEnum(Enum):
+    """An enumeration in a model's state, whose members print as their values."""
+
+    # Faster than Enum.__hash__, which is implemented in Python.
+    __hash__ = object.__hash__
+
+    def __str__(self) -> str:
+        return str(self.value)
 
 
 class ProcessId(str):

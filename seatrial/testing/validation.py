@@ -143,8 +143,6 @@ def check_types(fuzz: FuzzSettings) -> None:
         raise WrongUsage(f"invalid traces: {fuzz.traces!r}; use the path of a directory")
     if isfile(fuzz.traces):  # noqa: PTH113  # Path.is_file raises an error in an unreadable directory
         raise WrongUsage(f"traces must be a directory, but {fuzz.traces} is a file; choose another path")
-    if not isinstance(cast("object", fuzz.weights), Mapping):
-        raise WrongUsage(f"invalid weights: {fuzz.weights!r}; use a dictionary from action kinds to numbers")
     if isinstance(fuzz.reaches, str):
         raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
     if fuzz.recovery_steps is not None and (type(fuzz.recovery_steps) is not int or fuzz.recovery_steps < 0):

@@ -3,27 +3,19 @@
 A sandbox holds the address that the pod's containers share. It keeps running while the kubelet is down.
 """
 
-from enum import Enum
-
 from attrs import frozen
 
-from seatrial.core.process import replace
+from seatrial.core.process import TextEnum, replace
 from seatrial.model.kubernetes.api.objects import Address, NodeName
 from seatrial.support.text import joined, say
 
 
-class State(Enum):
+class State(TextEnum):
     """The state of a container."""
 
     STARTING = "starting"
     RUNNING = "running"
     FAILED = "failed"
-
-    # Faster than Enum.__hash__, which is implemented in Python.
-    __hash__ = object.__hash__
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)

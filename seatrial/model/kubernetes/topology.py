@@ -4,15 +4,14 @@ A cluster is *manageable* if a newly created pod eventually runs. This requires 
 etcd quorum.
 """
 
-from enum import Enum
-
 from attrs import field, frozen
 from attrs.validators import ge
 
+from seatrial.core.process import TextEnum
 from seatrial.model.raft.quorum import is_quorum, tolerated
 
 
-class Kind(Enum):
+class Kind(TextEnum):
     """The placement of etcd relative to the control-plane nodes."""
 
     SINGLE = "single"
@@ -21,12 +20,6 @@ class Kind(Enum):
     """Each control-plane node runs an etcd member, and its API server uses only that member."""
     EXTERNAL = "external"
     """etcd runs on separate hosts, and each API server can use any member."""
-
-    # Faster than Enum.__hash__, which is implemented in Python.
-    __hash__ = object.__hash__
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)

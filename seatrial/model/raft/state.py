@@ -5,12 +5,11 @@ must not change.
 """
 
 from collections.abc import Iterable
-from enum import Enum
 from functools import cached_property
 
 from attrs import frozen
 
-from seatrial.core.process import ProcessId
+from seatrial.core.process import ProcessId, TextEnum
 from seatrial.support.text import Text, joined, say
 
 
@@ -26,19 +25,13 @@ class Value(str):
     __slots__ = ()
 
 
-class Role(Enum):
+class Role(TextEnum):
     """The three server states of §5.1, plus PreVote's pre-candidate."""
 
     FOLLOWER = "follower"
     PRE_CANDIDATE = "pre-candidate"
     CANDIDATE = "candidate"
     LEADER = "leader"
-
-    # Faster than Enum.__hash__, which is implemented in Python.
-    __hash__ = object.__hash__
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)

@@ -1,10 +1,8 @@
 """The API objects stored in etcd, and the identities of API clients."""
 
-from enum import Enum
-
 from attrs import field, frozen
 
-from seatrial.core.process import ProcessId
+from seatrial.core.process import ProcessId, TextEnum
 from seatrial.support.text import Text, joined, say
 
 
@@ -156,14 +154,11 @@ class DetailedNode(Node):
         return say("node {} ({})" if shown else "node {}", self.name, shown)
 
 
-class TaintEffect(Enum):
+class TaintEffect(TextEnum):
     """The effect of a taint."""
 
     NO_SCHEDULE = "NoSchedule"
     NO_EXECUTE = "NoExecute"
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)
@@ -241,7 +236,7 @@ class Scale:
 Value = Pod | Node | Lease | Endpoints | Thing | Scale
 
 
-class Role(Enum):
+class Role(TextEnum):
     """The role of an authenticated API client."""
 
     USER = "user"
@@ -253,12 +248,6 @@ class Role(Enum):
     NODE_LIFECYCLE = "node lifecycle controller"
     ENDPOINTS = "endpoints controller"
     ANONYMOUS = "anonymous"
-
-    # Faster than Enum.__hash__, which is implemented in Python.
-    __hash__ = object.__hash__
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)

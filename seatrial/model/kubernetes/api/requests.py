@@ -4,12 +4,11 @@ A request's precondition (a revision, a UID, or that the pod is unbound) is chec
 This models the API server's compare-and-swap loop.
 """
 
-from enum import Enum
 from functools import lru_cache
 
 from attrs import frozen
 
-from seatrial.core.process import ProcessId
+from seatrial.core.process import ProcessId, TextEnum
 from seatrial.model.kubernetes.api.data import CACHE_SIZE, Item
 from seatrial.model.kubernetes.api.objects import Address, Key, NodeName, TaintEffect, Value
 from seatrial.support.text import joined, say
@@ -156,18 +155,12 @@ class Ask(Payload):
         return str(self.request)
 
 
-class Result(Enum):
+class Result(TextEnum):
     """The outcome of a request from the client's point of view."""
 
     ACKNOWLEDGED = "acknowledged"
     REFUSED = "refused"
     UNKNOWN = "unknown"
-
-    # Faster than Enum.__hash__, which is implemented in Python.
-    __hash__ = object.__hash__
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)
