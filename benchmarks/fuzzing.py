@@ -129,6 +129,8 @@ def examples() -> list[Subject]:
     subjects = []
     for info in iter_modules(seatrial.examples.__path__):
         module = import_module(f"seatrial.examples.{info.name}")
+        if not hasattr(module, "MUTANTS"):  # it is no model
+            continue
         scenario = f"{module.__name__}:{info.name}"
         liveness = {prop.name for prop in make_case(scenario, {}).liveness}
         for bug, violated in module.MUTANTS.items():

@@ -98,7 +98,8 @@ class Coverage:
         off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
         waiting = counts["", "unfinished"]
         parts = [
-            f"{definition.name}: {plural(self.runs, 'run')}, {self.seconds:,.0f} simulated seconds",
+            f"{definition.name}: {plural(self.runs, 'run')}, "
+            f"{plural(round(self.seconds), 'simulated second')}",
             f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
             f"succeeded: {', '.join(operations)}" if definition.operations else "",
             f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",

@@ -85,7 +85,7 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
 
 def _encoded_url(url: str) -> str:
     """Percent-encode braces, backslashes and the like, since BibTeX takes a URL verbatim."""
-    if not (url.isprintable() and re.fullmatch(r"https?://[^\s/?#]\S*", url, re.IGNORECASE)):
+    if not (url.isprintable() and re.fullmatch(r"https?://([^\s/?#[]|\[[^\s/]+\])\S*", url, re.IGNORECASE)):
         raise WrongUsage(
             f"invalid URL {url!r}; give an address without spaces that begins with https:// or http://"
         )

@@ -31,9 +31,9 @@ def decoration(test: Any, name: str) -> Any:
 def with_decorators(test: object, target: F) -> F:
     """Apply a test's ``@seed`` and ``@reproduce_failure`` to the function or machine that Hypothesis runs."""
     number = decoration(test, SEED)
-    if replica := REPLICA.get():  # it must not repeat the examples of the original
+    if replica := REPLICA.get():  # it must not repeat the examples of the first worker
         number = replica.default_seed if number is None else number
-        number = None if number is None else f"{number}/{replica.name}"
+        number = None if number is None else f"{number}/{replica.number}"
     if number is not None:
         target = seed(number)(target)
     if (example := decoration(test, REPRODUCE_FAILURE)) is not None:

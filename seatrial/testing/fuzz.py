@@ -223,6 +223,12 @@ class _Runner:
         except SkipTest:
             if not self._coverage.sizes:
                 raise
+        except (Violated, NotRecovered, BaseExceptionGroup) as failure:
+            if self._seconds < inf:  # Hypothesis takes `OutOfTime` for a failure of the first series
+                failure.add_note(
+                    "If Hypothesis prints a seed below, it is that of earlier runs, which passed."
+                )
+            raise
 
     def _can_widen(self) -> bool:
         if self._has_wide_values:

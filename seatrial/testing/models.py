@@ -89,7 +89,9 @@ class Models:
         while (
             len(self._kept) > MAX_MODELS or sum(m.target.table.size for m in self._kept.values()) > MAX_SIZE
         ):
-            self._inspect_rule(self._kept.pop(next(iter(self._kept))))
+            oldest = self._kept.pop(next(iter(self._kept)))
+            self._inspect_rule(oldest)
+            oldest.target.table.clear()
         return model
 
     def release(self) -> None:

@@ -1,16 +1,21 @@
-"""A pytest plugin that gives every pytest-xdist worker something to fuzz during ``--fuzz-time``."""
+"""A pytest plugin that lets every pytest-xdist worker run every fuzz test during ``--fuzz-time``.
 
-from itertools import cycle, islice
+Unless the user has chosen a mode, it selects ``--dist each``, and divides the other tests among the workers.
+"""
+
+from collections.abc import Sequence
+from itertools import count
 from typing import Any
+from zlib import crc32
 
 import pytest
 
 from seatrial.testing.time_budget import REPLICA, FuzzTest, Replica
 
-_MODE = "seatrial-dist"
-"""The key under which a worker learns the value of ``--dist``."""
+_ASSIGNMENT = "seatrial-assignment"
+"""The key under which a worker learns its number, and whether the other tests are divided."""
 
-_REPLICA_NAME = pytest.StashKey[str]()
+_LAST_FAILED = "cache/lastfailed"
 
 
 def is_fuzz_test(item: pytest.Item) -> bool:
@@ -19,39 +24,61 @@ def is_fuzz_test(item: pytest.Item) -> bool:
     return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
 
 
-@pytest.hookimpl(optionalhook=True)
-def pytest_configure_node(node: Any) -> None:
-    node.workerinput[_MODE] = node.config.getoption("dist")
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionstart(session: pytest.Session) -> None:
+    config = session.config
+    given = config.known_args_namespace
+    divides = config.getoption("dist", "no") == "load" and given.dist == "no" and not given.distload
+    if divides:
+        config.option.dist = "each"
+    if config.getoption("dist", "no") == "each":
+        config.pluginmanager.register(_Controller(session, divides=divides))
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Repeat the selected fuzz tests until there is one per worker. They come last, to get all the time."""
     worker = getattr(config, "workerinput", {})
-    tests = list(filter(is_fuzz_test, items))
-    if worker.get(_MODE) == "each" and worker["workerid"] != "gw0":
-        for test in tests:
-            test.stash[_REPLICA_NAME] = worker["workerid"]
-    # The other modes would keep a test and its copies on one worker.
-    elif worker.get(_MODE) in {"load", "worksteal"} and len(tests) < worker["workercount"]:
-        repeated = islice(cycle(tests), worker["workercount"] - len(tests))
-        copies = [_copy(test, number) for number, test in enumerate(repeated, 1)]
-        items.sort(key=is_fuzz_test)
-        items.extend(filter(None, copies))
+    number, divides = worker.get(_ASSIGNMENT, (0, False))
+    if number:
+        REPLICA.set(Replica(number, config.getoption("hypothesis_seed", None)))
+
+    def is_own(item: pytest.Item) -> bool:
+        function, _, _ = item.nodeid.partition("[")  # the ids of its cases may differ between workers
+        return bool(crc32(function.encode()) % worker["workercount"] == number)
+
+    if divides:
+        items[:] = [item for item in items if is_fuzz_test(item) or is_own(item)]
 
 
-def _copy(test: pytest.Item, number: int) -> pytest.Item | None:
-    """Collect a test again. Return None if another plugin has renamed it."""
-    assert isinstance(test.parent, pytest.Collector)
-    for copy in test.parent.collect():
-        if isinstance(copy, pytest.Item) and copy.name == test.name:
-            copy.own_markers = list(test.own_markers)  # a hook may have added some
-            copy.stash[_REPLICA_NAME] = str(number)
-            return copy
-    return None
+class _Controller:
+    """Numbers the workers, and corrects what pytest concludes from their different results."""
 
+    def __init__(self, session: pytest.Session, *, divides: bool) -> None:
+        self._session = session
+        self._divides = divides
+        self._numbers: dict[object, int] = {}
+        self._collected: set[str] = set()
+        self._failed: dict[str, bool] = {}
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    name = item.stash.get(_REPLICA_NAME, None)
-    REPLICA.set(Replica(name, item.config.getoption("hypothesis_seed", None)) if name else None)
+    def pytest_configure_node(self, node: Any) -> None:
+        self._numbers[node] = next(number for number in count() if number not in self._numbers.values())
+        node.workerinput[_ASSIGNMENT] = self._numbers[node], self._divides
+
+    def pytest_testnodedown(self, node: Any, error: object) -> None:
+        if error:  # its replacement needs the same tests
+            self._numbers.pop(node, None)
+
+    def pytest_xdist_node_collection_finished(self, ids: Sequence[str]) -> None:
+        self._collected.update(ids)
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._session.testscollected = len(self._collected)
+        if report.failed:
+            self._failed[report.nodeid] = True
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_sessionfinish(self) -> None:
+        """Keep a failure for ``--last-failed``, even if the test has since passed on another worker."""
+        cache = getattr(self._session.config, "cache", None)
+        if cache is not None and self._failed:
+            cache.set(_LAST_FAILED, cache.get(_LAST_FAILED, {}) | self._failed)

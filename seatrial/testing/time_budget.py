@@ -8,9 +8,9 @@ TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 
 
 class Replica(NamedTuple):
-    """A copy of a test that another worker runs too. `default_seed` is that of ``--hypothesis-seed``."""
+    """A worker with the same fuzz tests as the first. `default_seed` is that of ``--hypothesis-seed``."""
 
-    name: str
+    number: int
     default_seed: str | None
 
 

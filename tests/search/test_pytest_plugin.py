@@ -237,3 +237,20 @@ def test_one_test_keeps_every_worker_busy_with_other_examples(decorator, argumen
     first, second = (path.read_text().split() for path in tmp_path.glob("*.drawn"))
     assert "3600.0" == first[0] == second[0]
     assert first != second
+
+
+PLAIN_TESTS = "".join(f"def test_{name}(): pass\n" for name in "abcdefgh")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("arguments", "expected"), [([], "8 passed"), (["-k", "test_a"], "1 passed")])
+def test_other_tests_run_once(arguments, expected, tmp_path):
+    required_module("xdist")
+    assert expected in run(tmp_path, {"test_mine.py": PLAIN_TESTS}, "-n", "2", "--fuzz-time", "8", *arguments)
+
+
+@pytest.mark.slow
+def test_the_tests_of_a_crashed_worker_still_run(tmp_path):
+    required_module("xdist")
+    files = {"test_mine.py": f"import os\ndef test_crash(): os._exit(1)\n{PLAIN_TESTS}"}
+    assert "1 failed, 8 passed" in run(tmp_path, files, "-n", "2", "--fuzz-time", "8", code=1)

@@ -181,6 +181,8 @@ class Table:
             for node in nodes.values():
                 node.reactions.clear()
                 node.step_results.clear()
+                for view in filter(None, node.views):
+                    view.pairs.clear()
         for packet in self._packets.values():
             packet.moves.clear()
         self._start_empty()

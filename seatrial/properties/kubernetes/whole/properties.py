@@ -6,7 +6,7 @@ from functools import lru_cache
 from attrs import evolve
 
 from seatrial.core.process import replace
-from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyResult, Shape, always, sometimes
+from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.objects import Pod, ProcessState, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -42,8 +42,8 @@ def writes_need_a_link(etcd: ReplicatedStore) -> PropertyResult:
     )
 
 
-_member = lru_cache(PROJECTION_CACHE_SIZE)(Member)
-_store = lru_cache(PROJECTION_CACHE_SIZE)(ReplicatedStore)
+_member = lru_cache(CACHE_SIZE)(Member)
+_store = lru_cache(CACHE_SIZE)(ReplicatedStore)
 """Few steps change a projection, and a shared object is cheaper to hash and to compare."""
 
 
@@ -104,7 +104,6 @@ def _store_in(states: States) -> ReplicatedStore:
 
 
 @lru_cache(CACHE_SIZE)
-@lru_cache(PROJECTION_CACHE_SIZE)
 def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
     """Return one member with only the objects of a kind, without revisions."""
     items = frozenset(Item(item.key, item.value, 0) for item in data.items if isinstance(item.value, kind))
