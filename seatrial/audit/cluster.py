@@ -317,7 +317,7 @@ class Webhook:
         needs: The other steps that may call it, with the pods that they concern and one request for each.
         is_replaceable: Whether its Service also selects the replacements of its backends.
         doubt: Why its backends are not known.
-        is_unserved: Whether its Service is gone or selects no pod, and no condition can spare a request.
+        is_unserved: Whether its Service is absent or selects no pod, and no condition can spare a request.
     """
 
     name: str

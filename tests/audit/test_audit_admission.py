@@ -552,14 +552,15 @@ def test_webhook_without_pods_cannot_be_accepted(tmp_path):
     objects = guarded("", rules=on("CREATE", "pods/eviction"))
     case = case_of(tmp_path, objects, drain="a", accept="webhook:gate")
     assert "unknown" == case.drain
-    assert "start its pods, or delete its configuration" == case.causes[0].remedy
+    assert (
+        "start its pods, add them and its Service to the dump, or delete its configuration"
+        == case.causes[0].remedy
+    )
 
 
-@pytest.mark.parametrize(
-    ("namespace", "drain"), [("default", "unknown"), ("deleted", "unknown"), ("kube-system", "completes")]
-)
-def test_absent_service_can_be_accepted_only_if_the_dump_may_omit_it(tmp_path, namespace, drain):
+@pytest.mark.parametrize("namespace", ["default", "deleted", "kube-system"])
+def test_absent_service_cannot_be_accepted(tmp_path, namespace):
     service = {"namespace": namespace, "name": "absent"}
     objects = guarded("b", rules=on("CREATE", "pods/eviction"), clientConfig={"service": service})
     objects += [{"kind": "Namespace", "metadata": {"name": name}} for name in ("default", "kube-system")]
-    assert drain == case_of(tmp_path, objects, drain="a", accept="webhook:gate").drain
+    assert "unknown" == case_of(tmp_path, objects, drain="a", accept="webhook:gate").drain

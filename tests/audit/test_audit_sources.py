@@ -10,7 +10,7 @@ from copy import deepcopy
 import pytest
 import yaml
 from audit_helpers import audit, summary, two_nodes
-from audit_objects import budget, container, node, workload, write_dump
+from audit_objects import as_list, budget, container, node, workload, write_dump
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage, audit_cluster
@@ -122,9 +122,12 @@ def test_unrelated_files_are_skipped_with_a_note(tmp_path):
 @pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="needs pipes and links")
 def test_pipes_and_linked_directories_are_not_read(tmp_path):
     write(tmp_path, CLUSTER_INFO)
-    os.mkfifo(tmp_path / "pods.json")
+    os.mkfifo(tmp_path / "pipe")
     (tmp_path / "loop").symlink_to(tmp_path)
     assert "Skipped 3 unrelated files" in assert_is_read(tmp_path)
+    (tmp_path / "pdb.json").symlink_to(tmp_path / "absent")
+    with pytest.raises(WrongUsage, match="is a link"):
+        audit_cluster(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -217,7 +220,19 @@ def test_plain_list_in_a_file_that_is_named_after_its_kind(tmp_path):
     assert [] == [kind for kind in GROUPS if not objects[kind]]
 
 
-@pytest.mark.parametrize("name", ["poddisruptionbudgets.json", "pdb.txt", "pdb"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "poddisruptionbudgets.json",
+        "pdb.txt",
+        "pdb",
+        "pdb.out",
+        "pdb.log",
+        "pdb.jsonl",
+        "pdb.policy",
+        "more.txt",
+    ],
+)
 def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], name)
@@ -230,7 +245,7 @@ def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path, name):
         ("pdb.json", b"", "is empty"),
         ("poddisruptionbudget.json", b"", "is empty"),
         ("poddisruptionbudgets/shop.yaml", b"", "is empty"),
-        ("quota.json", b"error: You must be logged in to the server", "other than Kubernetes objects"),
+        ("quota.json", b"error: You must be logged in to the server", "error of kubectl"),
         ("pdb.yaml", b"NAME MIN AVAILABLE\nweb 1", "other than Kubernetes objects"),
         ("pdb.json", b'[{"metadata": {"name": "web"}}]', "other than Kubernetes objects"),
         ("pdbs.json", b'{"kind": "Table", "rows": []}', "holds a table"),
@@ -248,6 +263,68 @@ def test_kind_that_was_not_collected(tmp_path, name, content, message):
     (tmp_path / name).write_bytes(content)
     with pytest.raises(WrongUsage, match=message):
         audit_cluster(tmp_path)
+
+
+BUDGETS = as_list([budget("web", {"app": "web"}, minAvailable=1)])
+FORBIDDEN = 'Error from server (Forbidden): User "x" cannot list resource "poddisruptionbudgets"\n'
+DAMAGE_THAT_NAMES_A_KIND = {
+    "cut": json.dumps(BUDGETS)[:-20],
+    "cut kind": yaml.safe_dump(BUDGETS).partition("\nkind: List")[0] + "\nkind: Li",
+    "warning": f"Warning: deprecated\n{json.dumps(BUDGETS, indent=1)}",
+    "page": json.dumps(BUDGETS | {"metadata": {"continue": "x"}}),
+    "forbidden": FORBIDDEN,
+    "forbidden JSON": f"{json.dumps(as_list([]))}\n{FORBIDDEN}",
+    "forbidden YAML": yaml.safe_dump(as_list([])) + FORBIDDEN,
+}
+DAMAGE = DAMAGE_THAT_NAMES_A_KIND | {
+    "empty": "",
+    "logged out": yaml.safe_dump(as_list([])) + "error: You must be logged in to the server\n",
+    "timeout": "E0101 12:00:00 memcache.go:265] timeout\n",
+    "table": "NAME MIN AVAILABLE\nweb 1\n",
+}
+PATHS_OF_A_KIND = [
+    "pdb.txt",
+    "pdb-all.json",
+    "support-logs/pdb-all.txt",
+    "get_pod-disruption-budgets.out",
+    "quota.json",
+    "pdb/shop.json",
+    "pdb/shop/web.yaml",
+    "poddisruptionbudgets.policy/shop",
+    "poddisruptionbudgets/shop.json.gz",
+]
+
+
+@pytest.mark.parametrize("damage", DAMAGE)
+def test_damage_is_refused_by_path_or_by_content(tmp_path, damage):
+    others = ["more.json", "more.txt"] if damage in DAMAGE_THAT_NAMES_A_KIND else []
+    archive = tmp_path / "bundle.tgz"
+    for number, name in enumerate(PATHS_OF_A_KIND + others):
+        directory = write(tmp_path / str(number), CLUSTER_INFO | {name: DAMAGE[damage]})
+        archive.write_bytes(gzip.compress(tar_of({f"b/{name}": DAMAGE[damage] or " "})))
+        for source in (directory, archive):
+            with pytest.raises(WrongUsage, match=f"{name.rpartition('/')[2]} .*; .*remove the file"):
+                read_dump([source])
+
+
+def test_named_file_with_an_error_after_its_list(capsys, tmp_path):
+    write(tmp_path, {"all.yaml": yaml.safe_dump(as_list(two_nodes())) + FORBIDDEN})
+    assert_usage_error(run_in_process(capsys, "audit", tmp_path / "all.yaml"), "error of kubectl")
+
+
+def test_logs_and_failures_of_other_kinds_do_not_refuse_a_bundle(tmp_path):
+    unrelated = {
+        "default/pdb-operator/logs.txt": FORBIDDEN,
+        "cluster-resources/pods/logs/default/web-0/jobs.log": FORBIDDEN,
+        "podlogs/calico-node": FORBIDDEN,
+        "node-agent.log.1.gz": "",
+        "operator.txt": 'E0101 reflector.go:1] cannot list resource "pods"',
+        "secrets.json": FORBIDDEN.replace("poddisruptionbudgets", "secrets"),
+        "node-metrics/a.json": {"cpu": 1},
+        "pdb.txt": "No resources found",
+        "nodes.json.bak": node("c"),
+    }
+    assert "Skipped 10 unrelated files" in assert_is_read(write(tmp_path, BUNDLE | unrelated))
 
 
 def test_uncompressed_archive(tmp_path):

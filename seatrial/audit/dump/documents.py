@@ -24,6 +24,12 @@ MAX_NESTING = 200
 MAX_EXPANSION = 20
 """The most values per character that YAML aliases may expand to. Nested aliases grow exponentially."""
 
+KUBECTL_ERROR = re.compile(
+    r"^(?:error: |Error from server|The connection to the server|Unable to connect to the server)",
+    re.MULTILINE,
+)
+"""What kubectl prints if it fails. Beside a list in YAML, such a line would parse as one more key."""
+
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULLS = frozenset({"", "~", "null", "Null", "NULL"})
 _LOG_BANNER = "==== START logs for "
@@ -90,6 +96,8 @@ def too_large(name: str) -> WrongUsage:
 
 def parse_documents(text: str, name: str) -> list[Any]:
     """Parse a sequence of JSON or YAML documents. Errors give a position, but never quote the text."""
+    if KUBECTL_ERROR.search(text):
+        raise WrongUsage(f"{name} holds an error of kubectl; check your access, and dump it again")
     problem = None
     if text.lstrip()[:1] in {"{", "["}:
         try:

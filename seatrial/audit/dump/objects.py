@@ -34,6 +34,14 @@ GROUPS = {
 }
 """The API group of each kind that is read. A custom resource may have the same kind in another group."""
 
+PLURALS = {
+    **{f"{kind.lower()}{ending}": kind for kind in GROUPS for ending in ("s", "es")},
+    **{f"{kind.lower().removesuffix('y')}ies": kind for kind in POLICY_KINDS},
+    "pvs": "PersistentVolume",
+    "pvcs": "PersistentVolumeClaim",
+    "pdbs": "PodDisruptionBudget",
+}
+
 _CLUSTER_SCOPED = frozenset(
     {
         "Node",
@@ -91,7 +99,7 @@ def built_in_items(
             continue
         item = Fields(value if isinstance(value, dict) else {}, f"{file}: ")
         kind = item.text("kind")
-        if "items" in item.content and (kind.endswith("List") or not kind):
+        if "items" in item.content and (kind.endswith("List") or "List".startswith(kind)):
             _check_whole(item, file)
             inner = kind.removesuffix("List") or _linked_kind(item) or implied
             # The version of a plain List says nothing about its items.
@@ -111,7 +119,7 @@ def built_in_items(
 
 
 def _check_whole(listing: Fields, file: str) -> None:
-    if "apiVersion" in listing and not listing.text("kind"):  # kubectl prints the kind after the items
+    if "apiVersion" in listing and not listing.text("kind").endswith("List"):  # it follows the items
         raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
     if listing["metadata"].text("continue"):
         raise WrongUsage(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
@@ -119,13 +127,7 @@ def _check_whole(listing: Fields, file: str) -> None:
 
 def kind_named(plural: str) -> str:
     """Return the kind that a file name or a URL calls by its plural, or "" if it is not one that is read."""
-    name = plural.replace("-", "").replace("_", "").lower()
-    short = {"pvs": "PersistentVolume", "pvcs": "PersistentVolumeClaim", "pdbs": "PodDisruptionBudget"}
-    return short.get(name) or next((kind for kind in GROUPS if name in _plurals(kind.lower())), "")
-
-
-def _plurals(noun: str) -> set[str]:
-    return {f"{noun}s", f"{noun}es", f"{noun.removesuffix('y')}ies"}
+    return PLURALS.get(plural.replace("-", "").replace("_", "").lower(), "")
 
 
 def _linked_kind(listing: Fields) -> str:

@@ -1,40 +1,19 @@
 """Read the objects of files, of streams with logs, and of directories and archives."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable
-from contextlib import suppress
-from itertools import pairwise
-from pathlib import Path, PurePath
+from pathlib import Path
 
 from attrs import Factory, define
 
-from seatrial.audit.dump import documents
+from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import (
-    DUMP_KINDS,
-    GROUPS,
-    NotObjectsError,
-    Objects,
-    add_objects,
-    built_in_items,
-    kind_named,
-)
+from seatrial.audit.dump.objects import DUMP_AGAIN, Objects, add_objects, built_in_items, kind_named
 from seatrial.core.errors import WrongUsage
 
-_SUFFIXES = frozenset({".json", ".yaml", ".yml"})
-_COMPRESSED = frozenset({".gz", ".bz2", ".xz", ".zst", ".zip"})
-_KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
-_REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
-"""Where an event or an autoscaler names the kind of another object."""
-_KUBECTL_TEXT = re.compile(
-    r"\s*(?:\Z|error: |Error from server|The connection to the server|Unable to connect|NAME(?:SPACE)? )"
-)
-"""What kubectl leaves in a file if it fails, or is given no output format."""
-_COMMON_WORDS = frozenset({"deploy", "limits", "quota"})
-"""Names of kinds that the settings of other programs also have."""
+_COMPRESSED = frozenset({".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip"})
 
 _Items = list[tuple[str, Fields]]
 
@@ -46,6 +25,7 @@ class Dump:
     Attributes:
         listed: The kinds of which it has a list, even an empty one.
         skipped: The files of its directories that are not part of it.
+        described: For each kind, a file that is named after it but holds other text, such as a table.
         warnings: Signs that it is incomplete.
         is_damaged: Whether they show that it lacks whole lists.
         has_manifests: Whether a file was skipped because its objects have no uid.
@@ -54,6 +34,7 @@ class Dump:
     objects: Objects = Factory(lambda: defaultdict(dict))
     listed: set[str] = Factory(set)
     skipped: list[str] = Factory(list)
+    described: dict[str, str] = Factory(dict)
     warnings: list[str] = Factory(list)
     is_damaged: bool = False
     has_manifests: bool = False
@@ -74,6 +55,12 @@ def read_dump(sources: Iterable[Source]) -> Dump:
                 _read_bundle(dump, files, name_of(source))
         else:
             add_objects(dump.objects, _parse(dump, read_source(source), name_of(source)), name_of(source))
+    for kind, file in dump.described.items():
+        if not dump.has(kind):
+            raise WrongUsage(
+                f"{file} holds text in place of objects, and no other file has a {kind}; "
+                f"{DUMP_AGAIN}, or remove the file if it is unrelated"
+            )
     return dump
 
 
@@ -89,7 +76,10 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     found: dict[BundleFile, _Items] = {}
     size = 0
     for file in files:
-        items = _read_if_related(dump, file)
+        try:
+            items = None if relevance.is_ignored(file) else _read_if_related(dump, file)
+        except WrongUsage as error:
+            raise WrongUsage(f"{error}, or remove the file if it is unrelated") from error
         if items is None:
             dump.skipped.append(file.name)
         elif items:
@@ -112,62 +102,38 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
             add_objects(dump.objects, found[file], file.label)
 
 
-def _resource_name(path: PurePath) -> str:
-    """A support bundle has KIND/NAMESPACE.json, and kubectl cluster-info dump has NAMESPACE/KIND.json."""
-    return path.parent.name if path.parent.parent.name == "cluster-resources" else path.stem
-
-
-def _is_named_like_a_dump(path: PurePath) -> bool:
-    """Return whether a file has one of kubectl's names for a kind, such as ``pdb`` or ``jobs.batch``."""
-    return _is_resource(_resource_name(path)) and path.suffix.lower() in _SUFFIXES
-
-
-def _is_resource(resource: str) -> bool:
-    name, _, group = resource.lower().partition(".")
-    is_kind = bool(kind_named(name)) or name in DUMP_KINDS.split(",")
-    return is_kind and group in GROUPS.values()
-
-
-def _is_damaged_part(path: PurePath, text: str, error: WrongUsage) -> bool:
-    """Return whether a file that cannot be read was meant to hold objects of the dump."""
-    name = _resource_name(path).lower()
-    is_well_formed = isinstance(error, NotObjectsError)
-    if _is_resource(name) and not (is_well_formed and name in _COMMON_WORDS):
-        return True
-    has_hint = _is_resource(name) or name in map(str.lower, GROUPS) or kind_named(path.parent.name)
-    if has_hint and _KUBECTL_TEXT.match(text):
-        return True
-    # Other objects, such as the definitions of custom resources, mention our kinds further inside.
-    mentioned = [match[1] for match in _KIND.finditer(_REFERENCE.sub("", text)) if match[1] != "List"]
-    if "Status" in mentioned and any(map(kind_named, mentioned)):  # a refusal names the plural
-        return True
-    return not GROUPS.keys().isdisjoint(mentioned[:1] if is_well_formed else mentioned)
+def _text_of(file: BundleFile) -> str:
+    if file.read is None:
+        raise WrongUsage(f"{file.label} is a link or a device; replace it with a copy")
+    if file.path.suffix.lower() in _COMPRESSED:
+        raise WrongUsage(f"{file.label} is compressed; decompress it")
+    return file.read()
 
 
 def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
     """Return the objects of a file, or None if it is unrelated. A damaged part of the dump is an error."""
     path = file.path
-    if path.suffix.lower() in _COMPRESSED and _is_named_like_a_dump(path.with_suffix("")):
-        raise WrongUsage(f"{file.label} is compressed; decompress it")
-    if path.suffix.lower() in {"", ".txt"} and _is_resource(path.stem) and file.read:
-        with suppress(WrongUsage):  # collectors also keep tables and descriptions under these names
-            return _parse(dump, file.read(), file.label) or None
-    if path.suffix.lower() not in _SUFFIXES or path.name.startswith(".") or file.read is None:
+    subject = relevance.kind_in_path(file)
+    try:
+        text = _text_of(file)
+    except WrongUsage:
+        if subject or relevance.is_data(file):
+            raise
         return None
-    if ("cluster-resources", "custom-resources") in pairwise(path.parts):
-        return None  # a support bundle's redaction can leave these unreadable
-    if path.stem.endswith("-errors") and _is_resource(path.stem.removesuffix("-errors")):
-        if file.read().strip() not in {"", "null", "[]", "{}"}:
+    if path.stem.endswith("-errors") and relevance.is_resource(path.stem.removesuffix("-errors")):
+        if text.strip() not in {"", "null", "[]", "{}"}:
             dump.is_damaged = True
             dump.warnings.append(f"its collector reported errors in {path.name}")
         return []
-    kind = kind_named(_resource_name(path))
-    text = ""
+    if not (relevance.is_data(file) or relevance.looks_collected(text)):
+        if subject and not text.startswith("No resources found"):
+            dump.described[subject] = file.label
+        return None
+    kind = kind_named(relevance.resource_name(path))
     try:
-        text = file.read()
-        items = [] if kind and text.strip() == "null" else _parse(dump, text, file.label, kind)
+        items = [] if subject and text.strip() == "null" else _parse(dump, text, file.label, kind)
     except WrongUsage as error:
-        if _is_damaged_part(path, text, error):
+        if relevance.is_damaged_part(file, text, error):
             raise
         return None
     dump.listed.add(kind)

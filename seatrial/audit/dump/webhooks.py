@@ -73,9 +73,7 @@ class WebhookReader:
             dict(needs),
             is_replaceable=all(matches(selector or NOTHING, self._new[pod].labels[0]) for pod in backends),
             doubt=None if selector else unlocated,
-            is_unserved=selector is not None
-            and (selector != NOTHING or self._shows_services_of(hook))
-            and not (backends or hook.fields.objects("matchConditions")),
+            is_unserved=selector is not None and not (backends or hook.fields.objects("matchConditions")),
         )
 
     def _selector(self, hook: Hook) -> Selector | None:
@@ -86,13 +84,6 @@ class WebhookReader:
         if service is None:
             return NOTHING if reference and services else None  # it is gone, as after an uninstall
         return frozenset(equals(*label) for label in service["spec"].text_map("selector").items()) or None
-
-    def _shows_services_of(self, hook: Hook) -> bool:
-        """Return whether the Services of a webhook's namespace were dumped, or the namespace is gone."""
-        namespace = hook.fields["clientConfig"]["service"].text("namespace")
-        namespaces = self._objects["Namespace"]
-        is_gone = ("", "kube-system") in namespaces and ("", namespace) not in namespaces
-        return is_gone or any(dumped == namespace for dumped, _ in self._objects["Service"])
 
     def _backends(self, hook: Hook) -> tuple[Pod, ...]:
         namespace = hook.fields["clientConfig"]["service"].text("namespace")

@@ -114,7 +114,7 @@ def _doubt(webhook: Webhook, request: str) -> Doubt:
     if webhook.is_unserved:
         return Doubt(
             f"the webhook {webhook.name} has no pod in the dump, and refuses {request} without one",
-            "start its pods, or delete its configuration",
+            "start its pods, add them and its Service to the dump, or delete its configuration",
         )
     return webhook.doubt or Doubt(
         f"the webhook {webhook.name} refuses {request} if none of its own pods is ready",
