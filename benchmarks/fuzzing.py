@@ -227,9 +227,9 @@ def report_speed(baseline: str, seconds: float, trials: int) -> None:
         Subject("raft", RAFT_BOUNDS, examples=100),
         Subject("raft", FIVE_SERVERS, examples=100),
         Subject("kubernetes-stacked", {}, examples=10),
+        Subject("synced_five:synced_five", {}, examples=1),
     ]
     short_runs = [Subject(subject.scenario, subject.parameters) for subject in KUBERNETES]
-    short_runs.append(Subject("synced_five:synced_five", {}))
     print("| scenario | steps per CPU second | baseline | ratio |\n|---|---|---|---|")
     with TemporaryDirectory() as directory:
         archive = subprocess.check_output(["git", "archive", baseline, "seatrial"], cwd=ROOT)  # noqa: S607

@@ -97,9 +97,9 @@ class Coverage:
         untried = [kind for kind in definition.faults if not self._faults[kind]]
         off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
         waiting = counts["", "unfinished"]
+        duration = plural(round(self.seconds), "simulated second")
         parts = [
-            f"{definition.name}: {plural(self.runs, 'run')}, "
-            f"{plural(round(self.seconds), 'simulated second')}",
+            f"{definition.name}: {plural(self.runs, 'run')}, {duration}",
             f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
             f"succeeded: {', '.join(operations)}" if definition.operations else "",
             f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
