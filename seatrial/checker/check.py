@@ -155,7 +155,7 @@ def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result
 
 def _check_additions(case: Case, engine: Engine) -> None:
     """Raise WrongUsage if a search cannot check the added properties, or begin at the given state."""
-    if case.settings() and engine.cluster is not None:
+    if engine.cluster is not None and (case.added or case.start is not None):
         raise WrongUsage("--cluster supports neither added properties nor a starting run; use --workers")
     if case.added and case.system.quotient is not None:
         raise WrongUsage(

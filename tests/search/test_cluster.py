@@ -15,6 +15,7 @@ from systems.hearsay import hearsay
 from test_engines_agree import SEARCHES, SMALL
 from tiers import slow
 
+from seatrial import Cluster
 from seatrial.checker.case import build_by_name, make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.backend import CompiledBackend
@@ -240,3 +241,11 @@ def test_agrees_with_the_manifest(
     )
     report = manifest.search(name, mutant, killed_by, Engine(cluster="here"))
     assert expected == manifest.outcome_of(report)
+
+
+def test_a_cluster_takes_parameters_but_no_starting_run(monkeypatch):
+    monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
+    on_cluster = partial(check, "raft", {"terms": 1}, engine=Engine(cluster="here"))
+    assert check("raft", {"terms": 1}).result.states == on_cluster().result.states
+    with pytest.raises(WrongUsage, match="--cluster supports neither"):
+        on_cluster(start_from=Cluster("raft", terms=1))
