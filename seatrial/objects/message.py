@@ -29,8 +29,11 @@ from seatrial.objects.process import (
     name_of,
     set_role,
 )
+from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.sealed import SealedFields
 from seatrial.objects.state.snapshot import Freezer
+from seatrial.objects.state.values import set_fields
 from seatrial.support.annotations import signature
 
 
@@ -107,7 +110,8 @@ class Handler:
 handler_of: Callable[[type, str], Handler] = per_check(Handler)
 
 
-def _remote_only_handlers(cls: type) -> Mapping[str, str]:
+@per_check
+def remote_only_handlers(cls: type) -> Mapping[str, str]:
     """Return the qualified names of the methods that return nothing and that the class does not call."""
     found = {}
     for name in handler_names(cls):
@@ -118,9 +122,6 @@ def _remote_only_handlers(cls: type) -> Mapping[str, str]:
             owner = next(base for base in reversed(cls.__mro__) if name in vars(base))
             found[name] = f"{owner.__name__}.{name}"
     return found
-
-
-remote_only_handlers: Callable[[type], Mapping[str, str]] = per_check(_remote_only_handlers)
 
 
 class Sent:
@@ -154,7 +155,7 @@ class Reference:
 
     Args:
         process: The instance that was passed to `System`.
-        fields: The names of all its fields.
+        fields: All its fields, with their initial values.
         constants: The immutable fields that no method assigns. Others may read those that are named in upper
             case or `Final`, and comparison methods may read all.
         handlers: The methods that can be sent.
@@ -162,7 +163,7 @@ class Reference:
     """
 
     def __init__(
-        self, process: Participant, fields: set[str], constants: dict[str, Any], handlers: set[str]
+        self, process: Participant, fields: dict[str, Any], constants: dict[str, Any], handlers: set[str]
     ) -> None:
         cls = type(process)
         self._process, self._name, self._handlers = process, name_of(process), handlers
@@ -174,19 +175,31 @@ class Reference:
             if has_qualifier(field.hint, scope_of(field.owner), Final)
         }
         self.read, self._changed = set[str](), set[str]()
+        self._initial = vars(process)
+        self._sealed = SealedFields(fields, self._check_raw_read)
         self.detached: Participant = object.__new__(cls)
         """An instance that remains a reference even during the process's own step."""
         object.__setattr__(self.detached, "name_", self._name)
         set_role(self.detached, REFERENCE, partial(self._get, self.detached), self._set)
-        self.attach = partial(set_role, process, REFERENCE, self._get_original, self._set)
-        """Makes the process itself a reference."""
+        set_fields(self.detached, self._sealed)
         self.attach()
+
+    def attach(self) -> None:
+        """Make the process itself a reference."""
+        set_fields(self._process, self._sealed)
+        set_role(self._process, REFERENCE, self._get_original, self._set)
+
+    def _check_raw_read(self, name: str) -> None:
+        """Apply the rules for fields to steps and properties. Other code may see the initial values."""
+        if (attempt := running_attempt()) and not attempt.is_setup:
+            self._get_field(name)
 
     def _get_original(self, name: str) -> Any:
         if name == "name_":
             return self._name
         if name == "__dict__" and STEP.outbox is None:
-            return object.__getattribute__(self._process, name)
+            self._check_raw_read(name)
+            return self._initial
         return self._get(self._process, name)
 
     def _get(self, instance: Participant, name: str) -> Any:

@@ -459,7 +459,7 @@ def missing_attribute(error: BaseException) -> str | None:
     """Describe an AttributeError about a process, with the nearest name. Return None for other errors."""
     if not isinstance(error, AttributeError) or not isinstance(error.obj, Participant):
         return None
-    names = [*object.__getattribute__(error.obj, "__dict__"), *handler_names(type(error.obj))]
+    names = [*map(str, object.__getattribute__(error.obj, "__dict__")), *handler_names(type(error.obj))]
     return f"{_process_name(error.obj)} has no {error.name} ({suggest_name(str(error.name), names)})"
 
 
@@ -523,11 +523,9 @@ def is_method(value: object) -> bool:
     return hasattr(type(value), "__get__") and not hasattr(type(value), "__set__")
 
 
-def _handler_names(cls: type) -> tuple[str, ...]:
+@per_check
+def handler_names(cls: type) -> tuple[str, ...]:
     """Return the names of the methods that other processes can call."""
     names = {name for base in user_bases(cls) for name in vars(base) if not name.startswith("_")}
     names -= {*action_methods(cls), *fields_of(cls)}
     return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
-
-
-handler_names: Callable[[type], tuple[str, ...]] = per_check(_handler_names)

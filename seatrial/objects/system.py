@@ -388,7 +388,7 @@ class System:
             freezer.freeze(values[field])
             if not freezer.object_ids() and not freezer.names:
                 constants[field] = values[field]
-        return Reference(process, {*values, *self.optional[name]}, constants, self.handlers[name])
+        return Reference(process, dict.fromkeys(self.optional[name]) | values, constants, self.handlers[name])
 
     # Steps
 
@@ -398,18 +398,14 @@ class System:
 
     def switches(self, name: str) -> tuple[Callable[[], None], Callable[[], None]]:
         """Return a function that lets a process act, and one that turns it back into a reference."""
-        process, initial, reference = self.participants[name], self._initial[name], self._references[name]
-
-        def deactivate() -> None:
-            set_fields(process, initial)
-            reference.attach()
+        process = self.participants[name]
 
         def activate() -> None:
             set_role(process, ACTING, reader, writer)
             set_stopped(process, False)  # noqa: FBT003  # a slot
 
         reader, writer = _bind_reader(process), _bind_writer(process)
-        return activate, deactivate
+        return activate, self._references[name].attach
 
     def load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
         """Thaw every field of a state into a process. `processes` are the objects that fields refer to."""
@@ -586,13 +582,11 @@ is_stopped, set_stopped = vars(Participant)["is_stopped"].__get__, vars(Particip
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 
 
-def _thread_labels(cls: type) -> frozenset[str]:
+@per_check
+def thread_labels(cls: type) -> frozenset[str]:
     """Return the ``yield`` labels of the thread of a class and of its bases."""
     threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
-
-
-thread_labels: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 
 def as_position(cls: type, at: Any) -> Any:

@@ -2,7 +2,7 @@
 
 import ast
 from collections import ChainMap, deque
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from inspect import getsource
 from types import FunctionType, ModuleType
@@ -51,7 +51,8 @@ def _annotations(cls: type) -> Iterator[tuple[type, str, Any, Scope]]:
                     yield base, name, hint, ChainMap(dict(scope_of(base)), function.__globals__)
 
 
-def _durable_fields(cls: type) -> frozenset[str]:
+@per_check
+def durable_fields(cls: type) -> frozenset[str]:
     """Return the fields that survive a crash. An annotation in the body of a subclass overrides its base."""
     durable: dict[str, type] = {}
     for base, name, hint, scope in _annotations(cls):
@@ -60,9 +61,6 @@ def _durable_fields(cls: type) -> frozenset[str]:
         elif durable.get(name) is not base and name in class_annotations(base):
             durable.pop(name, None)
     return frozenset(durable)
-
-
-durable_fields: Callable[[type], frozenset[str]] = per_check(_durable_fields)
 
 
 def check_durable_syntax(classes: list[type]) -> None:

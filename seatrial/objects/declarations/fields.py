@@ -165,11 +165,9 @@ def _pseudo_type(field: DeclaredField) -> Any:
     return hint if hint is KW_ONLY or hint is InitVar or isinstance(hint, InitVar) else None
 
 
-def _fields_of(cls: type) -> Mapping[str, DeclaredField]:
+@per_check
+def fields_of(cls: type) -> Mapping[str, DeclaredField]:
     return {name: field for name, field in _collect(cls).items() if _pseudo_type(field) is None}
-
-
-fields_of: Callable[[type], Mapping[str, DeclaredField]] = per_check(_fields_of)
 
 
 def may_be_wired(field: DeclaredField) -> bool:

@@ -1,7 +1,6 @@
 """The decorators that mark methods as actions, and the lookup of actions through wrappers and overrides."""
 
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import suppress
 from functools import WRAPPER_ASSIGNMENTS, partial, partialmethod, wraps
 from inspect import Parameter, currentframe, isgeneratorfunction
 from types import FunctionType, ModuleType, UnionType
@@ -9,6 +8,7 @@ from typing import Any, TypeVar, overload
 from weakref import WeakKeyDictionary
 
 from seatrial.core.errors import WrongUsage
+from seatrial.objects.inspection.bytecode import enclosing_variables
 from seatrial.objects.state.scope import per_check
 from seatrial.support.annotations import signature
 
@@ -178,9 +178,7 @@ def _layers(method: Any, name: str, seen: tuple[Any, ...] = ()) -> list[Any]:
     held = [*attributes.values()]
     if isinstance(method, FunctionType):
         held += [*(method.__defaults__ or ()), *(method.__kwdefaults__ or {}).values()]
-        for cell in method.__closure__ or ():
-            with suppress(ValueError):  # an empty cell
-                held.append(cell.cell_contents)
+        held += enclosing_variables(method).values()
     seen = (*seen, method)
     for value in held:
         if _is_method(value) and not any(value is other for other in seen):
@@ -223,13 +221,11 @@ def is_strong(cls: type, name: str) -> bool:
     return any(getattr(layer, "is_strongly_fair", False) for _, layer in marks_of(cls, name)[:1])
 
 
-def _action_methods(cls: type) -> Mapping[str, Any]:
+@per_check
+def action_methods(cls: type) -> Mapping[str, Any]:
     """Return the marked methods of a class by name, in the order in which they were first marked."""
     names = (name for base in reversed(cls.__mro__[:-1]) for name in vars(base) if mode_of(base, name))
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
-
-
-action_methods: Callable[[type], Mapping[str, Any]] = per_check(_action_methods)
 
 
 def initial_methods(cls: type) -> list[str]:
@@ -242,7 +238,8 @@ def step_methods(cls: type) -> list[str]:
     return [name for name in action_methods(cls) if mode_of(cls, name) != INITIALLY]
 
 
-def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
+@per_check
+def parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
     """Return the named parameters of an action after ``self``.
 
     A wrapper or override with ``*args`` or ``**kwargs`` also takes the parameters of the function behind it.
@@ -269,8 +266,6 @@ def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
 
 
 _VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
-
-parameters_of: Callable[[type, str], Mapping[str, Parameter]] = per_check(_parameters_of)
 
 
 def call_action(process: object, name: str, arguments: Mapping[str, Any]) -> Any:

@@ -3,7 +3,7 @@
 The results only decide what is supported. Each conclusion is checked again when a step runs.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from inspect import unwrap
 from itertools import pairwise
 from types import FrameType, FunctionType
@@ -53,7 +53,8 @@ def attributes_read(function: FunctionType) -> tuple[set[str], set[str]]:
     return own, others
 
 
-def _usage_of(cls: type) -> Usage:
+@per_check
+def usage_of(cls: type) -> Usage:
     usage = Usage(set(), set(), set(), set())
     for _, function in functions_of(cls):
         if function.__name__ in {"__init__", "__post_init__"}:
@@ -76,9 +77,6 @@ def _mutates(following: list[Instruction]) -> bool:
     if first.kind is Op.ATTRIBUTE:
         return first.value in MUTATORS
     return first.family == "load" and last.kind in {Op.STORE_ATTRIBUTE, Op.CHANGE_ITEM}
-
-
-usage_of: Callable[[type], Usage] = per_check(_usage_of)
 
 
 def is_passing_self(frame: FrameType) -> bool:

@@ -30,9 +30,10 @@ from types import (
     ModuleType,
     WrapperDescriptorType,
 )
-from typing import Any
+from typing import Any, get_args
 
 from seatrial.objects.guard.memo_dicts import are_memo_entries, is_memo_of, may_rebind
+from seatrial.objects.inspection.instructions import facts_of
 from seatrial.objects.inspection.origin import (
     is_internal,
     is_process,
@@ -58,7 +59,7 @@ _RAW_ACCESS = frozenset({"__getattribute__", "get_referents", "get_referrers", "
 _BYPASSES = _RAW_ACCESS | {"__dict__", "__getstate__", "__delattr__"}
 """In the model's code, these count too: it may take them from `object` or from a base class."""
 
-_IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "inspect", "_abc"}
+_IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "_pytest", "dataclasses", "inspect", "_abc"}
 
 
 class ExternalState:
@@ -270,6 +271,7 @@ class ExternalState:
         if kind is FunctionType:
             self._visit_function(value)
         elif issubclass(kind, type):
+            self.may_bypass_attributes |= value is super
             if is_user_class(value):
                 self._visit_class(value, label)
         elif issubclass(kind, ModuleType):
@@ -321,7 +323,9 @@ class ExternalState:
                     self._bind(owner, prefix, data)
         added = names - self._names
         self._names |= added
-        self.may_bypass_attributes |= not _BYPASSES.isdisjoint(added)
+        self.may_bypass_attributes |= (
+            not _BYPASSES.isdisjoint(added) or facts_of(original_code(code)).exposes_super
+        )
         for owner, prefix in self._namespaces.values():
             self._bind(owner, prefix, added)
         if "random" in added:
@@ -342,6 +346,7 @@ class ExternalState:
         values = (namespace[name] for name in code.co_names if name in namespace)
         aliases = [value.__name__ for value in values if type(value) in _NATIVE_FUNCTIONS]
         self.may_bypass_attributes |= not _RAW_ACCESS.isdisjoint([*code.co_names, *aliases])
+        self.may_bypass_attributes |= "super" in code.co_names and facts_of(code).exposes_super
 
     def _visit_cache(self, wrapper: Any) -> None:
         function = wrapper.__wrapped__
@@ -367,6 +372,8 @@ class ExternalState:
         kind = type(value)
         if kind in {dict, list, set, deque, CellType}:
             self._watch(value, label)
+        elif kind.__module__ == "typing":
+            self._follow(get_args(value), label)
         elif value is GLOBAL_RANDOM or str(kind.__module__).partition(".")[0] in _IGNORED_PACKAGES:
             return
         elif is_process(value):

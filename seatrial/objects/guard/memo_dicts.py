@@ -10,11 +10,11 @@ import re
 import sys
 import tokenize
 from collections.abc import Container, Iterable, Iterator, Sequence
-from contextlib import suppress
 from enum import Enum
 from pathlib import Path
 from types import CodeType, FunctionType
 
+from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_user_module
 
@@ -46,13 +46,7 @@ def _consist_of(values: Iterable[object], types: set[type]) -> bool:
 def is_memo_of(function: FunctionType, table: object) -> bool:
     """Return whether a dict is a global, an enclosing variable or a default that only memoizes a function."""
     code, file = function.__code__, function.__globals__.get("__file__")
-    variables = {name: function.__globals__.get(name) for name in code.co_names}
-    for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
-        with suppress(ValueError):  # not assigned yet
-            variables[name] = cell.cell_contents
-    positional = code.co_varnames[: code.co_argcount]
-    variables |= zip(reversed(positional), reversed(function.__defaults__ or ()), strict=False)
-    variables |= function.__kwdefaults__ or {}
+    variables = Body(code, function, ()).variables
     name = next((name for name, value in variables.items() if value is table), "")
     if not name or type(table) is not dict or file != code.co_filename:
         return False

@@ -12,7 +12,6 @@ Anything that is not recognized fails the proof, which only makes the model slow
 import gc
 import sys
 from collections.abc import Iterable
-from contextlib import suppress
 from enum import Enum
 from types import (
     BuiltinFunctionType,
@@ -26,8 +25,9 @@ from types import (
     TracebackType,
     WrapperDescriptorType,
 )
-from typing import Any, Protocol
+from typing import Any, ForwardRef, Literal, Protocol
 
+from seatrial.objects.inspection.bytecode import enclosing_variables
 from seatrial.objects.inspection.instructions import Op, facts_of
 from seatrial.objects.inspection.origin import is_generated, is_process, is_user_module, original_code
 from seatrial.objects.runtime.sets import UnorderedDict
@@ -49,6 +49,8 @@ _UNPROVABLE = frozenset({
     "__import__", "attrgetter", "compile", "dataclass", "delattr", "eval", "exec", "fields", "get_type_hints",
     "getattr", "globals", "locals", "make_dataclass", "methodcaller", "namedtuple", "setattr",
     "update_wrapper", "vars", "wraps",
+    # These lead to the instance dictionary of a process without loading its fields.
+    "runtime_checkable", "super",
     # These compare identities without the rewritten operator.
     "is_", "is_not",
     # These keep results between calls.
@@ -142,8 +144,8 @@ class Proof:
             return () if is_function else [owner]
         if is_process(value):
             return [kind, *object.__getattribute__(value, "__dict__").values()]
-        if kind.__module__ == "typing":
-            return [getattr(value, name, None) for name in ("__origin__", "__args__", "__supertype__")]
+        if kind.__module__ == "typing" and (value is Literal or kind is ForwardRef):
+            return ()  # these hold only a private cache, or the text of an annotation
         _require(kind not in {CodeType, FrameType, GeneratorType, TracebackType})
         return [kind, *gc.get_referents(value), *(dict.keys(value) if issubclass(kind, dict) else ())]
 
@@ -168,9 +170,7 @@ class Proof:
         namespace = function.__globals__
         module = str(namespace.get("__name__"))
         held = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
-        for cell in function.__closure__ or ():
-            with suppress(ValueError):  # an empty cell
-                held.append(cell.cell_contents)
+        held += enclosing_variables(function).values()
         if _is_ours(module) and "__wrapped__" in vars(function):
             return [vars(function)["__wrapped__"]]
         if _is_ours(module) or _is_pure(module, code.co_name):
@@ -186,7 +186,8 @@ class Proof:
         self.notices_sharing |= (_compares_identity(function) or is_reinitialized) and not is_generated(code)
         self._namespaces.append(function)
         built_in = object.__getattribute__(function, "__builtins__")
-        variables = [namespace.get(name, built_in.get(name)) for name in facts.globals]
+        names = facts.globals if facts.exposes_super or "super" in namespace else facts.globals - {"super"}
+        variables = [namespace.get(name, built_in.get(name)) for name in names]
         return [*held, *variables]
 
 

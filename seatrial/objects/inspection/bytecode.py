@@ -27,6 +27,15 @@ def layers(value: Any) -> list[FunctionType]:
     return [own, *wrapped] if isinstance(own, FunctionType) else wrapped
 
 
+def enclosing_variables(function: FunctionType) -> dict[str, Any]:
+    """Return the values in the closure of a function, by name."""
+    found = {}
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
+        with suppress(ValueError):  # not assigned yet
+            found[name] = cell.cell_contents
+    return found
+
+
 def defined_at(value: Any) -> str:
     """Return the file and line of a callable in parentheses, after a space; "" if it has no Python code."""
     return "".join(f" ({location(function.__code__)})" for function in layers(value)[-1:])
@@ -57,9 +66,7 @@ class Body:
         found = {
             name: function.__globals__[name] for name in self.code.co_names if name in function.__globals__
         }
-        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
-            with suppress(ValueError):  # not assigned yet
-                found[name] = cell.cell_contents
+        found |= enclosing_variables(function)
         found |= zip(
             reversed(code.co_varnames[: code.co_argcount]),
             reversed(function.__defaults__ or ()),

@@ -301,6 +301,21 @@ def _callee_of(ops: Sequence[Instruction], load: int) -> str:
     )
 
 
+def _super_attributes(ops: Sequence[Instruction]) -> Iterator[str]:
+    """Yield the name in each ``super(...).name``."""
+    for index, op in enumerate(ops):
+        if op.kind is Op.SUPER_ATTRIBUTE:
+            yield op.value
+        elif op.kind is Op.GLOBAL and op.value == "super" and op.is_called:
+            depth = 0
+            for part, following in pairwise(ops[index:]):
+                depth += part.stack_effect
+                if depth == 1 and following.kind is Op.ATTRIBUTE:
+                    yield following.value
+                if depth == 1 or following.kind in JUMPS:
+                    break
+
+
 class Facts:
     """What a code object and the code nested in it use."""
 
@@ -326,6 +341,8 @@ class Facts:
         self.identity_operands: set[tuple[str, ...]] = set()
         """The global variables, with at most one attribute, that are the right side of ``is``."""
         self.has_set_literal = False
+        self.exposes_super = False
+        """Whether it may use ``super`` for more than a member of a base class, as in ``vars(super())``."""
         self.generators: list[CodeType] = []
         for part in nested_code(code):
             self._read(part)
@@ -338,6 +355,8 @@ class Facts:
         self.kinds.update(op.kind for op in ops)
         self.imports.update(op.value for op in ops if op.kind is Op.IMPORT)
         self.has_set_literal |= any(op.kind is Op.MAKE_SET or type(op.value) is frozenset for op in ops)
+        members = [name for name in _super_attributes(ops) if name != "is_stopped"]  # a slot of the instance
+        self.exposes_super |= sum(op.value == "super" for op in ops) > len(members)
         for index, op in enumerate(ops):
             previous = ops[index - 1]
             if op.kind is Op.GLOBAL:

@@ -1,6 +1,7 @@
 """Present the messages in flight to a property."""
 
 from collections.abc import Iterable
+from functools import partial
 from operator import is_
 from typing import Any, ClassVar, Self
 
@@ -10,6 +11,7 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.process import ANONYMOUS, Message, ProcessId
 from seatrial.objects.message import InFlight
 from seatrial.objects.state.scope import per_check
+from seatrial.objects.state.sealed import SealedFields
 from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
 from seatrial.objects.steps.links import Links, in_flight
 from seatrial.objects.system import State, System
@@ -47,11 +49,13 @@ def _in_flight(source: ProcessId, links: Links) -> tuple[Message, ...]:
 class _ProcessName(str):
     """A process inside a message: its name, which also passes ``isinstance`` for the process's class."""
 
-    __slots__ = ("class_", "name_")
+    __slots__ = ("__dict__", "class_", "name_")
     class_: type
     name_: str
 
     def __getattribute__(self, name: str) -> Any:
+        if name == "__dict__":  # a string has none, and this one only stops code that bypasses attributes
+            raise AttributeError(name)
         return super().__getattribute__("class_" if name == "__class__" else name)
 
     def __getattr__(self, name: str) -> Any:
@@ -62,8 +66,10 @@ class _ProcessName(str):
             "parameter too"
         )
 
-    def __deepcopy__(self, _: object) -> Self:
+    def __deepcopy__(self, _: object = None) -> Self:
         return self
+
+    __copy__ = __deepcopy__
 
 
 class _Anonymous(InFlight):
@@ -125,12 +131,18 @@ def _template(message: Message, system: System) -> InFlight | None:
     return _thaw(message, system) if all(type(value) in ATOMS for _, value in call.arguments) else None
 
 
-def _thaw(message: Message, system: System) -> InFlight:
-    def named(name: str) -> str:
-        process = _ProcessName(name)
-        process.name_, process.class_ = str(name), type(system.participants[name])
-        return process
+@per_check
+def _named(system: System, name: str) -> str:
+    process = _ProcessName(name)
+    process.name_ = str(name)
+    process.class_ = type(system.participants[name])
+    hidden = {*system.field_order[name], *dir(process.class_)}.difference(dir(_ProcessName))
+    process.__dict__ = SealedFields(dict.fromkeys(hidden), process.__getattr__)
+    return process
 
+
+def _thaw(message: Message, system: System) -> InFlight:
+    named = partial(_named, system)
     call: Any = message.payload
     thawer = Thawer(named)
     arguments = {name: thawer.thaw(value) for name, value in call.arguments}

@@ -182,7 +182,7 @@ class _Fields(dict[str, Any]):
         if type(value) in PLAIN:
             if name == "at":
                 value = as_position(type(self.view), value)
-        elif value is _ABSENT and type(self._members.get(name)) is FunctionType and name not in WHOLE_OBJECT:
+        elif value is _ABSENT and self._can_keep_method(name):
             value = object.__getattribute__(self.view, name)  # a method, which is often called again
         elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
             return self._read_other(name)
@@ -194,6 +194,11 @@ class _Fields(dict[str, Any]):
             views.loaded.append(self)
         self[name] = self.loaded[name] = value
         return value
+
+    def _can_keep_method(self, name: str) -> bool:
+        """Python binds a method anew for each access, which unproven code could notice with ``is``."""
+        is_method = type(self._members.get(name)) is FunctionType
+        return is_method and self._views.is_proven and name not in WHOLE_OBJECT
 
     def _read_other(self, name: str) -> Any:
         """Read an attribute that is not a field."""

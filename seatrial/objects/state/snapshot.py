@@ -24,6 +24,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
 from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.inspection.origin import is_internal
 from seatrial.objects.runtime.sets import (
     FrozenSetMirror,
     FrozenStateSet,
@@ -511,7 +512,9 @@ class _Freezers(dict[type, Callable[[Freezer, Any], Any]]):
     def __missing__(self, cls: type) -> Callable[[Freezer, Any], Any]:
         bases = (Named, Enum, type, ModuleType, BuiltinFunctionType)
         is_array = any((base.__module__, base.__name__) == ("numpy", "ndarray") for base in cls.__mro__)
-        default = Freezer._array if is_array else Freezer._instance
+        default: Callable[[Freezer, Any], Any] = Freezer._array if is_array else Freezer._instance
+        if is_internal(cls.__module__) and hasattr(cls, "name_"):  # a process in an `InFlight`
+            default = Freezer._process
         self[cls] = next((self[base] for base in bases if issubclass(cls, base)), default)
         return self[cls]
 

@@ -17,6 +17,7 @@ from seatrial.objects.inspection.attribute_order import (
     may_format,
     may_observe_order,
 )
+from seatrial.objects.inspection.bytecode import enclosing_variables
 from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
 from seatrial.objects.inspection.origin import is_generated, original_code
 from seatrial.objects.runtime.sets import original
@@ -209,9 +210,7 @@ class ModelSurvey:
         is_setup = reach is Reach.FIELD and code.co_name in CONSTRUCTORS
         global_reach = Reach.DECLARED if is_setup else Reach.MENTIONED
         variables = [(name, namespace.get(name), global_reach) for name in sorted(facts.globals)]
-        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
-            with suppress(ValueError):  # an empty cell
-                variables.append((name, cell.cell_contents, reach))
+        variables += [(name, value, reach) for name, value in enclosing_variables(function).items()]
         modules = set()
         for name, value, level in variables:  # grows by the attributes of modules
             self._add_variable(value, level, name)
@@ -233,7 +232,8 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
     elif isinstance(value, list | tuple | deque | set | frozenset):
         yield from ((f"{name}[{index}]", item) for index, item in enumerate(layout.native.__iter__(value)))
     if isinstance(value, SimpleNamespace) or not _is_foreign_class(type(value)):
-        yield from (get_fields(value) if isinstance(value, Named) else layout.attributes(value)).items()
+        fields = get_fields(value) if isinstance(value, Named) else layout.attributes(value)
+        yield from ((str(field), item) for field, item in dict.items(fields))  # they may be `SealedFields`
     elif layout.is_library:
         for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):
             with suppress(AttributeError):  # bypass __getattr__, which may invent objects without end

@@ -2,14 +2,13 @@
 
 import dataclasses
 from collections.abc import Callable, Iterator, Mapping
-from enum import Enum
 from typing import Any
 
 from attrs import field, frozen
 
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError, suggest_name
-from seatrial.core.process import ProcessId
+from seatrial.core.process import ProcessId, TextEnum
 
 BUILT_IN_ATTRIBUTES = frozenset({"__dict__", "__cause__", "__context__", "__suppress_context__"})
 """The attributes in a snapshot that are neither slots nor items of ``__dict__``."""
@@ -37,13 +36,11 @@ class Who(Opaque):
         return self.name
 
 
-class Truth(Enum):
+class Truth(TextEnum):
     """A bool, distinct from 1 and 0."""
 
     NO = False
     YES = True
-
-    __hash__ = object.__hash__  # that of Enum is written in Python
 
     def __str__(self) -> str:
         return format_value(self.value)
@@ -72,15 +69,10 @@ class At(str):
     __hash__ = str.__hash__
 
 
-class Unset(Enum):
+class Unset(TextEnum):
     """The value of a thread's variable that is not set, or not needed any more."""
 
     UNSET = "unset"
-
-    __hash__ = object.__hash__  # as in `Truth`
-
-    def __str__(self) -> str:
-        return self.value
 
 
 @frozen(cache_hash=True)

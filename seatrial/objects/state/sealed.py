@@ -1,0 +1,43 @@
+"""The instance dictionary of a reference, which does not have the current fields of its process.
+
+`inspect.getattr_static`, ``super()`` and the methods of `object` reach that dictionary without asking the
+instance. So does ``isinstance`` with a `Protocol`, from Python 3.12.
+"""
+
+from collections.abc import Callable, Mapping
+from functools import partialmethod
+from typing import Any
+
+
+class _Key(str):
+    """A name that notices a lookup, even one by C code, because the dictionary has to compare it."""
+
+    __slots__ = ("check",)
+    check: Callable[[str], object]
+
+    def _matches(self, other: object) -> bool:
+        self.check(str(self))
+        return str.__eq__(self, other)
+
+    __eq__ = _matches  # a function named ``__eq__`` would pass for a comparison method of the model
+    __hash__ = str.__hash__
+
+
+class SealedFields(dict[str, Any]):
+    """Calls `check`, which may refuse, with each name that is looked up, or with ``__dict__`` for all."""
+
+    def __init__(self, values: Mapping[str, Any], check: Callable[[str], object]) -> None:
+        self._check = check
+        for name, value in values.items():
+            key = _Key(name)
+            key.check = check
+            self[key] = value
+
+    def use_all(self, method: str, *args: object) -> Any:
+        self._check("__dict__")
+        return getattr(dict, method)(self, *args)
+
+
+_OPERATORS = ("__eq__", "__iter__", "__len__", "__ne__", "__repr__", "__reversed__")
+for _method in (*_OPERATORS, "clear", "items", "keys", "popitem", "values"):
+    setattr(SealedFields, _method, partialmethod(SealedFields.use_all, _method))
