@@ -210,6 +210,8 @@ class RaftCluster(Cluster):
         """
     def settle(self) -> None:
         """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires.
+
+        If `take` began a compaction, a transfer or a read, its later steps are left to `take` too.
         """
     def time_out(self, name: str | Named) -> None:
         """Make a server start an election. Its requests stay in flight.
