@@ -289,6 +289,7 @@ PATHS_OF_A_KIND = [
     "get_pod-disruption-budgets.out",
     "quota.json",
     "pdb/shop.json",
+    "helm/pdb.json",
     "pdb/shop/web.yaml",
     "poddisruptionbudgets.policy/shop",
     "poddisruptionbudgets/shop.json.gz",
@@ -297,7 +298,9 @@ PATHS_OF_A_KIND = [
 
 @pytest.mark.parametrize("damage", DAMAGE)
 def test_damage_is_refused_by_path_or_by_content(tmp_path, damage):
-    others = ["more.json", "more.txt"] if damage in DAMAGE_THAT_NAMES_A_KIND else []
+    others = (
+        ["more.json", "more.txt", "host-collectors/more.txt"] if damage in DAMAGE_THAT_NAMES_A_KIND else []
+    )
     archive = tmp_path / "bundle.tgz"
     for number, name in enumerate(PATHS_OF_A_KIND + others):
         directory = write(tmp_path / str(number), CLUSTER_INFO | {name: DAMAGE[damage]})
@@ -325,6 +328,27 @@ def test_logs_and_failures_of_other_kinds_do_not_refuse_a_bundle(tmp_path):
         "nodes.json.bak": node("c"),
     }
     assert "Skipped 10 unrelated files" in assert_is_read(write(tmp_path, BUNDLE | unrelated))
+
+
+def test_diagnostics_of_collectors_do_not_refuse_a_bundle(tmp_path):
+    diagnostics = {
+        "nodes/debug": "",
+        "nodes/a/pods_info.json": [{"name": "web-0"}],
+        "pod_network_connectivity_check/podnetworkconnectivitychecks.yaml": "",
+        "cluster-resources/image-pull-secrets/jobs/registry.json": {"registry": "user"},
+        "host-collectors/run-host/crictl-pods.txt": "",
+        "node-metrics/ds-worker.json": {"node": {}},
+        "secrets/shop/sa-token.json": {"secretExists": True},
+        "helm/ns-shop.json": [{"releaseName": "web"}],
+        "longhorn/nodes/a.yaml": "spec: {}",
+    }
+    assert "Skipped 10 unrelated files" in assert_is_read(write(tmp_path, BUNDLE | diagnostics))
+
+
+@pytest.mark.parametrize("errors", [{}, {"shop": "forbidden"}])
+def test_errors_of_budgets_have_another_name(tmp_path, errors):
+    write(tmp_path, BUNDLE | {"cluster-resources/pod-disruption-budgets-info.json": errors})
+    assert bool(errors) == read_dump([tmp_path]).is_damaged
 
 
 def test_uncompressed_archive(tmp_path):

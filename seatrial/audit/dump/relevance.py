@@ -30,6 +30,19 @@ _NAMES = {
 _COMMON_WORDS = frozenset({"deploy", "deployment", "job", "limits", "node", "pod", "quota", "service"})
 """Names of kinds that the files of other programs also have."""
 
+_DIAGNOSTICS = re.compile(
+    r"""(?:^|/)(?:
+        # must-gather
+        nodes/debug$ | nodes/[^/]+/(?:pods_info|podresources|\w+_affinities)\.json$
+        | pod_network_connectivity_check/
+        # troubleshoot
+        | host-collectors/ | node-metrics/ | image-pull-secrets/ | longhorn/nodes/
+        | (?:secrets|configmaps)/[^/]+/[^/]+\.json$ | helm/[^/]+\.json$
+    )""",
+    re.VERBOSE,
+)
+"""Where collectors keep other data, under names that may contain that of a kind."""
+
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
@@ -57,6 +70,12 @@ def is_data(file: BundleFile) -> bool:
     return bool(_DATA.search(file.path.name))
 
 
+def is_error_list(file: BundleFile) -> bool:
+    """Return whether a file is where troubleshoot records its failures to list a kind."""
+    resource, _, ending = file.path.stem.rpartition("-")
+    return (ending == "errors" and is_resource(resource)) or file.path.stem == "pod-disruption-budgets-info"
+
+
 def is_ignored(file: BundleFile) -> bool:
     """Return whether a file is no collection whatever it holds, as a log or a backup is."""
     if ("cluster-resources", "custom-resources") in pairwise(file.path.parts):
@@ -70,6 +89,8 @@ def is_ignored(file: BundleFile) -> bool:
 
 def kind_in_path(file: BundleFile) -> str:
     """Return the kind that a file or a directory around it is named after, or ""."""
+    if _DIAGNOSTICS.search(file.name) and not is_resource(file.path.stem):
+        return ""
     names = _own_names(file.path)
     if is_data(file):
         names += [part for part in PurePath(file.name).parent.parts if part != "namespaces"]

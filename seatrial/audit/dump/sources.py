@@ -120,7 +120,7 @@ def _read_if_related(dump: Dump, file: BundleFile) -> _Items | None:
         if subject or relevance.is_data(file):
             raise
         return None
-    if path.stem.endswith("-errors") and relevance.is_resource(path.stem.removesuffix("-errors")):
+    if relevance.is_error_list(file):
         if text.strip() not in {"", "null", "[]", "{}"}:
             dump.is_damaged = True
             dump.warnings.append(f"its collector reported errors in {path.name}")
