@@ -1,5 +1,7 @@
 """Code that bypasses the attributes of a process gets the result of plain Python, or is refused."""
 
+import sys
+
 import pytest
 from source_models import load  # noqa: F401  # a fixture
 
@@ -22,6 +24,14 @@ class HasLevel(Protocol):
 @runtime_checkable
 class CanBoot(Protocol):
     def boot(self): ...
+
+@runtime_checkable
+class CallsLevel(Protocol):
+    def level(self): ...
+
+@runtime_checkable
+class HasMore(HasLevel, Protocol):
+    more: int
 
 WITH_PROTOCOL = Annotated[int, HasLevel]
 WITH_CLOCK = Annotated[int, time.time]
@@ -118,13 +128,19 @@ def test_a_process_looks_as_in_plain_python(becomes_true, expression, place):
     assert becomes_true(expression, place)
 
 
+@pytest.mark.skipif(sys.version_info < (3, 12), reason="isinstance reads the value of the field")
+@pytest.mark.parametrize("place", ["peer", "remote", "link", "message"])
+def test_a_protocol_sees_which_fields_a_reference_has(becomes_true, place):
+    assert becomes_true("isinstance(x, HasLevel) and not isinstance(x, HasMore)", place)
+
+
 def test_a_stop_is_seen_through_super(becomes_true):
     assert becomes_true("super(Server, x).is_stopped", "property", stops=1)
 
 
 @pytest.mark.parametrize("place", ["peer", "remote", "link", "message"])
 @pytest.mark.parametrize(
-    "expression", ["isinstance(x, HasLevel)", "inspect.getattr_static(x, 'level', 0) == 1"]
+    "expression", ["isinstance(x, CallsLevel)", "inspect.getattr_static(x, 'level', 0) == 1"]
 )
 def test_a_field_of_a_reference_is_private(becomes_true, expression, place):
     with pytest.raises(WrongUsage, match=r"server\.level"):

@@ -6,7 +6,26 @@ instance. So does ``isinstance`` with a `Protocol`, from Python 3.12.
 
 from collections.abc import Callable, Mapping
 from functools import partialmethod
+from inspect import currentframe, getargvalues
 from typing import Any
+
+
+def _asks_only_for_presence(name: str) -> bool:
+    """Return whether a lookup is that of ``isinstance`` for a data member of a `Protocol`.
+
+    No step adds or removes a field, so the answer is the same in every state. That does not hold for a method
+    of the protocol, which counts as absent while the field is None.
+    """
+    frame = currentframe()
+    while frame and frame.f_globals.get("__name__") in {__name__, "inspect"}:
+        frame = frame.f_back
+    if frame is None or frame.f_globals.get("__name__") not in {"typing", "typing_extensions"}:
+        return False
+    if frame.f_code.co_name != "__instancecheck__":
+        return False
+    call = getargvalues(frame)
+    protocol = call.locals[call.args[0]]
+    return not callable(getattr(protocol, name, None))
 
 
 class _Key(str):
@@ -16,7 +35,8 @@ class _Key(str):
     check: Callable[[str], object]
 
     def _matches(self, other: object) -> bool:
-        self.check(str(self))
+        if not _asks_only_for_presence(str(self)):
+            self.check(str(self))
         return str.__eq__(self, other)
 
     __eq__ = _matches  # a function named ``__eq__`` would pass for a comparison method of the model
