@@ -3,7 +3,7 @@
 Unless the user has chosen a mode, it selects ``--dist each``, and divides the other tests among the workers.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import Any
 from zlib import crc32
@@ -35,8 +35,9 @@ def pytest_sessionstart(session: pytest.Session) -> None:
         config.pluginmanager.register(_Controller(session, divides=divides))
 
 
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Iterator[None]:
+    yield  # other plugins, such as that of --last-failed, must select among all tests
     worker = getattr(config, "workerinput", {})
     number, divides = worker.get(_ASSIGNMENT, (0, False))
     if number:

@@ -250,6 +250,15 @@ def test_other_tests_run_once(arguments, expected, tmp_path):
 
 
 @pytest.mark.slow
+def test_workers_repeat_only_the_last_failure(tmp_path):
+    required_module("xdist")
+    files = {"test_mine.py": f"def test_bad(): assert False\n{PLAIN_TESTS}"}
+    run(tmp_path, files, code=1)
+    output = run(tmp_path, {}, "-n", "2", "--fuzz-time", "8", "--lf", "test_mine.py", code=1)
+    assert "1 failed in" in output
+
+
+@pytest.mark.slow
 def test_the_tests_of_a_crashed_worker_still_run(tmp_path):
     required_module("xdist")
     files = {"test_mine.py": f"import os\ndef test_crash(): os._exit(1)\n{PLAIN_TESTS}"}
