@@ -34,6 +34,15 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The keyword arguments of `check` that are not scenario parameters."""
 
 
+class _Default(int):
+    """A number that the caller did not pass."""
+
+
+FIRST_SECONDS = _Default(60)
+TOTAL_SECONDS = 600
+"""The default limits. With added properties, further searches can take 30 times as long as the first."""
+
+
 @with_cleanup
 def check(  # noqa: C901, PLR0912  # validation, the search, and each expectation
     scenario: Any,
@@ -41,7 +50,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     mutant: type | str | None = None,
     violates: Any = None,
     never: Collection[str] = (),
-    seconds: float = 60,
+    seconds: float = FIRST_SECONDS,
     symmetry: bool = False,
     properties: Any = (),
     start_from: Any = None,
@@ -55,7 +64,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         mutant: A subclass to use in place of its base class, or the name of a mutant.
         violates: A property, or its exact name. Assert that it is violated instead.
         never: Names of properties and action kinds that need not occur.
-        seconds: The time limit.
+        seconds: The time limit. If you omit it, the first search has 60 seconds, and all together 600.
         symmetry: Whether to use symmetry reduction.
         properties: A list of functions to check besides the scenario's properties. Each takes the view of a
             state, or the views before and after a step, and asserts or returns a bool.
@@ -84,7 +93,9 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
-    deadline, resolved = time_limit(seconds), _resolve(scenario, seconds)
+    total_seconds = TOTAL_SECONDS if isinstance(seconds, _Default) else seconds
+    deadline = time_limit(total_seconds)
+    resolved = _resolve(scenario, seconds)
     for parameter in resolved.parameters:
         if parameter.name in RESERVED_ARGUMENTS:
             raise WrongUsage(
@@ -127,12 +138,11 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             start_from=start_from,
         )
 
-    limits = Limits(seconds=seconds)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            report = run(values, limits, never)
+            report = run(values, Limits(seconds=seconds), never)
             if events is None and (deepen is None or deepen):
-                report = search_further(report, run, values, limits)
+                report = search_further(report, run, values, Limits(seconds=total_seconds))
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if report.case.start is not None:

@@ -15,6 +15,8 @@ from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.properties.raft.further_searches import CONTESTED
 from seatrial.properties.raft.scenarios import RAFT
 from seatrial.registry.catalogue import find_scenario, scenarios
+from seatrial.support.clock import clock
+from seatrial.testing import assertion
 
 
 class VotesForAll(Raft):
@@ -178,3 +180,21 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
     except CheckFailed as failure:
         report = failure.report
     assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict
+
+
+@pytest.mark.parametrize(("arguments", "expected"), [({}, "holds"), ({"seconds": 60}, "incomplete")])
+def test_further_searches_may_outlast_only_the_default_time_limit(arguments, expected, monkeypatch):
+    """A check that passed before there were further searches must not run out of time in them."""
+    now = [0.0]
+    monkeypatch.setattr(clock, "now", lambda: now[0])
+
+    def after_two_minutes(first, search, given, limits):
+        now[0] += 120
+        return search(given, limits)
+
+    monkeypatch.setattr(assertion, "search_further", after_two_minutes)
+    try:
+        report = check("lease-lock", **arguments)
+    except CheckFailed as failure:
+        report = failure.report
+    assert expected == report.verdict
