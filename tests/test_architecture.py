@@ -84,9 +84,14 @@ def test_imports_are_declared_dependencies() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
     # pytest loads the plugin, and Ray is an extra. annotationlib comes with Python 3.14.
-    known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest", "ray"}.union(
-        *(IMPORTED_AS.get(name, {name}) for name in names)
-    )
+    known = {
+        *sys.stdlib_module_names,
+        "annotationlib",
+        "seatrial",
+        "_seatrial_pytest",
+        "pytest",
+        "ray",
+    }.union(*(IMPORTED_AS.get(name, {name}) for name in names))
     assert {} == violations((path, packages_of(path) - known) for path in FILES)
 
 

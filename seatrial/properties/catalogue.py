@@ -4,7 +4,6 @@ Everything is imported lazily, so that checking Raft does not load Kubernetes, Z
 """
 
 from collections.abc import Callable, Mapping
-from pkgutil import resolve_name
 from typing import Any
 
 from seatrial.core.scenario import Scenario
@@ -28,10 +27,22 @@ def combined_scenario(name: str) -> Scenario | None:
     return scenarios.combined_scenario(name)
 
 
+def _ongaro() -> tuple[Scenario, ...]:
+    from seatrial.properties.ongaro.scenario import ONGARO  # noqa: PLC0415
+
+    return (ONGARO,)
+
+
+def _kubernetes() -> tuple[Scenario, ...]:
+    from seatrial.properties.kubernetes.scenarios import SCENARIOS  # noqa: PLC0415
+
+    return SCENARIOS
+
+
 SCENARIOS_OF: Mapping[str, Callable[[], tuple[Scenario, ...]]] = {
     "raft": _raft,
-    "ongaro": lambda: (resolve_name("seatrial.properties.ongaro.scenario:ONGARO"),),
-    "kubernetes": lambda: resolve_name("seatrial.properties.kubernetes.scenarios:SCENARIOS"),
+    "ongaro": _ongaro,
+    "kubernetes": _kubernetes,
 }
 """The scenarios of each model, by the first word of their names."""
 

@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, Phase, reproduce_failure, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
 from seatrial.checker.hypothesis_internals import REPRODUCE_FAILURE, SEED
-from seatrial.testing.time_budget import REPLICA
+from seatrial.testing.time_budget import EXTRA_WORKER
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -31,9 +31,9 @@ def decoration(test: Any, name: str) -> Any:
 def with_decorators(test: object, target: F) -> F:
     """Apply a test's ``@seed`` and ``@reproduce_failure`` to the function or machine that Hypothesis runs."""
     number = decoration(test, SEED)
-    if replica := REPLICA.get():  # it must not repeat the examples of the first worker
-        number = replica.default_seed if number is None else number
-        number = None if number is None else f"{number}/{replica.number}"
+    if worker := EXTRA_WORKER.get():  # it must not repeat the examples of the first worker
+        number = worker.default_seed if number is None else number
+        number = None if number is None else f"{number}/{worker.number}"
     if number is not None:
         target = seed(number)(target)
     if (example := decoration(test, REPRODUCE_FAILURE)) is not None:

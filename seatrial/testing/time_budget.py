@@ -7,14 +7,14 @@ TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 """Seconds for the current test, or None to run the number of examples in the Hypothesis settings."""
 
 
-class Replica(NamedTuple):
+class ExtraWorker(NamedTuple):
     """A worker with the same fuzz tests as the first. `default_seed` is that of ``--hypothesis-seed``."""
 
     number: int
     default_seed: str | None
 
 
-REPLICA: ContextVar[Replica | None] = ContextVar("replica", default=None)
+EXTRA_WORKER: ContextVar[ExtraWorker | None] = ContextVar("extra worker", default=None)
 
 
 class FuzzTest:

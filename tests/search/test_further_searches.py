@@ -9,6 +9,7 @@ from console import run_in_process
 from seatrial import CheckFailed, check
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import search_further
+from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
@@ -182,19 +183,19 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
     assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict
 
 
-@pytest.mark.parametrize(("arguments", "expected"), [({}, "holds"), ({"seconds": 60}, "incomplete")])
+@pytest.mark.parametrize(("arguments", "expected"), [({}, 480), ({"seconds": 60}, 0)])
 def test_further_searches_may_outlast_only_the_default_time_limit(arguments, expected, monkeypatch):
     """A check that passed before there were further searches must not run out of time in them."""
     now = [0.0]
-    monkeypatch.setattr(clock, "now", lambda: now[0])
+    seconds_left = []
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
+    monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def after_two_minutes(first, search, given, limits):
+    def after_two_minutes(first, _search, _given, limits):
         now[0] += 120
-        return search(given, limits)
+        seconds_left.append(Budget(limits).seconds_left)
+        return first
 
     monkeypatch.setattr(assertion, "search_further", after_two_minutes)
-    try:
-        report = check("lease-lock", **arguments)
-    except CheckFailed as failure:
-        report = failure.report
-    assert expected == report.verdict
+    check("lease-lock", **arguments)
+    assert [expected] == seconds_left

@@ -19,7 +19,7 @@ SHIPPED = Path(__file__).parents[2] / "traces"
 """The built-in traces, of mutants, article claims and course lessons."""
 
 RETIRED = SHIPPED / "retired.jsonl"
-"""Traces removed from the gallery, one per line. They are kept because their ids may have been cited."""
+"""Traces outside the gallery, one per line, whose ids are in the docs or may have been cited."""
 
 CLAIM_EVIDENCE, QUESTION_EVIDENCE = SHIPPED / "claims.jsonl", SHIPPED / "questions.jsonl"
 """The other traces that ``seatrial claims`` and ``seatrial ask`` name, one per line."""
