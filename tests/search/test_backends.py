@@ -80,6 +80,7 @@ def run(capsys, monkeypatch, tmp_path_factory):
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.parametrize("backend", ["python", pytest.param("numba", marks=pytest.mark.deep)])
 def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
+    monkeypatch.setattr("seatrial.teaching.transition_table.MAX_REACTIONS", 0)  # so that play searches
     expected, _ = run(name)
     restart()
     monkeypatch.setattr(loader, "_load_object", fail)
