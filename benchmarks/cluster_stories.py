@@ -17,13 +17,14 @@ ROOT = Path(__file__).resolve().parents[1]
 ROUNDS = 5
 
 PROGRAM = """
-import json, sys, time
+import gc, json, sys, time
 from seatrial import Cluster
 seconds = {}
 for scenario, member in (("kubernetes-stacked", "cp1"), ("kubernetes-external", "db1")):
     for verb, host in (("crash", member), ("isolate", member), ("crash", "w1")):
         cluster = Cluster(scenario, **json.loads(sys.argv[1]))
         cluster.settle()
+        gc.collect()  # or the garbage of earlier clusters is charged to one fault
         start = time.process_time()
         getattr(cluster, verb)(host)
         cluster.settle()
