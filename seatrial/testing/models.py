@@ -79,12 +79,12 @@ class Models:
     def select(self, size: Size) -> Model:
         """Make the model for a size the current one."""
         model = self._kept.pop(size, None)
-        if model is None or model.target.table.size >= MAX_SIZE:
-            if model is not None:
-                model.target.table.clear()
-            model = self.build(size) if model is None else self._model_of(size, model.case)
+        if model is None:
+            model = self.build(size)
             model.target.table.inspector.evaluated = self.evaluated
             self._check_fits(model.case)
+        elif model.target.table.size >= MAX_SIZE:
+            model.target.table.clear()
         self.current = self._kept[size] = model
         while (
             len(self._kept) > MAX_MODELS or sum(m.target.table.size for m in self._kept.values()) > MAX_SIZE
@@ -101,9 +101,7 @@ class Models:
 
     def build(self, size: Size) -> Model:
         """Return a new model. Its runs do not count towards the coverage of the test."""
-        return self._model_of(size, self.sizes.wide_case(size) if self.is_wide else self.sizes.case(size))
-
-    def _model_of(self, size: Size, case: Case) -> Model:
+        case = self.sizes.wide_case(size) if self.is_wide else self.sizes.case(size)
         fuzz = self.fuzz
         check_weights(case.whole_system, fuzz.weights, case.name)
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
