@@ -266,3 +266,17 @@ def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     )
     assert done.returncode == 1
     assert "seatrial.core.lazy -> seatrial.render.formats" in done.stdout
+
+
+def test_no_literal_can_become_a_fuzzing_seed() -> None:
+    """Hypothesis draws literals from imported local modules, so importing one would change the seeded runs.
+
+    That applies to seatrial in an editable installation, and the seed of a rule has eight bytes.
+    """
+    found = [
+        f"{path}:{node.lineno}"
+        for path in FILES
+        for node in ast.walk(parse(path))
+        if isinstance(node, ast.Constant) and isinstance(node.value, bytes) and len(node.value) == 8
+    ]
+    assert [] == found

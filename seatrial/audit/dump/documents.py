@@ -35,7 +35,7 @@ _NULLS = frozenset({"", "~", "null", "Null", "NULL"})
 _LOG_BANNER = "==== START logs for "
 _LOG_START = re.compile(rf"^{_LOG_BANNER}(.*) ====[ \t\r]*$", re.MULTILINE)
 _FAREWELL = re.compile(r"^Cluster info dumped to .*\s*\Z", re.MULTILINE)
-_TAR_MAGIC = (b"ustar\0", b"ustar  \0")
+_TAR_MAGIC = (b"ustar\0", b"ustar  ")
 _TAR_MAGIC_OFFSET = 257
 _SPACE = re.compile(r"\s*")
 
