@@ -15,6 +15,7 @@ from hypothesis import HealthCheck, settings
 
 from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.checker.search import budget
+from seatrial.checker.search.verdict import Limits
 from seatrial.support import clock, platform
 
 pytest_plugins = ["tiers"]
@@ -79,6 +80,12 @@ def no_default_deadlines() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(budget, "_earliest", postponed)
         yield
+
+
+@pytest.fixture
+def brief_shortening(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Limit the search for a shorter trace by states. Without its deadline, a large model takes gigabytes."""
+    monkeypatch.setattr("seatrial.checker.fuzzing.simulate.CONFIRM", Limits(states=10_000))
 
 
 @pytest.fixture(scope="session")

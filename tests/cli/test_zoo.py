@@ -290,8 +290,9 @@ def test_falls_back_to_macro_step_search(monkeypatch: pytest.MonkeyPatch) -> Non
 
 @pytest.mark.deep
 @pytest.mark.parametrize("name", [exhibit.name for exhibit in zoo_entries() if not exhibit.is_exhaustible])
+@pytest.mark.usefixtures("brief_shortening")
 def test_deepest_mutants(name: str) -> None:
-    """The macro-step search finds the five-server bugs, and reproduces the committed traces."""
+    """Macro steps or fuzzing find the bugs of large models, and reproduce the committed traces."""
     outcome = run_mutation_test(find_entry(name), Limits(seconds=3000))
     assert outcome.is_killed
     assert outcome.trace is not None
