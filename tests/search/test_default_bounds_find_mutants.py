@@ -101,4 +101,5 @@ def test_a_mutant_is_found_without_its_size_bounds(scenario, test, monkeypatch):
     ids=lambda scenario: scenario.name,
 )
 def test_a_correct_model_passes_with_wide_bounds(scenario, tmp_path):
-    assert not finds_a_bug(scenario, 100, traces=tmp_path)
+    never = ["leader-elected"] if scenario.name == "raft-split-votes" else []  # its votes are always split
+    assert not finds_a_bug(scenario, 100, traces=tmp_path, never=never)

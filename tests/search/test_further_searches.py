@@ -150,7 +150,6 @@ SURVIVORS = {
     "raft": NEED_MORE_SERVERS,
     "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
     "raft-partition": {*NEED_MORE_SERVERS, *NEED_A_CRASH, "commit-old-term-by-count"},
-    "raft-joint-to-one": {"conf-change-at-apply-lag"},
 }
 """The mutants that a plain check misses, by scenario."""
 
