@@ -102,6 +102,22 @@ def change(pair, *voters):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("features", "leaders"), [(("check-quorum",), []), ((), ["n1"])])
+def test_a_server_with_a_newer_term_needs_a_snapshot(driver, features, leaders):
+    """With CheckQuorum, etcd's server deposes the leader by answering a heartbeat."""
+    pair = led(driver, features=features)
+    pair.do("partition", ["n3"])
+    pair.do("time_out", "n3")
+    pair.do("request", "n1")
+    pair.settle()
+    pair.do("compact", "n1")
+    pair.do("heal")
+    pair.settle()
+    pair.compare()
+    assert leaders == pair.etcd.leaders
+
+
+@pytest.mark.slow
 class TestIntendedDifferences:
     def test_only_the_model_commits_a_change_with_the_new_voters(self, driver):
         pair = led(driver, members=2)

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from seatrial import Cluster
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.raft.rules import Raft
@@ -115,6 +116,24 @@ def test_correct_rules_recover(scenario):
     report = simulate(scenario, FAULTS, Plan(runs=60, late=None, recovery_steps=5000))
     assert report.trace is None
     assert report.simulation.unmet is None
+
+
+def test_a_server_with_a_newer_term_recovers_from_behind_a_snapshot():
+    """Its pre-votes fail, so the leader learns of that term only by contacting it."""
+    cluster = Cluster("raft-etcd-server")
+    cluster.elect("n1")
+    cluster.settle()
+    cluster.transfer("n3")
+    cluster.take("n1", "TimeoutNow")
+    cluster.deliver(to="n3")
+    cluster.drop()
+    cluster.abort_transfer()
+    cluster.request()
+    cluster.replicate(to=["n2"])
+    cluster.compact()
+    assert cluster["n3"].term > cluster["n1"].term
+    plan = Plan(runs=1, steps=1, late=None, recovery_steps=5000)
+    assert simulate("raft-etcd-server", {}, plan, start_from=cluster).simulation.unmet is None
 
 
 def test_writes_apply_once_can_fail():

@@ -6,7 +6,7 @@ from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import Restart, SendAppendEntries, SendHeartbeat
-from seatrial.model.raft.messages import Payload
+from seatrial.model.raft.messages import AppendEntries, Payload
 from seatrial.model.raft.replication import follow_leader, respond
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import (
@@ -86,11 +86,11 @@ def on_install_snapshot(
     volatile = server.volatile
     if volatile is None:
         return None
-    if rules.ignores(cast("Payload", request), volatile.role, volatile.leader, server.durable.current_term):
+    if _is_ignored(rules, server, request):
         return Outcome(server)
     server = cast("SnapshotServer", adopt_newer_term(rules, server, request.term))
     if not rules.accepts_leader(request.term, server.durable.current_term):
-        return respond(server, leader, success=False)
+        return respond(server, leader, success=not rules.rejects_stale_leader())
     server, snapshot = cast("SnapshotServer", follow_leader(rules, server, leader)), request.snapshot
     if not rules.is_stale_snapshot(snapshot, volatile.commit_index):
         log = server.durable.log
@@ -101,6 +101,21 @@ def on_install_snapshot(
         server = replace(server, volatile=replace(server.running(), commit_index=0))
         server = _commit_snapshot(rules, server, snapshot)
     return respond(server, leader, success=True, match_index=server.running().commit_index)
+
+
+def _is_ignored(rules: Snapshots, server: SnapshotServer, request: InstallSnapshot) -> bool:
+    """A server that needs a snapshot is sent nothing else, so a stale one also stands for a heartbeat.
+
+    etcd drops a stale snapshot, but may answer the same leader's heartbeat and so depose it.
+    """
+    volatile = server.running()
+    term = server.durable.current_term
+    payloads = [cast("Payload", request)]
+    if request.term < term:
+        payloads.append(
+            AppendEntries(request.term, prev_log_index=0, prev_log_term=0, entries=(), leader_commit=0)
+        )
+    return all(rules.ignores(payload, volatile.role, volatile.leader, term) for payload in payloads)
 
 
 def _needs_snapshot(rules: Snapshots, server: SnapshotServer, peer: ServerId) -> bool:
