@@ -18,6 +18,8 @@ from seatrial.registry.catalogue import scenarios
         ("raft", {"requests": 0}, ()),
         ("raft", {"requests": 0, "terms": 1}, ("leader-replaced",)),
         ("raft-return", {"cuts": 0}, ()),
+        ("raft-replace-members", {"changes": 0}, ()),
+        ("raft-etcd-server", {"changes": 0}, ()),
         ("kubernetes", {"deaths": 0}, ()),
         ("kubernetes-no-control-plane", {"failures": 0}, ()),
         ("seatrial.examples.register:register", {"reads": 0}, ()),

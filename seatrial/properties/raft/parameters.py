@@ -72,7 +72,7 @@ MEMBERSHIP_PARAMETERS = (
         "changes",
         "configuration changes",
         1,
-        enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "split-vote"),
+        enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "only-voters-campaign", "split-vote"),
         wide=3,
     ),
     Parameter("learners", "1 allows learners, 0 forbids them", 0, maximum=1),

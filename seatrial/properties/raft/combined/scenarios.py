@@ -96,6 +96,8 @@ class _CombinedScenario(RaftScenario):
             optional |= {"request", "reply"}
         if not values.get("changes"):
             optional |= {"learner-has-entries"}
+        if not values["requests"] and not values.get("changes"):  # a follower may have no entry to miss
+            optional |= {"send-snapshot", "snapshot-installed"}
         return super().not_required(values) | optional
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
