@@ -90,13 +90,14 @@ class _CombinedScenario(RaftScenario):
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         optional = {prop.name for prop in self.properties if prop.is_witness and prop.source is None}
         optional -= CENTRAL_WITNESSES
-        if not values["early-timeouts"] or (values["terms"] == 1 and not values["cold-start"]):
+        has_election = values["terms"] > 1 or values["cold-start"]
+        if not values["early-timeouts"] or not has_election:
             optional |= {"time-out", "lease"}
         if not values["requests"] and not values.get("reads"):
             optional |= {"request", "reply"}
         if not values.get("changes"):
             optional |= {"learner-has-entries"}
-        if not values["requests"] and not values.get("changes"):  # a follower may have no entry to miss
+        if not (has_election or values["requests"] or values.get("changes")):  # no follower can fall behind
             optional |= {"send-snapshot", "snapshot-installed"}
         return super().not_required(values) | optional
 
