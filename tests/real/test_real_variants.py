@@ -293,3 +293,28 @@ def test_usage_errors(capsys: pytest.CaptureFixture[str], args: tuple[str, ...],
     result = run_in_process(capsys, "check", *args)
     assert 2 == result.code
     assert message in " ".join(result.err.split())
+
+
+@pytest.mark.slow
+def test_real_code_need_not_answer_a_stale_snapshot():
+    """The model alone answers it, in place of a heartbeat."""
+    script = """
+        n1 times out
+        n2 receives RequestPreVote
+        n1 receives PreVoteResponse
+        n2 receives RequestVote
+        n1 receives RequestVoteResponse
+        n2 receives AppendEntries
+        n1 receives AppendEntriesResponse
+        n1 compacts
+        n1 sends heartbeats
+        n3 receives AppendEntries(term 1, heartbeat
+        n1 receives AppendEntriesResponse … from n3
+        n3 has not heard
+        n2 times out
+        n3 receives RequestPreVote(term 2
+        n2 receives PreVoteResponse
+        n3 receives RequestVote(term 2
+        n3 receives InstallSnapshot(term 1
+    """
+    assert [] == play("raft-prevote@etcd", script, {"terms": 2, "compactions": 1, "in-flight": 20})

@@ -1,11 +1,12 @@
 """Compare compaction, and the sending and installation of snapshots, with `EtcdSnapshots`."""
 
 from collections.abc import Iterator
+from typing import cast
 
 from attrs import evolve
 
 from seatrial.core.process import Event, Message, Outcome, Receive
-from seatrial.model.raft.messages import AppendEntries
+from seatrial.model.raft.messages import AppendEntries, Payload
 from seatrial.model.raft.snapshots import handlers
 from seatrial.model.raft.snapshots import state as model
 from seatrial.model.raft.snapshots.rules import Snapshots
@@ -36,6 +37,8 @@ class SnapshotComparison(Extension[Snapshots, SnapshotServer]):
                 return Outcome(server) if server.leads() else None
             case Compact():
                 return handlers.react(self.rules, server, model.Compact())
+            case Receive(message) if self._drops(server, message):
+                return Outcome(server)
             case Receive(message):
                 return handlers.react(self.rules, server, Receive(_in_model(message)))
         return handlers.react(self.rules, server, step.event)
@@ -51,6 +54,14 @@ class SnapshotComparison(Extension[Snapshots, SnapshotServer]):
             "snapshots sent": as_text(self._snapshots_sent(expected.local, step.sends)),
         }
         return real, predicted
+
+    def _drops(self, server: SnapshotServer, message: Message) -> bool:
+        """Real code sends heartbeats of its own, so its snapshot does not stand for one as in the model."""
+        volatile = server.volatile
+        if volatile is None:
+            return False
+        payload = cast("Payload", _in_model(message).payload)
+        return self.rules.ignores(payload, volatile.role, volatile.leader, server.durable.current_term)
 
     def _snapshots_sent(self, leader: SnapshotServer, sends: tuple[Message, ...]) -> Iterator[Message]:
         """Yield the snapshots that the model sends in place of a real leader's entries and snapshots."""
