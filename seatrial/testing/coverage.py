@@ -108,7 +108,7 @@ class Coverage:
             if skipped := [name for name in unexercised if name in own]:
                 raise CheckFailed(
                     f"vacuous: no run evaluated {listed(skipped)}; weaken the precondition, raise the "
-                    f"scenario's bounds or fuzz for longer, or if that is intended, set never = {skipped[:1]}"
+                    f"scenario's bounds or fuzz for longer, or {self._how_to_allow(skipped)}"
                 )
             confirmed, violation = confirm_vacuity(case, {*unexercised} - excused, self._optional)
             if violation is not None:
@@ -118,8 +118,12 @@ class Coverage:
         if missing:
             raise CheckFailed(
                 f"vacuous: no run violated a property, but this never occurred: {listed(missing)}; "
-                f"if that is intended, set never = {missing[:1]}"
+                f"{self._how_to_allow(missing)}"
             )
+
+    def _how_to_allow(self, names: list[str]) -> str:
+        never = [*self._models.fuzz.never, *names]
+        return f"if that is intended, set never = {never}"
 
     def assert_reached(self) -> None:
         """Fail unless each witness in ``reaches`` was reached."""

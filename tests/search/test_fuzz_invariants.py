@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 import sys
+from ast import literal_eval
 from functools import cached_property
 from pathlib import Path
 
@@ -170,6 +171,16 @@ def test_an_invariant_that_is_never_evaluated_is_vacuous():
 
     assert "vacuous: no run evaluated in-large-groups" in str(failure_of(Never, settings=QUICK))
     assert "own properties" not in run(Never, never=["in_large_groups", "entry-overwritten"])
+
+
+def test_the_remedy_for_a_vacuous_test_is_complete():
+    """It lists everything that is missing, and keeps what the class already excuses."""
+    members = {"parameters": {"servers": 1, "terms": 1}, "settings": QUICK}
+    failure = failure_of(never=["entry-overwritten"], **members)
+    never = literal_eval(str(failure).partition("set never = ")[2])
+    assert "entry-overwritten" == never[0]
+    assert len(never) > 2
+    assert run(never=never, **members)["runs"]
 
 
 def counts(self):
