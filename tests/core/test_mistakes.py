@@ -483,7 +483,7 @@ def test_never_option_allows_missing_coverage() -> None:
     expected = ("deliver", "finish")
     assert "incomplete" == simulation_summary(begin_only, never=expected)
     assert "passed" == fuzz_summary(begin_only, never=expected)
-    assert "never = ['deliver']" in fuzz_summary(begin_only)
+    assert "never = ['deliver', 'finish']" in fuzz_summary(begin_only)
     with pytest.raises(WrongUsage, match="'finnish'; did you mean finish"):
         fuzz_summary(begin_only, never=("finnish",))
 
