@@ -15,6 +15,8 @@ from time import monotonic, sleep
 
 import psutil
 
+from seatrial.objects.runtime.watchdog import MAX_CALL_SECONDS
+
 TIME_LIMITED = (
     "check runaway:endless_property",
     "check runaway:endless_property --engine reference",
@@ -31,6 +33,8 @@ TIME_LIMITED = (
     "simulate runaway:slow",
     "simulate raft --servers 5 --terms 3 --entries 2 --in-flight none --strategy macro-steps",
 )
+ENDLESS_CALLS = {"runaway:endless_property": 12, "runaway:endless_goal": 2}
+"""The exit codes of these models if the limit on one call is reached before the time limit."""
 REFUSED = ("check runaway:counters --count 100000", "check raft --requests 100000")
 MEMORY_LIMITED = ("check runaway:counters", "check runaway:counters --count 1000", "check runaway:liveness")
 MEMORY_MIB = 1000
@@ -54,6 +58,14 @@ def measure(command: str, timeout: float) -> tuple[int, float, float]:
     return process.returncode, monotonic() - start, peak / 2**20
 
 
+def expected_codes(command: str, seconds: float) -> set[int]:
+    """Return the exit codes that a command may have under a time limit."""
+    model = command.split()[1]
+    if model not in ENDLESS_CALLS:
+        return {0, 20}
+    return {20, ENDLESS_CALLS[model]} if seconds > MAX_CALL_SECONDS else {20}
+
+
 def main() -> int:
     """Print one table row per command."""
     parser = argparse.ArgumentParser(description=__doc__)
@@ -64,7 +76,11 @@ def main() -> int:
         measure(command, 300)  # compile the kernels, which time limits exclude
     cases = [  # the command, its expected exit codes and the seconds allowed
         *(
-            (f"{command} --time-limit {seconds:g}", {0, 20}, seconds + max(1, seconds / 10))
+            (
+                f"{command} --time-limit {seconds:g}",
+                expected_codes(command, seconds),
+                seconds + max(1, seconds / 10),
+            )
             for seconds in options.seconds
             for command in TIME_LIMITED
         ),

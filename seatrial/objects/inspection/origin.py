@@ -95,6 +95,18 @@ def user_location(error: BaseException | None = None) -> str:
     return ""
 
 
+def drop_internal_frames(error: BaseException) -> None:
+    """End the traceback of an exception at the last line outside seatrial, if it has one."""
+    entry = error.__traceback__
+    last = None
+    while entry is not None:
+        if not is_internal(entry.tb_frame.f_globals.get("__name__")):
+            last = entry
+        entry = entry.tb_next
+    if last is not None:
+        last.tb_next = None
+
+
 def location(code: CodeType, line: int | None = None) -> str:
     return f"{_base_name(code.co_filename)}, line {line or code.co_firstlineno}"
 

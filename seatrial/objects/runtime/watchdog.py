@@ -1,19 +1,20 @@
 """Interrupt a step or a property that does not return."""
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable
 from time import process_time
 from types import TracebackType
 from typing import Any
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.origin import drop_internal_frames, user_location
 from seatrial.support.cleanup import on_finish
 from seatrial.support.platform import POLL_SECONDS, call_with_watchdog
 
 MAX_CALL_SECONDS = 5.0
 """The CPU time that one call may take, in seconds."""
 
-_timeouts: dict[Hashable, TracebackType | None] = {}
-"""The traceback of each call that timed out, so that building its trace does not wait again."""
+_timeouts: list[tuple[object, TracebackType | None]] = []
+"""The key and traceback of each call that timed out, so that building its trace does not wait again."""
 on_finish(_timeouts.clear)
 
 
@@ -39,11 +40,13 @@ class _Timer:
         return self.used >= MAX_CALL_SECONDS
 
 
-def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
+def call_with_timeout(function: Callable[[], Any], key: object) -> Any:
     """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
-    if _timeouts and key in _timeouts:
-        raise _timeout(_timeouts[key])
-    timer, traceback = _Timer(), None
+    for earlier_key, earlier_traceback in _timeouts:
+        if key == earlier_key:
+            raise _timeout(earlier_traceback)
+    timer = _Timer()
+    traceback = None
     try:
         result = call_with_watchdog(function, timer.is_overdue, Interrupted)
         if timer.used < MAX_CALL_SECONDS:  # otherwise a bare ``except`` swallowed the interruption
@@ -51,10 +54,18 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     except BaseException as error:
         if timer.used < MAX_CALL_SECONDS or isinstance(error, KeyboardInterrupt | ModelError):
             raise
-        traceback = error.__traceback__
+        traceback = _first_interruption(error)
     if key is not None:
-        _timeouts[key] = traceback
+        _timeouts.append((key, traceback))
     raise _timeout(traceback)
+
+
+def _first_interruption(error: BaseException) -> TracebackType | None:
+    """Return the traceback into the endless code. The watchdog may interrupt the cleanup after it too."""
+    while not user_location(error) and isinstance(error.__context__, Interrupted):
+        error = error.__context__
+    drop_internal_frames(error)
+    return error.__traceback__
 
 
 def _timeout(traceback: TracebackType | None) -> TimeoutError:

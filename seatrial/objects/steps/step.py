@@ -19,7 +19,7 @@ from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.declarations.marks import call_action, parameters_of
 from seatrial.objects.declarations.usage import location_of
 from seatrial.objects.guard.determinism import OrderError, evaluate
-from seatrial.objects.inspection.origin import is_internal
+from seatrial.objects.inspection.origin import drop_internal_frames
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute
 from seatrial.objects.runtime.watchdog import CallTimeoutError
@@ -282,12 +282,6 @@ def _check_result(result: object, event: Event) -> None:
 
 def _describe(error: BaseException) -> str:
     """Describe an exception by the last line outside seatrial that it passed."""
-    entry, last = error.__traceback__, None
-    while entry is not None:
-        if not is_internal(entry.tb_frame.f_globals.get("__name__")):
-            last = entry
-        entry = entry.tb_next
-    if last is not None:
-        last.tb_next = None
+    drop_internal_frames(error)
     text, hint = describe_exception(error), missing_attribute(error)
     return text if hint is None else text.replace(str(error), hint)
