@@ -351,8 +351,15 @@ def test_errors_of_budgets_have_another_name(tmp_path, errors):
     assert bool(errors) == read_dump([tmp_path]).is_damaged
 
 
-def test_uncompressed_archive(tmp_path):
-    with tarfile.open(tmp_path / "bundle.tar", "w") as archive:
+def test_text_that_resembles_a_tar_header(tmp_path):
+    path = tmp_path / "cluster.yaml"
+    path.write_text("#" * 257 + "ustar  \n" + yaml.safe_dump(as_list(two_nodes())))
+    assert not read_dump([path]).is_damaged
+
+
+@pytest.mark.parametrize("form", [tarfile.PAX_FORMAT, tarfile.GNU_FORMAT])
+def test_uncompressed_archive(tmp_path, form):
+    with tarfile.open(tmp_path / "bundle.tar", "w", format=form) as archive:
         archive.add(write_dump(tmp_path, two_nodes()), "cluster.json")
     with pytest.raises(WrongUsage, match="is a tar archive"):
         audit_cluster(tmp_path / "bundle.tar")

@@ -35,7 +35,7 @@ _NULLS = frozenset({"", "~", "null", "Null", "NULL"})
 _LOG_BANNER = "==== START logs for "
 _LOG_START = re.compile(rf"^{_LOG_BANNER}(.*) ====[ \t\r]*$", re.MULTILINE)
 _FAREWELL = re.compile(r"^Cluster info dumped to .*\s*\Z", re.MULTILINE)
-_TAR_MAGIC = (b"ustar\0", b"ustar  ")
+_TAR_MAGIC = re.compile(rb"ustar( {2})?\0")
 _TAR_MAGIC_OFFSET = 257
 _SPACE = re.compile(r"\s*")
 
@@ -66,7 +66,7 @@ def read_source(source: Source) -> str:
 
 def decode(data: bytes, name: str) -> str:
     """Return the text of a file, in any Unicode encoding."""
-    if data.startswith(_TAR_MAGIC, _TAR_MAGIC_OFFSET):
+    if _TAR_MAGIC.match(data, _TAR_MAGIC_OFFSET):
         raise WrongUsage(f"{name} is a tar archive; compress it with gzip, or unpack it")
     has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
     try:
