@@ -64,23 +64,25 @@ class Coverage:
         for name in idle:
             if name not in definition.never and definition.weight(name):
                 yield (
-                    f"{name} never succeeded; {self._why(name)}. If that is intended, set never = [{name!r}]"
+                    f"{name} never succeeded; {self._why(name)}. If that is intended, {self._exemption(name)}"
                 )
         for check in definition.invariants:
             if not counts[check.name, "evaluated"] and check.name not in definition.never:
-                yield (
-                    f"no run evaluated {check.name}; weaken its precondition, or set never = [{check.name!r}]"
-                )
+                exemption = self._exemption(check.name)
+                yield f"no run evaluated {check.name}; weaken its precondition, or {exemption}"
         if len(definition.linked) > 1 and not counts["", "messages"] and MESSAGE not in definition.never:
             yield (
                 "no message passed between two machines, so no network fault had an effect; give the program "
-                f"host.address and those of host.peers instead of localhost, or set never = [{MESSAGE!r}]"
+                f"host.address and those of host.peers instead of localhost, or {self._exemption(MESSAGE)}"
             )
         if counts["history", "incomplete"] > MAX_UNDECIDED * self.runs:
             yield (
                 f"{counts['history', 'incomplete']} of {self.runs} histories were too hard to check; set "
                 "history_key, or lower seconds or operations_per_second"
             )
+
+    def _exemption(self, name: str) -> str:
+        return f"set never = {sorted({*self._definition.never, name})}"
 
     def _why(self, name: str) -> str:
         if name in self._errors:

@@ -242,6 +242,11 @@ VACUOUS = {
     "one fails": ({"read": operation(raising(TimeoutError()))}, "read never succeeded", "read"),
     "precondition": ({"unreachable": unreachable}, "no run evaluated unreachable", "unreachable"),
     "no network": ({"hosts": 2}, "no message passed", "message"),
+    "second exemption": (
+        {"hosts": 2, "unreachable": unreachable, "never": ["unreachable"]},
+        r"no message passed.* set never = \['message', 'unreachable'\]",
+        None,
+    ),
 }
 
 
