@@ -41,6 +41,8 @@ from seatrial.support.text import Identifier, say
 
 MISMATCH_HINT = "the file was edited, or the model has changed since"
 
+_TIMEOUT_LOCATION = re.compile(r"(it does not end within \S+ seconds) \(.+?, line \d+, in \S+?\)")
+
 
 class NotPossible(WrongUsage):
     """A step of a trace is not enabled in the current model, typically because the bug was fixed.
@@ -132,13 +134,25 @@ def replay(
             return replay_stored(load(Path(trace), drivers), str(trace))
         stored = read(trace, "the trace", drivers)
         replayed = replay_stored(stored, stored.id)
-        if is_former_wording(stored.finding, replayed.finding):
+        if _is_same_finding(stored.finding, replayed.finding):
             return evolve(replayed, finding=stored.finding)  # a generated test compares the two exactly
         return replayed
     try:
         return _replay_or_fall_back(trace)
     except WrongUsage as error:
         raise type(error)(f"{trace.id}: {error}") from error
+
+
+def _is_same_finding(stored: str, actual: str | None) -> bool:
+    """Return whether two different messages describe the same violation."""
+    if actual is None or actual == stored:
+        return False
+    return is_former_wording(stored, actual) or _without_location(stored) == _without_location(actual)
+
+
+def _without_location(text: str) -> str:
+    """Remove the line at which an endless loop was interrupted, which varies from run to run."""
+    return _TIMEOUT_LOCATION.sub(r"\1", text)
 
 
 def _replay_or_fall_back(trace: Trace) -> Replay:
@@ -437,7 +451,7 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
 
 def has_same_values(stored: str, actual: str) -> bool:
     """Return whether two texts have the same digit-containing tokens, whatever their wording."""
-    tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", text)) for text in (stored, actual)]
+    tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", _without_location(text))) for text in (stored, actual)]
     return tokens[0] == tokens[1]
 
 

@@ -27,7 +27,7 @@ def evaluate(
     attempt: Callable[[Callable[..., Any]], T],
     key: Callable[[T], object] | None = None,
     *,
-    cache_key: object = None,
+    cache_key: Hashable = None,
     is_setup: bool = False,
 ) -> T:
     """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
@@ -78,7 +78,9 @@ class _Evaluation(Generic[T]):
     _unordered: frozenset[Hashable] = frozenset()
     _use_shortcuts = True
 
-    def __init__(self, body: Callable[[Callable[..., Any]], T], cache_key: object, *, is_setup: bool) -> None:
+    def __init__(
+        self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
+    ) -> None:
         self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:

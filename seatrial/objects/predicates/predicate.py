@@ -145,7 +145,7 @@ class Predicate:
     def _guarded(self, attempt: Callable[[Callable[..., Any]], Result], inputs: Sequence[Any]) -> Result:
         try:
             # A replay builds a new Predicate, so the key must not depend on this one's identity.
-            return evaluate(attempt, itemgetter(0), cache_key=(self._name, self._arguments, inputs))
+            return evaluate(attempt, itemgetter(0), cache_key=(self._name, *inputs))
         except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 

@@ -1,6 +1,6 @@
 """Interrupt a step or a property that does not return."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from time import process_time
 from types import TracebackType
 from typing import Any
@@ -13,8 +13,14 @@ from seatrial.support.platform import POLL_SECONDS, call_with_watchdog
 MAX_CALL_SECONDS = 5.0
 """The CPU time that one call may take, in seconds."""
 
-_timeouts: list[tuple[object, TracebackType | None]] = []
-"""The key and traceback of each call that timed out, so that building its trace does not wait again."""
+REPEAT_FRACTION = 0.1
+"""A call that has timed out gets this part of the time when it is repeated, for example to build its trace.
+
+It must run again, because its key does not tell a mutant from the correct model.
+"""
+
+_timeouts: dict[Hashable, TracebackType | None] = {}
+"""The traceback of each call that timed out, so that a repetition fails with the same message."""
 on_finish(_timeouts.clear)
 
 
@@ -30,6 +36,7 @@ class _Timer:
     """Measures the CPU time of a call, from the first time that the watchdog asks."""
 
     used = 0.0
+    limit = 0.0
     _previous: float | None = None
 
     def is_overdue(self) -> bool:
@@ -37,26 +44,26 @@ class _Timer:
         if self._previous is not None:  # capped, so that a long garbage collection is not charged to the call
             self.used += min(now - self._previous, 10 * POLL_SECONDS)
         self._previous = now
-        return self.used >= MAX_CALL_SECONDS
+        return self.used >= self.limit
 
 
-def call_with_timeout(function: Callable[[], Any], key: object) -> Any:
+def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
-    for earlier_key, earlier_traceback in _timeouts:
-        if key == earlier_key:
-            raise _timeout(earlier_traceback)
     timer = _Timer()
+    timer.limit = MAX_CALL_SECONDS
+    if _timeouts and key in _timeouts:
+        timer.limit *= REPEAT_FRACTION
     traceback = None
     try:
         result = call_with_watchdog(function, timer.is_overdue, Interrupted)
-        if timer.used < MAX_CALL_SECONDS:  # otherwise a bare ``except`` swallowed the interruption
+        if timer.used < timer.limit:  # otherwise a bare ``except`` swallowed the interruption
             return result
     except BaseException as error:
-        if timer.used < MAX_CALL_SECONDS or isinstance(error, KeyboardInterrupt | ModelError):
+        if timer.used < timer.limit or isinstance(error, KeyboardInterrupt | ModelError):
             raise
         traceback = _first_interruption(error)
     if key is not None:
-        _timeouts.append((key, traceback))
+        traceback = _timeouts.setdefault(key, traceback)
     raise _timeout(traceback)
 
 

@@ -1,0 +1,113 @@
+"""Steps and properties that never return: their location, their traces, and later checks."""
+
+import json
+import re
+import sys
+from types import FunctionType
+
+import pytest
+from console import run_in_process
+
+from seatrial import Process, System, check, may, replay, scenario
+from seatrial.checker.trace.file import serialize
+from seatrial.objects.guard.monitor import Monitor
+from seatrial.objects.runtime import watchdog
+
+pytestmark = pytest.mark.slow
+
+
+class Switch(Process):
+    is_on: bool = False
+
+    @may
+    def toggle(self):
+        self.is_on = self.opposite()
+
+    def opposite(self):
+        return not self.is_on
+
+    def is_sound(self):
+        return True
+
+
+class StuckProperty(Switch):
+    def is_sound(self):
+        while self.is_on:
+            pass
+        return True
+
+
+class StuckStep(Switch):
+    def opposite(self):
+        while True:
+            pass
+
+
+STUCK_PROPERTY = f"{__name__}:StuckProperty"
+
+
+@scenario
+def switching():
+    return System(switch=Switch())
+
+
+@switching.always
+def sound(switch: Switch):
+    return switch.is_sound()
+
+
+def trace_of(mutant):
+    return check(switching, mutant=mutant, violates="no-failure" if mutant is StuckStep else sound).trace
+
+
+@pytest.fixture(autouse=True)
+def waits(monkeypatch):
+    """Time every call, with a shorter limit. Return the limits of the calls that time out."""
+    limits = []
+
+    class Timer(watchdog._Timer):
+        def is_overdue(self):
+            was_overdue = self.used >= self.limit
+            is_overdue = super().is_overdue()
+            if is_overdue and not was_overdue:
+                limits.append(self.limit)
+            return is_overdue
+
+    monkeypatch.setattr("seatrial.objects.guard.runner.MAX_POLLS", 0)
+    monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 1)
+    monkeypatch.setattr(watchdog, "_timeouts", {})
+    monkeypatch.setattr(watchdog, "_Timer", Timer)
+    return limits
+
+
+def test_the_location_survives_a_second_interruption(monkeypatch):
+    finish = Monitor._finish
+
+    def finish_slowly(monitor, attempt):
+        while isinstance(sys.exception(), watchdog.Interrupted):
+            pass
+        finish(monitor, attempt)
+
+    internal = globals() | {"__name__": Monitor.__module__}
+    replacement = FunctionType(finish_slowly.__code__, internal, closure=finish_slowly.__closure__)
+    monkeypatch.setattr(Monitor, "_finish", replacement)
+    finding = trace_of(StuckProperty).finding
+    assert re.search(r"does not end .*\(test_endless_calls.py, line \d+, in is_sound\)", finding)
+
+
+def test_a_replay_waits_only_briefly(waits, capsys):
+    assert 12 == run_in_process(capsys, "check", f"{__name__}:switching", "--mutant", STUCK_PROPERTY).code
+    assert 1 == waits.count(watchdog.MAX_CALL_SECONDS)
+
+
+@pytest.mark.parametrize("mutant", [StuckProperty, StuckStep])
+def test_a_timeout_does_not_carry_over_to_the_correct_model(mutant):
+    assert "does not end" in replay(trace_of(mutant)).finding
+    assert "holds" == check(switching).verdict
+
+
+@pytest.mark.parametrize("mutant", [StuckProperty, StuckStep])
+def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant):
+    stored = json.loads(re.sub(r"line \d+", "line 9999", serialize(trace_of(mutant))))
+    assert "line 9999" in stored["finding"]
+    assert stored["finding"] == replay(stored).finding
