@@ -1,8 +1,9 @@
 """Bugs to plant in the service of ``seatrial new NAME --like asyncio``. Its test stays as it is."""
 
 import sys
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from importlib.resources import files
-from types import ModuleType
+from importlib.util import module_from_spec
 
 from seatrial.cli.new import SERVICE
 
@@ -45,7 +46,8 @@ def sources(bug=None):
 
 def planted_test(bug=None):
     """Return the template's test class, for a service with a bug."""
-    store, test = ModuleType("planted_store"), ModuleType("test_planted_store")
+    store = _empty_module("planted_store")
+    test = _empty_module("test_planted_store")
     sys.modules[store.__name__] = store
     try:
         for module, source in zip((store, test), sources(bug), strict=True):
@@ -53,3 +55,8 @@ def planted_test(bug=None):
     finally:
         del sys.modules[store.__name__]
     return test.TestStore
+
+
+def _empty_module(name):
+    """Python 3.15 warns when it formats a traceback through a module that has no loader."""
+    return module_from_spec(ModuleSpec(name, SourceFileLoader(name, f"{name}.py")))
