@@ -111,3 +111,9 @@ def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant):
     stored = json.loads(re.sub(r"line \d+", "line 9999", serialize(trace_of(mutant))))
     assert "line 9999" in stored["finding"]
     assert stored["finding"] == replay(stored).finding
+
+
+def test_an_interrupted_call_has_time_to_clean_up():
+    """A long garbage collection often follows, and an exception in one of its callbacks is a warning."""
+    timer = watchdog._Timer()
+    assert [True, False, False, False, True, True] == [timer.should_interrupt() for _ in range(6)]

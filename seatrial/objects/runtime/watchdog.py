@@ -19,6 +19,9 @@ REPEAT_FRACTION = 0.1
 It must run again, because its key does not tell a mutant from the correct model.
 """
 
+CLEANUP_POLLS = 4
+"""The pause after the first interruption. A call that outlasts it is interrupted at every poll."""
+
 _timeouts: dict[Hashable, TracebackType | None] = {}
 """The traceback of each call that timed out, so that a repetition fails with the same message."""
 on_finish(_timeouts.clear)
@@ -37,6 +40,7 @@ class _Timer:
 
     used = 0.0
     limit = 0.0
+    _overdue_polls = 0
     _previous: float | None = None
 
     def is_overdue(self) -> bool:
@@ -45,6 +49,11 @@ class _Timer:
             self.used += min(now - self._previous, 10 * POLL_SECONDS)
         self._previous = now
         return self.used >= self.limit
+
+    def should_interrupt(self) -> bool:
+        if self.is_overdue():
+            self._overdue_polls += 1
+        return self._overdue_polls == 1 or self._overdue_polls > CLEANUP_POLLS
 
 
 def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
@@ -55,7 +64,7 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
         timer.limit *= REPEAT_FRACTION
     traceback = None
     try:
-        result = call_with_watchdog(function, timer.is_overdue, Interrupted)
+        result = call_with_watchdog(function, timer.should_interrupt, Interrupted)
         if timer.used < timer.limit:  # otherwise a bare ``except`` swallowed the interruption
             return result
     except BaseException as error:
