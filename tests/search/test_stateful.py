@@ -143,8 +143,10 @@ def test_example_database_replays_a_failure(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
-    assert {"crash", "duplicate"} <= {*statistics(tmp_path)["taken"]}
-    assert not {"crash", "duplicate"} & {*statistics(tmp_path, weights={"crash": 0, "duplicate": 0})["taken"]}
+    longer = settings(QUICK, max_examples=10 * QUICK.max_examples)  # few runs duplicate a message
+    weights = {"crash": 0, "duplicate": 0}
+    assert {*weights} <= {*statistics(tmp_path, settings=longer)["taken"]}
+    assert not {*weights} & {*statistics(tmp_path, settings=longer, weights=weights)["taken"]}
 
 
 def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
