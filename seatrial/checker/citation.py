@@ -21,6 +21,7 @@ from seatrial.checker.trace.replay import (
     mismatches,
     replay,
     steps_on,
+    without_timeout_location,
 )
 from seatrial.checker.trace.step import Step
 from seatrial.core.errors import WrongUsage
@@ -99,8 +100,12 @@ def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Seque
         if scenario.is_stable_text(old.sentence) and not has_same_values(old.sentence, new.sentence):
             yield from mismatches(f"step {number}", old.sentence, new.sentence)
         for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
-            if scenario.is_stable_text(text := "; ".join(map(str, expected))):
-                yield from mismatches(f"step {number}, {field}", text, "; ".join(map(str, actual)))
+            if scenario.is_stable_text(text := _comparable(expected)):
+                yield from mismatches(f"step {number}, {field}", text, _comparable(actual))
+
+
+def _comparable(items: Sequence[object]) -> str:
+    return without_timeout_location("; ".join(map(str, items)))
 
 
 def command_of(trace: Trace, scenario: Scenario) -> str:

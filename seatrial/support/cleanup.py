@@ -9,8 +9,14 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 _callbacks: list[Callable[[], object]] = []
+_start_callbacks: list[Callable[[], object]] = []
 _running: list[object] = []
 _lock = RLock()
+
+
+def on_start(callback: Callable[[], object]) -> None:
+    """Register a callback to run each time that a check starts while no other is running."""
+    _start_callbacks.append(callback)
 
 
 def on_finish(callback: Callable[[], object]) -> None:
@@ -25,6 +31,9 @@ def with_cleanup(function: Callable[P, T]) -> Callable[P, T]:
     def run(*args: P.args, **kwargs: P.kwargs) -> T:
         __tracebackhide__ = True
         with _lock:
+            if not _running:
+                for callback in _start_callbacks:
+                    callback()
             _running.append(function)
         try:
             return function(*args, **kwargs)

@@ -43,6 +43,13 @@ class StuckStep(Switch):
             pass
 
 
+class StuckOverSet(Switch):
+    def opposite(self):
+        items = [item.upper() for item in set("abc")]
+        while items:
+            pass
+
+
 STUCK_PROPERTY = f"{__name__}:StuckProperty"
 
 
@@ -57,7 +64,7 @@ def sound(switch: Switch):
 
 
 def trace_of(mutant):
-    return check(switching, mutant=mutant, violates="no-failure" if mutant is StuckStep else sound).trace
+    return check(switching, mutant=mutant, violates=sound if mutant is StuckProperty else "no-failure").trace
 
 
 @pytest.fixture(autouse=True)
@@ -75,7 +82,7 @@ def waits(monkeypatch):
 
     monkeypatch.setattr("seatrial.objects.guard.runner.MAX_POLLS", 0)
     monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 1)
-    monkeypatch.setattr(watchdog, "_timeouts", {})
+    watchdog._timeouts.clear()
     monkeypatch.setattr(watchdog, "_Timer", Timer)
     return limits
 
@@ -107,10 +114,28 @@ def test_a_timeout_does_not_carry_over_to_the_correct_model(mutant):
 
 
 @pytest.mark.parametrize("mutant", [StuckProperty, StuckStep])
-def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant):
+def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant, capsys, tmp_path):
     stored = json.loads(re.sub(r"line \d+", "line 9999", serialize(trace_of(mutant))))
     assert "line 9999" in stored["finding"]
     assert stored["finding"] == replay(stored).finding
+    path = tmp_path / "trace.json"
+    path.write_text(json.dumps(stored))
+    assert 0 == run_in_process(capsys, "cite", path, "--import", __name__).code
+
+
+def test_a_new_check_waits_in_full(waits):
+    replay(trace_of(StuckProperty))
+    waits.clear()
+    trace_of(StuckProperty)
+    assert watchdog.MAX_CALL_SECONDS == waits[0]
+
+
+def test_an_endless_call_is_not_repeated_for_each_order_of_a_set(waits):
+    trace_of(StuckStep)
+    expected = len(waits)
+    waits.clear()
+    trace_of(StuckOverSet)
+    assert expected == len(waits)
 
 
 def test_an_interrupted_call_has_time_to_clean_up():

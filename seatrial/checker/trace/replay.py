@@ -147,10 +147,12 @@ def _is_same_finding(stored: str, actual: str | None) -> bool:
     """Return whether two different messages describe the same violation."""
     if actual is None or actual == stored:
         return False
-    return is_former_wording(stored, actual) or _without_location(stored) == _without_location(actual)
+    return is_former_wording(stored, actual) or without_timeout_location(stored) == without_timeout_location(
+        actual
+    )
 
 
-def _without_location(text: str) -> str:
+def without_timeout_location(text: str) -> str:
     """Remove the line at which an endless loop was interrupted, which varies from run to run."""
     return _TIMEOUT_LOCATION.sub(r"\1", text)
 
@@ -451,7 +453,9 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
 
 def has_same_values(stored: str, actual: str) -> bool:
     """Return whether two texts have the same digit-containing tokens, whatever their wording."""
-    tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", _without_location(text))) for text in (stored, actual)]
+    tokens = [
+        sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", without_timeout_location(text))) for text in (stored, actual)
+    ]
     return tokens[0] == tokens[1]
 
 

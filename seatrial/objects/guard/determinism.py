@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import user_location
 from seatrial.objects.runtime.attempt import Attempt, Plan, current, other_plans
-from seatrial.objects.runtime.watchdog import call_with_timeout
+from seatrial.objects.runtime.watchdog import CallTimeoutError, call_with_timeout
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
 
@@ -33,8 +33,8 @@ def evaluate(
     """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
 
     `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
-    results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that a timeout is
-    waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
+    results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that it times out
+    sooner when repeated. With `is_setup` the code may have side effects, but must give the same result twice.
 
     Raises ModelError with the file and line, also for a ModelError that the model caught.
     """
@@ -77,6 +77,7 @@ class _Evaluation(Generic[T]):
     location = ""
     _unordered: frozenset[Hashable] = frozenset()
     _use_shortcuts = True
+    _has_timed_out = False
 
     def __init__(
         self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
@@ -107,10 +108,16 @@ class _Evaluation(Generic[T]):
         call = partial(monitor.call, self._attempt, args, kwargs)
         if self._is_setup:
             return call()
-        return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
+        try:
+            return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
+        except CallTimeoutError:
+            self._has_timed_out = True
+            raise
 
     def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
         """Return the result that all iteration orders agree on."""
+        if self._has_timed_out:  # the result is a failure, and an endless loop has endlessly many orders
+            return result
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
             raise ModelError("it builds a different system each time; use only its parameters and constants")
@@ -130,4 +137,6 @@ class _Evaluation(Generic[T]):
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
                     f"use sorted() or choose(), or make the choice a parameter of an action ({where})"
                 )
+            if self._has_timed_out:
+                break
         return result

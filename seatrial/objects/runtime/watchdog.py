@@ -7,7 +7,7 @@ from typing import Any
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import drop_internal_frames, user_location
-from seatrial.support.cleanup import on_finish
+from seatrial.support.cleanup import on_finish, on_start
 from seatrial.support.platform import POLL_SECONDS, call_with_watchdog
 
 MAX_CALL_SECONDS = 5.0
@@ -24,6 +24,7 @@ CLEANUP_POLLS = 4
 
 _timeouts: dict[Hashable, TracebackType | None] = {}
 """The traceback of each call that timed out, so that a repetition fails with the same message."""
+on_start(_timeouts.clear)  # a replay leaves its entries
 on_finish(_timeouts.clear)
 
 
