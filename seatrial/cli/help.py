@@ -27,12 +27,18 @@ def write_sections(formatter: click.HelpFormatter, kind: str, rows: Mapping[str,
                 formatter.write_dl(section, col_max=24)
 
 
+def _long_name(option: click.Option) -> str:
+    """Return the name under which ``help.toml`` lists an option. Click 8.4 puts -h before or after --help."""
+    names = [name for name in option.opts if name.startswith("--")] or option.opts
+    return names[-1]
+
+
 class GroupedCommand(click.Command):
     """A command whose help groups the options by topic."""
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         options = (param for param in self.get_params(ctx) if isinstance(param, click.Option))
-        rows = {option.opts[-1]: row for option in options if (row := option.get_help_record(ctx))}
+        rows = {_long_name(option): row for option in options if (row := option.get_help_record(ctx))}
         write_sections(formatter, "options", rows)
 
 
