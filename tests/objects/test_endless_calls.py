@@ -3,12 +3,13 @@
 import json
 import re
 import sys
+from dataclasses import dataclass
 from types import FunctionType
 
 import pytest
 from console import run_in_process
 
-from seatrial import Process, System, check, may, replay, scenario
+from seatrial import Process, System, WrongUsage, check, may, replay, scenario
 from seatrial.checker.trace.file import serialize
 from seatrial.objects.guard.monitor import Monitor
 from seatrial.objects.runtime import watchdog
@@ -142,3 +143,33 @@ def test_an_interrupted_call_has_time_to_clean_up():
     """A long garbage collection often follows, and an exception in one of its callbacks is a warning."""
     timer = watchdog._Timer()
     assert [True, False, False, False, True, True] == [timer.should_interrupt() for _ in range(6)]
+
+
+@dataclass(frozen=True)
+class Node:
+    number: int
+
+    @property
+    def is_rooted(self):
+        while self.number == 2:
+            pass
+        return True
+
+
+class Tree(Switch):
+    nodes: frozenset = frozenset({Node(1), Node(2)})
+
+
+def test_a_loop_in_one_order_of_a_set_is_refused():
+    """The shortcut for `any` times out and is abandoned. The next attempt returns, but only in its order."""
+
+    @scenario
+    def forest():
+        return System(tree=Tree())
+
+    @forest.always
+    def rooted(tree: Tree):
+        return any(node.is_rooted for node in tree.nodes)
+
+    with pytest.raises(WrongUsage, match="iteration order"):
+        check(forest)

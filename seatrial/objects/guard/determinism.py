@@ -87,6 +87,7 @@ class _Evaluation(Generic[T]):
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
         outer = current.attempt
         while True:
+            self._has_timed_out = False  # a discarded attempt does not count
             attempt = self._attempt = Attempt(is_same)
             attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
             attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
@@ -108,8 +109,10 @@ class _Evaluation(Generic[T]):
         call = partial(monitor.call, self._attempt, args, kwargs)
         if self._is_setup:
             return call()
+        if self._cache_key is None:  # the attempt may make several calls, so a timeout does not decide it
+            return call_with_timeout(call, None)
         try:
-            return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
+            return call_with_timeout(call, (function, self._cache_key))
         except CallTimeoutError:
             self._has_timed_out = True
             raise
