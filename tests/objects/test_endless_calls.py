@@ -1,5 +1,6 @@
 """Steps and properties that never return: their location, their traces, and later checks."""
 
+import itertools
 import json
 import re
 import sys
@@ -9,10 +10,12 @@ from types import FunctionType
 import pytest
 from console import run_in_process
 
-from seatrial import Process, System, WrongUsage, check, may, replay, scenario
+from seatrial import Process, System, WrongUsage, check, choose, may, replay, scenario
+from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import serialize
 from seatrial.objects.guard.monitor import Monitor
 from seatrial.objects.runtime import watchdog
+from seatrial.objects.steps.step import Stepper
 
 pytestmark = pytest.mark.slow
 
@@ -173,3 +176,32 @@ def test_a_loop_in_one_order_of_a_set_is_refused():
 
     with pytest.raises(WrongUsage, match="iteration order"):
         check(forest)
+
+
+class StuckAfterChoosing(Switch):
+    def opposite(self):
+        number = choose([1, 2])
+        while number == 1:
+            pass
+        return not self.is_on
+
+
+def test_a_trace_keeps_the_choices_before_the_loop():
+    trace = trace_of(StuckAfterChoosing)
+    assert [[1]] == [list(action["choices"]) for action in trace.actions]
+    assert "does not end" in replay(trace).finding
+
+
+def test_a_repeated_step_has_the_same_branches_wherever_it_is_interrupted(monkeypatch):
+    repetitions = itertools.count(1)
+
+    def choose_until_interrupted(*_):
+        for _ in range(next(repetitions)):
+            choose([1])
+        raise watchdog.CallTimeoutError
+
+    system = make_case(switching.as_scenario(), {}).system
+    monkeypatch.setattr(Stepper, "_call", choose_until_interrupted)
+    first = list(system.candidates(system.initial()))
+    assert first == list(system.candidates(system.initial())) != []
+    assert next(repetitions) > 2

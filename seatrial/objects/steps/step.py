@@ -86,6 +86,7 @@ class Stepper:
     """Runs any step of one process, under the full guard unless its code has a `Proof`."""
 
     def __init__(self, system: System, name: str) -> None:
+        self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Choices]] = {}
         self._system, self._name = system, ProcessId(name)
         self.names = (name, *system.shared_objects[name])
         """The processes that take part in its steps."""
@@ -198,8 +199,12 @@ class Stepper:
         except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
             reason, after = _describe(error), None
             system.borrowed.check_unchanged()
-            if isinstance(error, CallTimeoutError) or not (step["is_disabled"] or step["choices"]):
-                return Failure(f"{self._name} fails in {call_of(event).method}: {reason}"), step["options"]
+            failure = Failure(f"{self._name} fails in {call_of(event).method}: {reason}")
+            if isinstance(error, CallTimeoutError):
+                # A loop may choose more or less often next time, and the search would lose the branch.
+                return failure, self._options_at_timeout.setdefault((states, event, choices), step["options"])
+            if not (step["is_disabled"] or step["choices"]):
+                return failure, step["options"]
         finally:
             step["outbox"] = None
             self.deactivate()
