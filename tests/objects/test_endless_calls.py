@@ -15,6 +15,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import serialize
 from seatrial.objects.guard.monitor import Monitor
 from seatrial.objects.runtime import watchdog
+from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.step import Stepper
 
 pytestmark = pytest.mark.slow
@@ -202,6 +203,9 @@ def test_a_repeated_step_has_the_same_branches_wherever_it_is_interrupted(monkey
 
     system = make_case(switching.as_scenario(), {}).system
     monkeypatch.setattr(Stepper, "_call", choose_until_interrupted)
-    first = list(system.candidates(system.initial()))
-    assert first == list(system.candidates(system.initial())) != []
+    (state,) = system.initial().locals
+    stepper = Stepper(state.system_, "switch")
+    first = dict(stepper.results((state,), Do("toggle")))
+    assert [(1,)] == list(first)
+    assert first == dict(stepper.results((state,), Do("toggle")))
     assert next(repetitions) > 2
