@@ -119,13 +119,13 @@ class _Evaluation(Generic[T]):
 
     def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
         """Return the result that all iteration orders agree on."""
-        if self._has_timed_out:  # the result is a failure, and an endless loop has endlessly many orders
-            return result
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
             raise ModelError("it builds a different system each time; use only its parameters and constants")
         self._attempt = first
-        for plan in other_plans(lambda: self._attempt):
+        # After a timeout the result is a failure, and an endless loop may have any number of orders.
+        plans = () if self._has_timed_out else other_plans(lambda: self._attempt)
+        for plan in plans:
             other, other_result = self.run(plan)
             if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
                 return self.compare_orders(*self.run(), key)
