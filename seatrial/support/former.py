@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from functools import partial, wraps
 from inspect import Parameter, signature
 from typing import Any, TypeVar
+from weakref import WeakSet
 
 C = TypeVar("C", bound=type)
 Function = Callable[..., Any]
@@ -19,7 +20,8 @@ def former_fields(**names: str) -> Callable[[C], C]:
 
     def decorate(record: C) -> C:
         apply_to_family(record, partial(add_aliases, names=names))
-        return _wrap_constructors(record, partial(accept_keywords, names=names))
+        _wrap_constructors(record, partial(accept_keywords, names=names))
+        return record
 
     return decorate
 
@@ -43,23 +45,49 @@ def former_flag(
             original(instance, *args, **kwargs)
 
         parameters = list(declared.parameters.values())
-        if position is None:
+        positional = [item for item in parameters if item.kind is not Parameter.KEYWORD_ONLY]
+        if position is None or len(positional) <= position:
             parameters.append(Parameter(name, Parameter.KEYWORD_ONLY, default=False))
         else:
             parameters.insert(1 + position, Parameter(name, Parameter.POSITIONAL_OR_KEYWORD, default=False))
         vars(init)["__signature__"] = declared.replace(parameters=parameters)
         return init
 
-    return lambda record: _wrap_constructors(record, wrap)
+    def decorate(record: C) -> C:
+        _before_construction(record, _wrap_constructors(record, wrap))
+        return record
+
+    return decorate
 
 
-def _wrap_constructors(record: C, wrap: Callable[[Function], Function]) -> C:
+def _wrap_constructors(record: type, wrap: Callable[[Function], Function]) -> Callable[[type], None]:
+    """Wrap each generated constructor of a family once. Return the function that does so for one class."""
+    wrapped: WeakSet[type] = WeakSet()
+
     def wrap_generated(cls: type) -> None:
-        name = "__attrs_init__" if "__attrs_init__" in vars(cls) else "__init__"
-        setattr(cls, name, wrap(vars(cls)[name]))
+        if "__attrs_attrs__" in vars(cls) and cls not in wrapped:
+            name = "__attrs_init__" if "__attrs_init__" in vars(cls) else "__init__"
+            setattr(cls, name, wrap(vars(cls)[name]))
+            wrapped.add(cls)
 
+    # Python's hook sees the constructor only of a class with slots, and a subclass may replace attrs' hook.
+    apply_to_family(record, wrap_generated)
     apply_to_family(record, wrap_generated, hook="__attrs_init_subclass__")
-    return record
+    return wrap_generated
+
+
+def _before_construction(record: Any, prepare: Callable[[type], None]) -> None:
+    """Call a function with the classes of each new instance, including those that no subclass hook saw."""
+
+    @wraps(record.__init__)  # inspect.signature reads __new__ first
+    def new(cls: type, /, *args: Any, **kwargs: Any) -> Any:
+        for base in cls.__mro__:
+            if issubclass(base, record):
+                prepare(base)
+        inherited = super(record, cls).__new__
+        return inherited(cls) if inherited is object.__new__ else inherited(cls, *args, **kwargs)
+
+    record.__new__ = staticmethod(new)
 
 
 def apply_to_family(base: Any, apply: Callable[[Any], None], hook: str = "__init_subclass__") -> None:
