@@ -10,6 +10,7 @@ from attrs import evolve
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.later_properties import implied_exemptions
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
@@ -229,6 +230,7 @@ def find_unexercised(
     if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
         exempt |= {*absent} - {*case.added}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
+    exempt |= implied_exemptions(properties, exempt) - {*case.added}
     return tuple(name for name in absent if name not in exempt)
 
 
