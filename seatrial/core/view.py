@@ -1,12 +1,13 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
+import warnings
 from abc import ABC
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
 
-from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 
 T = TypeVar("T")
 
@@ -102,6 +103,8 @@ class Items(tuple[T, ...]):
     __hash__ = tuple.__hash__
 
     def __contains__(self, item: object) -> bool:
+        if isinstance(item, str) and self and isinstance(self[0], Member):
+            raise WrongUsage(_not_a_string(self[0], item))
         if isinstance(item, Member) and not any(own.__class__ is item.__class__ for own in self):
             for own in self:
                 if isinstance(own, Member) and own.name == item.name:
@@ -138,7 +141,7 @@ class Links(Items[tuple[str, ...]]):
 class Part:
     """An attrs record in a view that shows something which changes over time, such as a server."""
 
-    __slots__ = ()
+    __slots__ = ("_may_be_key",)  # see `hash_as`
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that tell it from others of its class, in any state."""
@@ -156,16 +159,25 @@ class Member(ABC):  # `as_member` registers the subclasses
 
 
 def as_member(cls: type[T]) -> type[T]:
-    """Make a class a `Member`, and make it an error to compare one with a string or another kind."""
+    """Make a class a `Member`, and make it an error to compare one with a string.
+
+    It equals a member of another kind that has its name, as a host does its Node and its etcd member.
+    """
     equals = cls.__eq__
 
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
-            raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
+            if are_colliding_keys(self, other):
+                return False
+            raise WrongUsage(_not_a_string(self, other))
+        if not isinstance(other, cls) and isinstance(other, Member):
+            return str(self.name) == str(other.name) and not are_colliding_keys(self, other)
         return equals(self, other)
 
     def differs(self: Any, other: object) -> bool:
-        # Containers call only __eq__, so they may still hold members of several kinds.
+        # Containers call only __eq__, so they may still hold names, and members of several kinds.
+        if isinstance(other, str):
+            raise WrongUsage(_not_a_string(self, other))
         if not isinstance(other, cls) and isinstance(other, Member):
             raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")
         return not self == other  # noqa: SIM201  # this defines !=
@@ -175,14 +187,45 @@ def as_member(cls: type[T]) -> type[T]:
     return Member.register(cls)
 
 
+def _not_a_string(member: Member, text: str) -> str:
+    return f"{member!r} is compared with {text!r}, but is not a string; compare its .name"
+
+
+def hash_as(part: Part, name: str) -> int:
+    """Return the hash of a name, and record that the part may now be a key of a set or a dict."""
+    object.__setattr__(part, "_may_be_key", True)  # the record is frozen
+    return hash(name)
+
+
+def are_colliding_keys(part: Part, other: object) -> bool:
+    """Return whether a set or a dict may be comparing a part with a key of another type, and warn if so.
+
+    ``{server, "n1"}`` is valid and has two items, while ``server in {"n1"}`` is a mistake. Python makes the
+    same calls for both, so neither can be refused, not even by an ``error`` filter for warnings.
+    """
+    were_hashed = all(isinstance(key, str) or hasattr(key, "_may_be_key") for key in (part, other))
+    if not were_hashed or hash(part) != hash(other):
+        return False
+    described = repr(other) if isinstance(other, str) else f"the {type(other).__name__} of that name"
+    warning = ModelWarning(
+        f"a {type(part).__name__} that is used with a set or a dict does not equal {described}; "
+        "to match them, use names on both sides"
+    )
+    try:
+        warnings.warn(warning, stacklevel=3)
+    except ModelWarning:
+        warnings.showwarning(warning, ModelWarning, __file__, 0)
+    return True
+
+
 def hashed_by_name(cls: type[T]) -> type[T]:
-    """Hash a member like its name, so that ``server in {"n1"}`` reaches the comparison, which refuses it.
+    """Hash a member like its name, so that ``server in {"n1"}`` reaches the comparison, which warns.
 
     All states of the member then collide, so a record that contains it should use `hash_states`.
     """
     member: Any = cls
     member._hash_state = cls.__hash__  # noqa: SLF001  # hidden from users
-    member.__hash__ = lambda self: hash(self.name)
+    member.__hash__ = lambda self: hash_as(self, self.name)
     return cls
 
 

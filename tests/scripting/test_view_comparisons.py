@@ -9,7 +9,7 @@ import attrs
 import pytest
 import yaml
 
-from seatrial import Cluster, ModelWarning, WrongUsage
+from seatrial import Cluster, ModelWarning, WrongUsage, check
 from seatrial.model.raft.state import Role
 from seatrial.properties.raft.view import EntryView, ServerView
 
@@ -66,8 +66,7 @@ def test_links_roles_and_members(raft):
         (lambda view: view["n1"].committed != 1, "is a sequence"),
         (lambda view: view["n1"].committed != {"v1"}, "is a sequence"),
         (lambda view: "n1" in view.cut_links, "not a link"),
-        (lambda view: "n1" in set(view.leaders), "compare its .name"),
-        (lambda view: view.leader in {"n1", "n2"}, "compare its .name"),
+        (lambda view: view.leader == "n1", "compare its .name"),
         (lambda view: view.leaders != ["n1"], "compare its .name"),
     ],
 )
@@ -83,7 +82,7 @@ def test_refused_in_raft(raft, compare, message):
     [
         (lambda view: "p1" in view.sandboxes, "compare its .pod"),
         (lambda view: view["p1"] in view.sandboxes, "compare its .pod"),
-        (lambda view: "p1" in set(view.pods), "compare its .name"),
+        (lambda view: "p1" in view.pods, "compare its .name"),
         (lambda view: "p1" in view.endpoints, "not an address"),
         (lambda view: "p1" in view["w1"].routes, "not an address"),
         (lambda view: view["w1"] in view.nodes, "another kind"),
@@ -241,6 +240,65 @@ def test_yaml_writes_plain_values(raft, kubernetes):
         assert dump([(("n1", "n2"),), ("cp1",), "kubelet"]) == dump(values)
 
 
+def test_a_set_holds_a_server_and_its_name(raft):
+    """Not even an ``error`` filter refuses it. Comparisons that no set makes are still refused."""
+    for view in (raft, raft.view):
+        server = view["n1"]
+        with warnings.catch_warnings(record=True, action="error"):
+            assert 2 == len({server, server.name}) == len({"n1": 1, server: 2})
+        with pytest.raises(WrongUsage, match="not a string"):
+            assert server != "n1"
+        with pytest.raises(WrongUsage, match="not a string"):
+            assert server == "n2"
+        with pytest.raises(WrongUsage, match="not a string"):
+            assert "n1" in view.leaders
+
+
+@pytest.mark.parametrize(
+    "compare",
+    [
+        lambda view: "n1" in set(view.leaders),
+        lambda view: view.leader in {"n1", "n2"},
+        lambda view: set(view.voters) - {view.leader} == {"n2", "n3"},
+    ],
+)
+def test_a_server_among_a_set_of_names_warns(raft, compare):
+    for view in (raft, raft.view):
+        with pytest.warns(ModelWarning, match="does not equal 'n1'; to match them, use names"):
+            assert not compare(view)
+
+
+@pytest.mark.slow
+def test_a_property_may_put_servers_and_names_in_a_set():
+    def are_distinct(cluster):
+        return len({*cluster.servers, *cluster.voters}) == 6
+
+    with pytest.warns(ModelWarning, match="does not equal"):
+        check("raft-election", properties=[are_distinct], deepen=False)
+
+
+def test_a_set_holds_a_pod_its_sandbox_and_its_name(kubernetes):
+    view = copy.deepcopy(kubernetes.view)
+    sandbox = view.sandboxes[0]
+    with pytest.warns(ModelWarning, match="does not equal"):
+        assert 3 == len({sandbox, view[sandbox.pod], sandbox.pod})
+
+
+@pytest.mark.slow
+def test_a_host_equals_its_member_and_its_node():
+    cluster = Cluster("kubernetes-stacked")
+    cluster.settle()
+    hash(cluster.view)  # as a search does
+    for view in (cluster, cluster.view):
+        assert ["cp1"] == [host.name for host in view.hosts if host == view.etcd.leader]
+        assert ["w1"] == [node.name for node in view.nodes if node == view["w1"]]
+        with pytest.raises(WrongUsage, match="not a string"):
+            assert view.etcd.leader == "cp1"
+    with pytest.warns(ModelWarning, match="does not equal the MemberView of that name"):
+        assert cluster.etcd.leader not in set(cluster.hosts)
+
+
+@pytest.mark.filterwarnings("ignore:.*used with a set")
 def test_kinds_share_a_container_but_are_not_compared(kubernetes):
     for view in (kubernetes, kubernetes.view):
         both = view.hosts + view.nodes

@@ -215,7 +215,8 @@ class KubernetesView(ClusterView):
 
     def __hash__(self) -> int:
         members = (*self.hosts, *self.etcd.members, *self.nodes, *self.pods)
-        return hash((hash_states(members), self.endpoints, self.objects, self.balancer))
+        sandboxes = tuple(sandbox.pod for sandbox in self.sandboxes)
+        return hash((hash_states(members), sandboxes, self.endpoints, self.objects, self.balancer))
 
     def __repr__(self) -> str:
         lists = {"nodes": self.nodes, "pods": self.pods, "endpoints": self.endpoints, "objects": self.objects}

@@ -2,10 +2,19 @@
 
 from typing import Literal, get_args
 
-from attrs import astuple, frozen
+from attrs import astuple, field, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.view import Items, Label, Member, Part, as_member, hashed_by_name
+from seatrial.core.view import (
+    Items,
+    Label,
+    Member,
+    Part,
+    are_colliding_keys,
+    as_member,
+    hash_as,
+    hashed_by_name,
+)
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
 
@@ -248,12 +257,14 @@ class SandboxView(Part):
     def __eq__(self, other: object) -> bool:
         if isinstance(other, SandboxView):
             return astuple(self) == astuple(other)
+        if are_colliding_keys(self, other):
+            return False
         if isinstance(other, str | Member):
             raise WrongUsage(f"{self!r} is compared with {other!r}; compare its .pod with a pod's name")
         return NotImplemented
 
     def __hash__(self) -> int:
-        return hash(self.pod)
+        return hash_as(self, self.pod)
 
     def __repr__(self) -> str:
         return f"<sandbox of {self.pod} on {self.host}: {self.state}>"
@@ -283,11 +294,12 @@ class HostView(Part):
     name: str
     is_up: bool
     is_cut_off: bool
-    components: tuple[ComponentView, ...]
-    sandboxes: tuple[SandboxView, ...]
+    # Hashing the parts would add only their names, and would mark them as keys; see `hash_as`.
+    components: tuple[ComponentView, ...] = field(hash=False)
+    sandboxes: tuple[SandboxView, ...] = field(hash=False)
     routes: tuple[str, ...]
-    member: MemberView | None
-    node: NodeView | None
+    member: MemberView | None = field(hash=False)
+    node: NodeView | None = field(hash=False)
     zone: str | None = None
     api: str | None = None
 
