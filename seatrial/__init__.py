@@ -19,6 +19,7 @@ _COMPONENTS.update(
         "audit": "seatrial.audit.catalogue",
         "examples": "seatrial.examples",
         "notebook": "seatrial.render.formats:notebook_svg",
+        "report": "seatrial.testing.assertion:format_report",
     }
 )
 

@@ -46,7 +46,7 @@ OLDER_MODEL = say("this ran on the older model of an earlier release, which has 
 
 
 @former_fields(watch="rule_monitor", apart="secondary")
-@frozen
+@frozen(repr=False)
 class Case:
     """A built model and the properties to check on it.
 
@@ -112,6 +112,9 @@ class Case:
             length, trace = len(self.start.actions), self.start.trace.id
             remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
         return remarks
+
+    def __repr__(self) -> str:
+        return f"Case(name={self.name!r}, parameters={self.parameters!r}, mutant={self.mutant!r})"
 
     def trace_of(self, violation: Violation, *, fair: bool = True) -> Trace:
         """Return the trace of a violation that was found on `system`."""

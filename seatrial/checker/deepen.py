@@ -104,7 +104,12 @@ def deepen(
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
             best = max(best, report, key=_informativeness)  # ties keep the earlier report
-    return evolve(best, deepened=frontier.summary(increments, runs), other_searches=first.other_searches)
+    return evolve(
+        best,
+        deepened=frontier.summary(increments, runs),
+        other_searches=first.other_searches,
+        cut_short_by=first.cut_short_by,
+    )
 
 
 class Frontier:

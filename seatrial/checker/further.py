@@ -3,14 +3,15 @@
 They look only for violations. Whether the expected things happened is judged on the first search alone.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
+from seatrial.checker.search.budget import requested_limit
 from seatrial.checker.search.engines import REFERENCE
-from seatrial.checker.search.verdict import Limits, Verdict
+from seatrial.checker.search.verdict import Limits, Verdict, not_started
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import FurtherSearch
 from seatrial.support.text import say
@@ -36,7 +37,8 @@ def search_further(
         search: Runs one search, with the same mutant, properties and options. It takes parameters, limits
             and optionally ``properties``, which replaces the added ones.
         given: The parameters that the user has set. Every search obeys them.
-        limits: The limits that the user has set. Those on states and depth apply to each search.
+        limits: The limits that the user has set. Those on states and depth apply to each search. Those on
+            time and memory end the further searches, and leave the verdict of the first.
 
     Returns:
         The report of the search that found a violation, or else `first`, with a summary of the others.
@@ -55,7 +57,8 @@ def search_further(
     first = evolve(first, skipped_searches=skipped)
     is_plain = case.parameters == case.scenario.complete({})
     shared_limits = _capped(limits, first, is_plain=is_plain)
-    for further in planned:
+    while planned:
+        further = planned.pop(0)
         limits = evolve(shared_limits, states=shared_limits.states or further.max_states)
         purpose = further.purpose
         # An added property may rightly assume the size of the cluster, and the faults that are off.
@@ -68,7 +71,9 @@ def search_further(
         if result.violated:
             return evolve(report, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
         first = evolve(first, other_searches=(*first.other_searches, _summary(purpose, report)))
-        # A pass must not depend on the speed of the machine. Limits on states and depth do not.
+        if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
+            return _cut_short(first, limit, planned, given)
+        # By default, a pass must not depend on the machine. Limits on states and depth do not.
         if result.stopped_by and not limits.reached(result.states, result.depth):
             stopped = evolve(
                 first.result,
@@ -78,6 +83,19 @@ def search_further(
             )
             return evolve(first, result=stopped, primary_verdict=Verdict.INCOMPLETE)
     return first
+
+
+def _cut_short(
+    report: Report, limit: str, remaining: Sequence[FurtherSearch], given: Mapping[str, object]
+) -> Report:
+    """Record the limit that ended the further searches, and list the remaining ones as unfinished."""
+    scenario = report.case.scenario
+    result = not_started(limit, report.result.engine)
+    searches = list(report.other_searches)
+    for further in remaining:
+        parameters = scenario.display_values(scenario.complete({**further.parameters, **given}))
+        searches.append(SearchSummary(further.purpose, parameters, result, None, ()))
+    return evolve(report, other_searches=tuple(searches), cut_short_by=limit)
 
 
 def _has_own_bounds(case: Case) -> bool:

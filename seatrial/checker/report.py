@@ -1,6 +1,7 @@
 """`Report`, the engine-independent outcome of a check, and its JSON form."""
 
 from collections.abc import Mapping
+from pkgutil import resolve_name
 
 from attrs import asdict, frozen
 
@@ -16,6 +17,7 @@ from seatrial.checker.trace.replay import replay_in
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
+from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
 
 
@@ -61,9 +63,9 @@ class SearchSummary:
 
 
 @former_fields(tally="rule_calls", idle="unexercised", at_first="primary_verdict")
-@frozen
+@frozen(repr=False)
 class Report:
-    """The outcome of a check, as returned by `seatrial.check`.
+    """The outcome of a check, as returned by `seatrial.check`. It prints as on the command line.
 
     Attributes:
         case: The scenario, parameters, mutant and properties that were checked.
@@ -78,6 +80,8 @@ class Report:
             that found a violation, or else the first one.
         skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
         survival: With ``events``, what the cluster survives: its ``sentence``, ``tolerated`` and ``outage``.
+        cut_short_by: The time or memory limit of yours that ended the further searches, if one did. The
+            verdict covers only the searches that finished.
 
     Example:
         >>> from seatrial import check
@@ -97,6 +101,14 @@ class Report:
     other_searches: tuple[SearchSummary, ...] = ()
     skipped_searches: tuple[str, ...] = ()
     survival: Survival | None = None
+    cut_short_by: str | None = None
+
+    def __str__(self) -> str:
+        return str(resolve_name(COMPONENTS["report"])(self))
+
+    def __repr__(self) -> str:
+        trace = "" if self.trace is None else f", trace {self.trace.id}"
+        return f"<Report of {self.case.name}: {self.verdict}, {self.result.states:,} states{trace}>"
 
     @property
     def is_reached(self) -> bool | None:
@@ -247,6 +259,8 @@ class Report:
         }
         if self.survival:
             report["survival"] = self.survival.as_json()
+        if self.cut_short_by:
+            report["cut_short_by"] = self.cut_short_by
         if self.skipped_searches:
             report["skipped_searches"] = list(self.skipped_searches)
         if self.other_searches:

@@ -36,6 +36,7 @@ from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH
+from seatrial.render.text.further import cut_short_warning
 from seatrial.render.text.next_step import after_check, with_next_step
 from seatrial.render.text.report import render_report
 
@@ -214,6 +215,8 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         print_error(
             f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace"
         )
+    if warning := cut_short_warning(report):
+        print_error(f"{warning}, or pass --no-deepen")
     if can_resume:
         print_error(
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "

@@ -27,6 +27,7 @@ from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
+from seatrial.render.text.further import cut_short_warning
 from seatrial.render.text.report import NO_PROPERTY, render_report
 from seatrial.support.cleanup import with_cleanup
 
@@ -65,6 +66,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         violates: A property, or its exact name. Assert that it is violated instead.
         never: Names of properties and action kinds that need not occur.
         seconds: The time limit. If you omit it, the first search has 60 seconds, and all together 600.
+            If a limit that you pass ends only the further searches, the check passes with a `ModelWarning`.
         symmetry: Whether to use symmetry reduction.
         properties: A list of functions to check besides the scenario's properties. Each takes the view of a
             state, or the views before and after a step, and asserts or returns a bool.
@@ -78,8 +80,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         The `Report` of the search.
 
     Raises:
-        CheckFailed: If the verdict is not the expected one, or the time limit is reached. The message
-            includes the shortest counterexample, if any.
+        CheckFailed: If the verdict is not the expected one, as when time runs out in the first search. The
+            message includes the shortest counterexample, if any.
         WrongUsage: If a name or parameter is invalid, or the model is unsupported.
 
     Example:
@@ -93,8 +95,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
-    total_seconds = TOTAL_SECONDS if isinstance(seconds, _Default) else seconds
-    deadline = time_limit(total_seconds)
+    requested_seconds = None if isinstance(seconds, _Default) else seconds
+    deadline = time_limit(TOTAL_SECONDS if isinstance(seconds, _Default) else seconds)
     resolved = _resolve(scenario, seconds)
     for parameter in resolved.parameters:
         if parameter.name in RESERVED_ARGUMENTS:
@@ -142,7 +144,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         with deadline, parameter_values(resolved, parameters) as values:
             report = run(values, Limits(seconds=seconds), never)
             if events is None and (deepen is None or deepen):
-                report = search_further(report, run, values, Limits(seconds=total_seconds))
+                report = search_further(report, run, values, Limits(seconds=requested_seconds))
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if report.case.start is not None:
@@ -150,16 +152,18 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     if target is None and report.verdict != "holds":
         case, violation = report.case, report.result.violation
         cause = cause_of(case.scenario, case.system, violation) if violation else None
-        raise CheckFailed(_format_report(report), report) from cause
+        raise CheckFailed(format_report(report), report) from cause
     if target is None and not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
+    if target is None and (warning := cut_short_warning(report)):
+        warnings.warn(f"{warning}, or pass deepen=False", ModelWarning, stacklevel=3)
     if target is not None:
         statuses = report.property_statuses()
         is_goal = report.survival is not None and target in report.survival.goals
         names = [target] if is_goal else [prop.name for prop in find_properties(report.case.scenario, target)]
         if all(statuses.get(name) != "violated" for name in names):
             raise CheckFailed(
-                f"{target} is not violated. {_format_report(report)}", spelled_as_asked(report, violates)
+                f"{target} is not violated. {format_report(report)}", spelled_as_asked(report, violates)
             )
     return spelled_as_asked(report, violates)
 
@@ -174,7 +178,7 @@ def _resolve(scenario: Any, seconds: float) -> Scenario:
     return resolved
 
 
-def _format_report(report: Report) -> str:
+def format_report(report: Report) -> str:
     """Format a report as the command line does, with a narrative if its trace can be replayed."""
     narrative = None
     if report.trace is not None:

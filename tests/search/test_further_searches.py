@@ -6,10 +6,10 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 
-from seatrial import CheckFailed, check
+from seatrial import CheckFailed, ModelWarning, check
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import search_further
-from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
@@ -55,7 +55,7 @@ def test_a_search_that_contradicts_a_parameter_is_named_and_not_run(capsys):
 
 
 @pytest.mark.parametrize(("is_interrupted", "exit_code"), [(False, 20), (True, 130)])
-def test_running_out_of_time_in_a_further_search_is_no_pass(is_interrupted, exit_code):
+def test_a_default_limit_in_a_further_search_is_no_pass(is_interrupted, exit_code):
     first = search_once(SMALL)
     stopped = evolve(first.result, verdict=Verdict.INCOMPLETE, stopped_by="time", interrupted=is_interrupted)
     report = search_further(first, lambda *_: evolve(first, result=stopped), {}, Limits())
@@ -198,3 +198,61 @@ def test_further_searches_may_outlast_only_the_default_time_limit(arguments, exp
     monkeypatch.setattr(assertion, "search_further", after_two_minutes)
     check("lease-lock", **arguments)
     assert [expected] == seconds_left
+
+
+@pytest.fixture
+def slow_first_search(monkeypatch):
+    """Stop the clock, and let an hour pass before the further searches."""
+    now = [0.0]
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
+    monkeypatch.setattr(clock, "_state", (0.0, None))
+
+    def after_an_hour(*arguments):
+        now[0] += 3600
+        return search_further(*arguments)
+
+    monkeypatch.setattr(assertion, "search_further", after_an_hour)
+    monkeypatch.setattr("seatrial.cli.check.search_further", after_an_hour)
+
+
+@pytest.mark.usefixtures("slow_first_search")
+def test_only_the_users_time_limit_may_cut_the_further_searches_short():
+    with pytest.warns(ModelWarning, match="the limit of 600 seconds cut short.*already tainted") as caught:
+        report = check(SMALL, seconds=600)
+    assert [__file__] == [warning.filename for warning in caught]
+    assert "UNFINISHED" in str(report)
+    with pytest.raises(CheckFailed, match="INCOMPLETE"):
+        check(SMALL)
+
+
+@pytest.mark.usefixtures("slow_first_search")
+@pytest.mark.parametrize("options", [(), ("--deepen",)])
+def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
+    done = run_in_process(capsys, "check", SMALL, "--time-limit", "9", "--format", "json", *options)
+    assert (0, "the limit of 9 seconds") == (done.code, done.json["cut_short_by"])
+    assert "holds only for the bounds that were finished" in done.err
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("slow_first_search")
+def test_searches_that_never_began_are_listed():
+    with pytest.warns(ModelWarning, match="cut short"):
+        report = check("raft", seconds=9)
+    assert len(RAFT.further_searches(RAFT)) == str(report).count("UNFINISHED")
+    assert "they also" not in str(report)
+
+
+@pytest.mark.parametrize(
+    ("reason", "exit_code"),
+    [
+        ("the limit of 9 seconds, during liveness analysis", 0),
+        ("the limit of 2,048 MiB of memory", 0),
+        ("the limit of 900 MiB of memory", 20),
+        ("the limit of available memory", 20),
+    ],
+)
+def test_a_limit_of_the_machine_is_not_the_users(reason, exit_code):
+    first = search_once(SMALL)
+    stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stopped_by=reason))
+    report = search_further(first, lambda *_: stopped, {}, Limits(seconds=9, memory=2048 * MIB))
+    assert exit_code == report.exit_code

@@ -104,6 +104,20 @@ def overtime() -> AbstractContextManager[None]:
     return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
+def _describe_memory(limit: int) -> str:
+    return f"the limit of {limit // MIB:,} MiB of memory"
+
+
+def requested_limit(reason: str, limits: Limits) -> str | None:
+    """Name the time or memory limit behind a reason for stopping, or return None unless `limits` sets it."""
+    requested = []
+    if limits.seconds is not None:
+        requested.append(str(_Deadline(seconds=limits.seconds)))
+    if limits.memory is not None:
+        requested.append(_describe_memory(limits.memory))
+    return next((limit for limit in requested if reason.startswith(limit)), None)
+
+
 class Budget:
     """The limits of one phase of a search, counted from now, within the enclosing `time_limit`."""
 
@@ -113,7 +127,7 @@ class Budget:
         self._cutoff = deadline.at + deadline.grace + (CHECKPOINT_GRACE_SECONDS if has_checkpoint else 0)
         self.memory = memory_limit(limits.memory)
         self._memory_cutoff = max(self.memory, resident_bytes() + GRACE_BYTES)
-        self._memory_reason = f"the limit of {self.memory // MIB:,} MiB of memory"
+        self._memory_reason = _describe_memory(self.memory)
         self.interrupted_by: str | None = None
 
     @property

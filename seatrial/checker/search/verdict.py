@@ -103,7 +103,7 @@ class Violation:
 
     property: str = field(converter=comparable)
     message: str
-    actions: tuple[Action, ...]
+    actions: tuple[Action, ...] = field(repr=False)
     loop: int | None = None
     returns: str | None = None
 

@@ -25,6 +25,17 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
         yield from paragraph(line, "  ", language=language)
 
 
+def cut_short_warning(report: Report) -> str | None:
+    """Return the warning for a check that holds although a limit ended its further searches."""
+    if report.cut_short_by is None or report.result.verdict is not Verdict.HOLDS:
+        return None
+    unfinished = "; ".join(search.purpose for search in report.other_searches if search.result.stopped_by)
+    return (
+        f"{report.case.name} holds only for the bounds that were finished: {report.cut_short_by} cut short "
+        f"the further searches ({unfinished}). Raise the limit to finish them"
+    )
+
+
 def _search_line(report: Report, search: SearchSummary) -> str:
     scenario = report.case.scenario
     above = scenario.display_values(scenario.with_defaults(report.case.parameters))
@@ -40,7 +51,7 @@ def _search_line(report: Report, search: SearchSummary) -> str:
 
 def _added_coverage(report: Report) -> Iterator[str]:
     """Name the witnesses and rules that only the further searches exercised."""
-    searches = report.other_searches
+    searches = [search for search in report.other_searches if search.result.states]
     reached = {name for search in searches for name in search.result.witnesses}
     witnesses = sorted(reached.difference(report.result.witnesses))
     if witnesses:
