@@ -85,7 +85,8 @@ def _larger_models(report: Report) -> Iterator[str]:
         value = values[parameter.name]
         if parameter.metavar != "N" or not parameter.can_grow(value, values):
             continue
-        searched = [search.parameters.get(parameter.name) for search in report.other_searches]
+        finished = [search for search in report.other_searches if not search.result.stopped_by]
+        searched = [search.parameters.get(parameter.name) for search in finished]
         value = max([value, *(other for other in searched if isinstance(other, int))])
         try:
             scenario.complete({**values, parameter.name: value + 1})
