@@ -27,7 +27,7 @@ from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
-from seatrial.objects.process import MUTANT, Process, handler_names
+from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
@@ -188,8 +188,8 @@ class Scenario:
             isinstance(process, mutant) for process in system.participants.values()
         ):
             raise WrongUsage(
-                f"{mutant.__name__} replaces no process, because {self.name} has no "
-                f"{mutant.__bases__[0].__name__}; derive the mutant from a class in the System"
+                f"{mutant.__name__} replaces no process or shared object, because {self.name} has no "
+                f"{mutant_base(mutant).__name__}; derive the mutant from a class in the System"
             )
         return system
 
@@ -310,7 +310,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         build=build,
         properties=tuple(prop for prop in properties if isinstance(prop, Property)),
         liveness=tuple(prop for prop in properties if isinstance(prop, LivenessProperty)),
-        protocol=Process,
+        protocol=Participant,
         description=source.description,
         never=(source.never,) if isinstance(source.never, str) else tuple(source.never),
         source=source,
@@ -326,7 +326,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
 
 @frozen
 class _Compiled(CoreScenario):
-    """A compiled Python model. Any subclass of one of its process classes can be a mutant."""
+    """A compiled Python model. Any subclass of one of its process or shared classes can be a mutant."""
 
     source: Any = field(default=None, eq=False)
     scope: Scope | None = field(default=None, eq=False)
@@ -389,11 +389,18 @@ class _Compiled(CoreScenario):
         if self.scope is not None:
             self.scope.properties.extend(added)
 
+    def adopt_mutant(self, protocol: type) -> type | None:
+        if not issubclass(protocol, Participant):
+            raise TypeError("it must be a subclass of one of the model's Process or Shared classes")
+        return None
+
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]
         own += [name for name, value in vars(protocol).items() if _is_written_by_user(value)]
-        changed = [name for name in own if name in known or name == "restart"]  # an optional hook
+        if issubclass(protocol, Process):
+            known.add("restart")  # an optional hook
+        changed = [name for name in own if name in known]
         if not changed:
             raise TypeError("it overrides nothing; override a method or a field of its base class")
         return Mutant(name, description_of(protocol), "", protocol, rule=changed[0])
