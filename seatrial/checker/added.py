@@ -91,6 +91,7 @@ def with_properties(
         *scenario.all_properties,
         *(function for item in definitions for function in (item.function, item.after)),
     ]
+    known_count = len(own)
     properties, liveness = [*scenario.properties], [*scenario.liveness]
     for item in added:
         if isinstance(item, str) and ":" not in item and scenario.named(item):
@@ -100,11 +101,12 @@ def with_properties(
             continue
         own.append(value)
         prop = _compile(value, scenario, system, {prop.name for prop in properties})
+        properties = [other for other in properties if not (other.is_replaceable and other.name == prop.name)]
         if isinstance(prop, LivenessProperty):
             liveness.append(prop)
         else:
             properties.append(prop)
-    if len(properties) + len(liveness) == len(scenario.properties) + len(scenario.liveness):
+    if len(own) == known_count:
         return scenario
     return evolve(scenario, properties=tuple(properties), liveness=tuple(liveness))
 

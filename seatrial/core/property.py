@@ -93,6 +93,8 @@ class Property:
     """For `PAIR` and `ALL`: lets an engine skip arguments that differ only in unread parts."""
     source: str | None = field(default=None, eq=False, kw_only=True)
     """For a property that a user has added to a scenario: the ``module:name`` by which a trace finds it."""
+    is_replaceable: bool = field(default=False, eq=False, kw_only=True)
+    """Whether an added property of the same name replaces it. Programs may predate it, and have their own."""
 
     def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)

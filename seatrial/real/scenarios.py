@@ -22,8 +22,13 @@ from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
+from seatrial.properties.raft.membership import (
+    committed_on_majority,
+    only_voters_campaign,
+    removed_leader_steps_down,
+)
 from seatrial.properties.raft.parameters import make_bounds, make_membership_bounds, with_defaults
+from seatrial.properties.raft.pre_vote import quorum_check_needs_majority
 from seatrial.properties.raft.reachability import configuration_changed
 from seatrial.real.build import JANUARY_2015, etcd
 from seatrial.real.comparison import matches_model
@@ -273,9 +278,14 @@ def _with_driver(
     if issubclass(rules, JointConsensus):  # the end of the joint phase is an entry, too
         bounds = {"entries": 3, "requests": 0}
     # A real node adopts a configuration when it applies it, and by default keeps leading after its removal.
-    shared = (
-        prop for prop in scenario.properties if prop not in {only_voters_campaign, removed_leader_steps_down}
-    )
+    # It records no quorum check: `matches_model` compares the result of each with the model's.
+    model_only = {
+        committed_on_majority,
+        only_voters_campaign,
+        removed_leader_steps_down,
+        quorum_check_needs_majority,
+    }
+    shared = (prop for prop in scenario.properties if prop not in model_only)
     properties = (members_changed if prop is configuration_changed else prop for prop in shared)
     parameters = (
         evolve(parameter, maximum=1, description="entries in one message; always 1 for real nodes")

@@ -12,7 +12,8 @@ from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, Reques
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.replication import advance_commit, initial_heartbeats
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
+from seatrial.model.raft.state import Configuration, Durable, Progress, Role, Server, ServerId, Volatile
+from seatrial.model.raft.variants.membership import Membership, configurations_in
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
@@ -140,8 +141,20 @@ def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) 
     if not server.leads():
         return None
     if rules.quorum_active(server.id, event.heard):
-        return Outcome(server)
+        return Outcome(_record_false_quorum(rules, server, event.heard | {server.id}))
     return Outcome(replace(server, volatile=server.running().as_role(Role.FOLLOWER)))
+
+
+def _record_false_quorum(rules: Raft, leader: Server, active: frozenset[ServerId]) -> Server:
+    """Record a wrongly passed quorum check. Recording every check would add states to a correct protocol.
+
+    This calls no rule: `rules` only supplies the initial voters.
+    """
+    initial = rules.initial if isinstance(rules, Membership) else Configuration(frozenset(rules.servers))
+    configuration = configurations_in(leader.durable.log, initial)[-1]
+    if configuration.has_quorum(active) or leader.history.false_quorum_:
+        return leader
+    return replace(leader, history=replace(leader.history, false_quorum_=active))
 
 
 def on_request_pre_vote(

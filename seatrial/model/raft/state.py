@@ -7,9 +7,11 @@ must not change.
 from collections.abc import Iterable
 from functools import cached_property
 
-from attrs import frozen
+from attrs import field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import ProcessId, TextEnum
+from seatrial.model.raft.quorum import is_quorum
 from seatrial.support.text import Text, joined, say
 
 
@@ -51,6 +53,11 @@ class Configuration:
         if self.outgoing:
             text = say("joint: {} and {}", format_servers(self.outgoing), format_servers(self.voters))
         return say("{}, learners {}", text, format_servers(self.learners)) if self.learners else text
+
+    def has_quorum(self, servers: frozenset[ServerId]) -> bool:
+        """Return whether some servers include a quorum. No mutant can override this definition."""
+        groups = (group for group in (self.voters, self.outgoing) if group)
+        return all(is_quorum(len(servers & group), len(group)) for group in groups)
 
 
 def format_servers(servers: Iterable[ServerId]) -> Text:
@@ -141,11 +148,13 @@ class History:
     """History variables, which properties may read but rules must not.
 
     The paper's properties refer to past elections and commits, which a crash would erase from ordinary state.
+    `false_quorum_` has the servers with which a leader first passed CheckQuorum although they were no quorum.
     """
 
     elected: tuple[int, ...] = ()
     committed: tuple[Committed, ...] = ()
     pre_votes_as_leader: tuple[int, ...] = ()
+    false_quorum_: frozenset[ServerId] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
 
     @cached_property
     def commits_only(self) -> "History":

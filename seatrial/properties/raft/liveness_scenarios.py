@@ -35,6 +35,7 @@ from seatrial.properties.raft.liveness import (
     candidates_follow,
     leader_commits_its_entries,
 )
+from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -46,6 +47,7 @@ from seatrial.properties.raft.parameters import (
     validate_setup,
     with_defaults,
 )
+from seatrial.properties.raft.pre_vote import PRE_VOTE_SAFETY
 from seatrial.properties.raft.reachability import leader_elected
 from seatrial.properties.raft.scenarios import RAFT
 
@@ -188,6 +190,7 @@ MIGRATION = evolve(
     summary="PreVote is enabled while one server has a higher term and a shorter log.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=4, requests=1, in_flight=None),
     build=build_migration,
+    properties=(*RAFT.properties, *PRE_VOTE_SAFETY),
     liveness=(a_majority_elects,),
     mutation_tests=(mutation_test(leases.PrevoteDeadlock, a_majority_elects, {}),),
     protocol=ImmediateHeartbeatPreVote,
@@ -202,6 +205,7 @@ PROMOTION = evolve(
     summary="The leader crashes before a learner receives its promotion to voter.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=4, requests=0, in_flight=None),
     build=build_promotion,
+    properties=(*MIGRATION.properties, only_voters_campaign, removed_leader_steps_down),
     check_parameters=validate_setup(build_promotion, validate_late_server),
     mutation_tests=(mutation_test(membership.LearnerRefusesVote, a_majority_elects, {}),),
     protocol=ImmediateHeartbeatChange,

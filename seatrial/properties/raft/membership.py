@@ -2,9 +2,13 @@
 
 from functools import cache
 
+from attrs import evolve
+
 from seatrial.core.property import Property, PropertyResult, Shape, always, each_step
-from seatrial.model.raft.state import Configuration, Role, Server, ServerId
+from seatrial.model.raft.state import Configuration, Role, Server, ServerId, format_servers
 from seatrial.model.raft.variants.membership import configurations_in, replaced_configuration
+from seatrial.properties.raft import projections
+from seatrial.properties.raft.safety import has_entry
 from seatrial.support.text import say
 
 
@@ -47,5 +51,50 @@ def membership_properties(members: int) -> tuple[Property, Property]:
     return only_voters_campaign, removed_leader_steps_down
 
 
+@cache
+def commit_property(members: int) -> Property:
+    """Return the form of ``committed-on-majority`` for a cluster that starts with `members` voters."""
+    initial = first_servers(members)
+
+    @always(Shape.ALL, Server, cites="Raft paper §5.3, §5.4, §6", projection=projections.log_and_history)
+    def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
+        """A committed entry is on the disks of a majority.
+
+        Only each server's last commit is examined. Log Matching extends the result to the earlier ones.
+        """
+        for server in servers:
+            if not server.history.committed:
+                continue
+            last = server.history.committed[-1]
+            holders = frozenset(
+                peer.id for peer in servers if has_entry(peer.durable.log, last.index, last.entry)
+            )
+            entries = tuple(item.entry for item in server.history.committed)
+            configuration = configurations_in(entries, initial)[-1]
+            if not _are_enough(holders, server, configuration):
+                return say(
+                    "{} (as {} knows), is on the disks of {}, which is not a quorum of {}",
+                    last,
+                    server.id,
+                    format_servers(holders),
+                    configuration,
+                )
+        return None
+
+    return evolve(committed_on_majority, is_replaceable=True)
+
+
+def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Configuration) -> bool:
+    """Return whether enough servers hold a server's last commit, at whose index `configuration` applies."""
+    last = server.history.committed[-1]
+    suffix = server.durable.log[last.index :]
+    if last.term in server.history.elected and all(entry.term <= last.term for entry in suffix):
+        # It committed the entry as the leader, and still has the configuration by which it counted.
+        return any(candidate.has_quorum(holders) for candidate in configurations_in(suffix, configuration))
+    # The leader may have counted by the next configuration, which this log lacks. Their quorums overlap.
+    return not configuration.has_quorum((configuration.voters | configuration.outgoing) - holders)
+
+
+committed_on_majority = commit_property(3)
 only_voters_campaign, removed_leader_steps_down = membership_properties(3)
 """The properties as scenarios list them. `RaftScenario.at` selects those for the actual number of voters."""

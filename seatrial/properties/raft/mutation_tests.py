@@ -8,7 +8,11 @@ many delayed messages. Liveness mutants are tested in `seatrial.properties.raft.
 from seatrial.core.scenario import mutation_test
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
-from seatrial.properties.raft.pre_vote import leader_grants_no_pre_vote, pre_candidate_keeps_its_term
+from seatrial.properties.raft.pre_vote import (
+    leader_grants_no_pre_vote,
+    pre_candidate_keeps_its_term,
+    quorum_check_needs_majority,
+)
 from seatrial.properties.raft.safety import (
     committed_on_majority,
     election_safety,
@@ -71,6 +75,12 @@ RAFT_TESTS = (
 )
 
 HEARTBEAT_TESTS = (mutation_test(commitment.CommitWithoutMin, state_machine_safety, TWO_REQUESTS),)
+
+CHECK_QUORUM_TESTS = (
+    mutation_test(
+        leases.QuorumCheckCountsLeaderTwice, quorum_check_needs_majority, ONE_ELECTION, in_flight=2
+    ),
+)
 
 PREVOTE_TESTS = (
     mutation_test(

@@ -28,6 +28,7 @@ from seatrial.properties.raft.parameters import (
     validate_raft,
     with_defaults,
 )
+from seatrial.properties.raft.pre_vote import quorum_check_needs_majority
 from seatrial.properties.raft.reachability import leader_steps_down
 from seatrial.properties.raft.scenarios import JOINT, RAFT
 
@@ -164,7 +165,7 @@ PARTITIONED_CHECK_QUORUM = evolve(
     ),
     build=partial(build_partitioned, correct=CheckQuorum),
     protocol=CheckQuorum,
-    properties=(*PARTITIONED.properties, leader_steps_down),
+    properties=(*PARTITIONED.properties, leader_steps_down, quorum_check_needs_majority),
     liveness=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
 )

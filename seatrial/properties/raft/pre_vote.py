@@ -1,7 +1,7 @@
 """Properties of Raft's PreVote and CheckQuorum extensions."""
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
-from seatrial.model.raft.state import Role, Server
+from seatrial.model.raft.state import Role, Server, format_servers
 from seatrial.properties.raft import projections
 from seatrial.support.text import say
 
@@ -46,3 +46,21 @@ def leader_deposed(before: Server, after: Server) -> PropertyResult:
         return None
     old, new = before.durable.current_term, after.durable.current_term
     return say("{} led term {}, and follows in term {}", after.id, old, new) if new > old else None
+
+
+@always(Shape.ONE, Server, cites="Ongaro's dissertation §6.2; hashicorp/raft#308")
+def quorum_check_needs_majority(server: Server) -> PropertyResult:
+    """A leader passes its quorum check only if a majority of the voters is active."""
+    if not server.history.false_quorum_:
+        return None
+    active = format_servers(server.history.false_quorum_)
+    return say("{} passed its quorum check with {}, which is not a quorum", server.id, active)
+
+
+PRE_VOTE_SAFETY = (
+    leader_grants_no_pre_vote,
+    pre_candidate_keeps_its_term,
+    term_begins_with_a_candidate,
+    quorum_check_needs_majority,
+)
+"""The safety properties of PreVote with CheckQuorum."""

@@ -36,6 +36,11 @@ def log_and_commits(server: Server) -> Server:
     return _projected(server.id, entries=server.durable.log, history=server.history.commits_only)
 
 
+def log_and_history(server: Server) -> Server:
+    """Keep the log and the history of elections and commits."""
+    return _projected(server.id, entries=server.durable.log, history=server.history)
+
+
 def leader_log_and_commits(server: Server) -> Server:
     """Keep the history of committed entries and, for a leader, its term and log."""
     if not server.leads():

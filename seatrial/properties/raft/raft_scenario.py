@@ -18,7 +18,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
-from seatrial.properties.raft.membership import membership_properties
+from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
 
 FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
@@ -34,8 +34,8 @@ class RaftScenario(Scenario):
     def at(self, values: Mapping[str, Any]) -> Scenario:
         """Tell the view and the properties the initial voters, which no server's state records."""
         members = _members(values)
-        sized = {prop.name: prop for prop in membership_properties(members)}
-        listed = membership_properties(3)
+        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
+        listed = (*membership_properties(3), commit_property(3))
         properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
         description = self.description
         if description.cluster_view is RaftView and members != values.get("servers", members):

@@ -80,7 +80,7 @@ def leader_completeness(a: Server, b: Server) -> PropertyResult:
     if not b.leads() or a.history.is_prefix_of(b.durable.log):
         return None
     for committed in a.history.committed:
-        if committed.term < b.durable.current_term and not _has_entry(
+        if committed.term < b.durable.current_term and not has_entry(
             b.durable.log, committed.index, committed.entry
         ):
             return say(
@@ -128,7 +128,7 @@ def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
             continue
         for committed in server.history.committed:
             holders = [
-                peer.id for peer in servers if _has_entry(peer.durable.log, committed.index, committed.entry)
+                peer.id for peer in servers if has_entry(peer.durable.log, committed.index, committed.entry)
             ]
             if len(holders) < majority(len(servers)):
                 where = "the disk of {} only" if holders else "no disk"
@@ -136,5 +136,6 @@ def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
     return None
 
 
-def _has_entry(log: Log, index: int, entry: object) -> bool:
+def has_entry(log: Log, index: int, entry: object) -> bool:
+    """Return whether a log has an entry at an index."""
     return index <= len(log) and log[index - 1] == entry

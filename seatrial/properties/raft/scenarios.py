@@ -26,6 +26,7 @@ from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.display.description import RAFT_DESCRIPTION
 from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.mutation_tests import (
+    CHECK_QUORUM_TESTS,
     HEARTBEAT_TESTS,
     JOINT_TESTS,
     JOINT_TO_ONE_TESTS,
@@ -142,13 +143,13 @@ CHANGE = evolve(
         membership.only_voters_campaign,
         membership.removed_leader_steps_down,
         reachability.configuration_changed,
+        membership.committed_on_majority,
     ),
     mutation_tests=LEARNER_TESTS,
     protocol=SingleChange,
     check_parameters=validate_membership,
     never=("entry-overwritten", "split-vote"),
 )
-"""`committed_on_majority` assumes fixed membership. Leader Completeness covers durability here."""
 
 build_removal = change_builder(
     SingleChange,
@@ -250,7 +251,8 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
         summary="A leader without a quorum steps down, and its followers ignore candidates (CheckQuorum).",
         parameters=with_defaults(RAFT_PARAMETERS, requests=1),
         build=raft_builder(CheckQuorum),
-        mutation_tests=(),
+        properties=(*PROPERTIES, pre_vote.quorum_check_needs_majority),
+        mutation_tests=CHECK_QUORUM_TESTS,
         protocol=CheckQuorum,
         never=("entry-overwritten",),
     ),

@@ -2,9 +2,10 @@
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.messages import Payload, RequestPreVote
+from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatPreVote
-from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
 @mutant("leader-grants-prevote", cites="Ongaro's dissertation §9.6; daos-stack/raft#70")
@@ -21,6 +22,14 @@ class PrevoteRaisesTerm(PreVote):
 
     def pre_candidate_term(self, current_term: int) -> int:
         return self.campaign_term(current_term)
+
+
+@mutant("quorum-check-counts-leader-twice", cites="Ongaro's dissertation §6.2")
+class QuorumCheckCountsLeaderTwice(CheckQuorum):
+    """A leader counts itself twice in its quorum check. It keeps leading in a minority."""
+
+    def quorum_active(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
+        return is_quorum(len(heard | {leader}) + 1, len(self.servers))
 
 
 @mutant("prevote-deadlock", cites="etcd#8243, etcd#8501")

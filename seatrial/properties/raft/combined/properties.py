@@ -69,6 +69,8 @@ def properties_for(features: Features) -> Iterator[Property]:
             Feature.TRANSFER in features,
             (transfer.transferee_is_up_to_date, transfer.leadership_transferred, transfer.transfer_aborted),
         ),
+        (has_membership, (membership.committed_on_majority,)),
+        (Feature.CHECK_QUORUM in features, (pre_vote.quorum_check_needs_majority,)),
     ]
     for applies, properties in conditional:
         if applies:

@@ -23,6 +23,7 @@ from seatrial.properties.raft.parameters import (
     with_defaults,
     with_enables,
 )
+from seatrial.properties.raft.pre_vote import PRE_VOTE_SAFETY
 from seatrial.properties.raft.scenarios import RAFT
 from seatrial.properties.raft.transfer import properties
 from seatrial.properties.raft.transfer.description import TRANSFER_DESCRIPTION
@@ -64,6 +65,7 @@ TRANSFER = evolve(
         properties.transferred_with_entries,
         properties.lease_overridden,
         properties.transfer_aborted,
+        *PRE_VOTE_SAFETY,
     ),
     mutation_tests=(mutation_test(mutants.TransferBeforeCatchUp, properties.transferee_is_up_to_date, {}),),
     protocol=PreVoteTransfer,

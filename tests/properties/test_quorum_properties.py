@@ -1,0 +1,165 @@
+"""Commits and quorum checks need a majority with any features, and no scenario silently loses a property."""
+
+from itertools import combinations
+
+import pytest
+
+from seatrial import CheckFailed, Cluster, check, replay
+from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.membership import JointConsensus, Membership
+from seatrial.model.raft.variants.pre_vote import CheckQuorum
+from seatrial.properties.raft import safety
+from seatrial.properties.raft.combined.properties import properties_for
+from seatrial.properties.raft.raft_scenario import RaftScenario
+from seatrial.registry.catalogue import scenarios
+
+
+class OneCopyIsEnough(Raft):
+    def is_replicated(self, holders):
+        return True
+
+
+class LearnersCommit(Membership):
+    def is_replicated(self, holders):
+        return 2 * len(holders) > len(self.servers)
+
+
+class OldVotersCommit(JointConsensus):
+    def is_replicated(self, holders):
+        voters = self.current.outgoing or self.current.voters
+        return 2 * len(holders & voters) > len(voters)
+
+
+class LearnersCount(CheckQuorum):
+    """The bug that hashicorp/raft#308 fixed."""
+
+    def quorum_active(self, leader, heard):
+        return 2 * len(heard | {leader}) > len(self.servers)
+
+
+def safety_names(properties):
+    return {prop.name for prop in properties if not prop.is_witness}
+
+
+def led_by_n1(scenario, **options):
+    cluster = Cluster(scenario, **options)
+    cluster.elect("n1")
+    cluster.request()
+    cluster.settle()
+    return cluster
+
+
+def test_no_feature_removes_a_property():
+    subsets = [
+        frozenset(chosen) for size in range(len(Feature) + 1) for chosen in combinations(Feature, size)
+    ]
+    names = {features: {prop.name for prop in properties_for(features)} for features in subsets}
+    for features in subsets:
+        for feature in Feature:
+            assert names[features] <= names[features | {feature}], (features, feature)
+        assert (safety.committed_on_majority in properties_for(features)) == features.isdisjoint(MEMBERSHIP)
+
+
+REPLACED_BY = {"writes-apply-once": "linearizable"}
+"""A fixed workload reads after its writes, so a client observes one that was applied twice."""
+
+CHECKED_IN = {"raft-split-votes": "raft", "raft-partial": "raft", "raft-partial-prevote": "raft-prevote"}
+"""These erase history variables to find cycles. Another scenario checks the safety of their features."""
+
+
+def test_every_scenario_has_the_properties_of_its_features():
+    listed = {scenario.name: scenario for scenario in scenarios() if isinstance(scenario, RaftScenario)}
+    for name, scenario in listed.items():
+        variants = [needed for variant, needed in VARIANTS.items() if issubclass(scenario.protocol, variant)]
+        present = safety_names(listed[CHECKED_IN.get(name, name)].properties)
+        missing = safety_names(properties_for(frozenset().union(*variants))) - present
+        assert {REPLACED_BY.get(prop, prop) for prop in missing} <= present, name
+
+
+@pytest.mark.slow_except("raft-joint")
+@pytest.mark.parametrize(
+    "scenario", ["raft", "raft-joint", "raft-single-change", "raft-snapshots-joint", "raft-etcd-server"]
+)
+def test_a_commit_on_one_disk(scenario):
+    with pytest.raises(CheckFailed, match="committed-on-majority") as failure:
+        led_by_n1(scenario, mutant=OneCopyIsEnough)
+    assert replay(failure.value.trace).finding is not None
+
+
+def test_half_of_the_initial_voters_is_not_enough():
+    with pytest.raises(CheckFailed, match=r"disks of \{n1\}, which is not a quorum of voters \{n1, n2\}"):
+        led_by_n1("raft-joint", mutant=OneCopyIsEnough, members=2)
+
+
+def test_a_learners_disk_does_not_count():
+    cluster = led_by_n1("raft-single-change", mutant=LearnersCommit)
+    cluster.demote("n3")
+    with pytest.raises(CheckFailed, match="committed-on-majority"):
+        cluster.replicate(to=["n3"])
+
+
+def test_a_joint_configuration_needs_both_majorities():
+    cluster = led_by_n1("raft-joint", mutant=OldVotersCommit)
+    cluster.change_configuration(["n3"])
+    with pytest.raises(CheckFailed, match="committed-on-majority"):
+        cluster.replicate(to=["n2"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", ["truncate-without-conflict", "ack-before-fsync"])
+def test_a_committed_entry_that_leaves_a_disk(mutant):
+    check("raft-joint", mutant=mutant, violates="committed-on-majority", terms=1, requests=1)
+
+
+def test_a_commit_under_a_configuration_that_is_then_overwritten():
+    """Correct Raft leaves v2 on two disks of four, and no trace of the three voters that committed it."""
+    cluster = led_by_n1("raft-single-change", servers=4, members=4)
+    value = cluster.request()
+    cluster.remove("n4")
+    cluster.send(to=["n2"])
+    cluster.deliver()
+    cluster.deliver()
+    assert value in cluster["n1"].committed
+    cluster.elect("n2")
+    cluster.request("n2")
+    cluster.replicate("n2", to=["n1"])
+    assert [value in server.log for server in cluster.servers] == [True, True, False, False]
+    assert all(len(server.voters) == 4 for server in cluster.servers)
+
+
+def test_a_program_keeps_its_own_property_of_that_name():
+    def committed_on_majority(cluster):
+        return "the program's own" if cluster.leader else True
+
+    with pytest.raises(CheckFailed, match="the program's own"):
+        led_by_n1("raft-joint", properties=[committed_on_majority])
+    led_by_n1("raft-joint", properties=[safety.committed_on_majority])
+
+
+@pytest.mark.slow
+def test_a_learner_keeps_no_leader_in_office():
+    cluster = led_by_n1("raft-etcd-server", mutant=LearnersCount)
+    cluster.demote("n3")
+    cluster.settle()
+    cluster.compact()
+    cluster.check_quorum()
+    cluster.crash("n2")
+    with pytest.raises(CheckFailed, match=r"n1 passed its quorum check with \{n1, n3\}") as failure:
+        cluster.check_quorum()
+    assert replay(failure.value.trace).finding is not None
+
+
+def test_the_rules_do_not_judge_their_own_quorum_check():
+    cluster = Cluster("raft-check-quorum", mutant=OneCopyIsEnough)
+    cluster.elect("n1")
+    cluster.isolate("n1")
+    with pytest.raises(CheckFailed, match="quorum-check-needs-majority"):
+        cluster.check_quorum()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("symmetry", [False, True])
+@pytest.mark.parametrize("prop", ["quorum-check-needs-majority", "leader-completeness"])
+def test_a_false_quorum_hides_no_other_violation(prop, symmetry):
+    check("raft-check-quorum", mutant=OneCopyIsEnough, violates=prop, symmetry=symmetry)
