@@ -25,6 +25,15 @@ class RealVerbs(RaftVerbs):
             raise self.script.impossible("change the configuration", reason)
         super().change_configuration(voters, learners, leader=leader)
 
+    def send(self, name: str | None = None, to: Collection[str] | None = None) -> None:
+        """Make a leader send heartbeats to all its peers. A real node sends its entries by itself."""
+        if to is not None:
+            raise WrongUsage(
+                "a real node sends to all its peers at once; omit to=, and drop() the other messages"
+            )
+        leader = self._leader(name, "send from")
+        self.script.take_first(self._own(leader, "heartbeat"), f"send from {leader}")
+
     def read(self, name: str | None = None) -> Never:
         """Raise WrongUsage: real nodes have no state machine to read."""
         raise WrongUsage(

@@ -71,3 +71,13 @@ def test_reads_are_refused_instead_of_missing():
     assert "n1" == cluster.leader.name
     with pytest.raises(WrongUsage, match="use the property linearizable-reads"):
         list(cluster.reads)
+
+
+@pytest.mark.slow
+def test_send_and_duplicate():
+    cluster = led("raft")
+    cluster.send()
+    cluster.duplicate(to="n2")
+    assert ["n2", "n3", "n1"] == [message.destination for message in cluster.in_flight]
+    with pytest.raises(WrongUsage, match="sends to all its peers at once"):
+        cluster.send(to=["n2"])

@@ -79,13 +79,7 @@ class BasicVerbs(Verbs):
         """Send a leader's entries or snapshot to the servers `to`, or all, until nothing changes."""
         leader = self._leader(name, "replicate from")
         ends = {leader, *self._peers(to, "replicate")}
-        sends = [
-            action
-            for action in self.script.candidates("send", "send-snapshot")
-            if action.parts[0][0] == leader
-            if not isinstance(event := action.parts[0][1], SendAppendEntries | SendSnapshot)
-            or event.peer in ends
-        ]
+        sends = self._sends(leader, ends)
         start = self.script.length
 
         def is_selected(message: Message) -> bool:
@@ -94,6 +88,30 @@ class BasicVerbs(Verbs):
 
         while sum(self._attempt(action, is_selected) for action in sends):
             self._check_length(start)
+
+    def send(self, name: str | None = None, to: Collection[str] | None = None) -> None:
+        """Make a leader send one message to each server in `to`, or to every peer, and leave it in flight.
+
+        A peer gets its next entries, the snapshot if those are compacted, or a heartbeat if it lacks none.
+        """
+        peers = self._peers(to, "send")
+        leader = self._leader(name, "send from")
+        for peer in peers:
+            if self._local(leader).progress_of(peer) is not None:
+                self._send(leader, peer)
+            elif to is not None:
+                reason = (
+                    "it is the leader" if peer == leader else f"it is not in the configuration of {leader}"
+                )
+                raise self.script.impossible(f"send to {peer}", f"{reason}; name one of the leader's peers")
+
+    def duplicate(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
+        """Deliver a copy of each message that matches, as for `deliver`. The originals stay in flight."""
+        if not any(item.name == "duplicate" for item in self.script.system.kinds):
+            raise WrongUsage(
+                "cannot duplicate a message: this scenario has no such step; use one such as raft"
+            )
+        self._each_message("duplicate", lambda: self.script.candidates("duplicate"), source, to, kind)
 
     def isolate(self, *names: str) -> None:
         """Cut every link of some servers. Links that are cut already stay so."""
@@ -125,6 +143,24 @@ class BasicVerbs(Verbs):
     def _own(self, name: str, kind: str) -> list[Action]:
         """Return the actions of a kind that a server initiates."""
         return [action for action in self.script.candidates(kind) if action.parts[0][0] == name]
+
+    def _sends(self, leader: str, peers: Collection[str]) -> list[Action]:
+        """Return the actions in which a leader sends entries or its snapshot to some peers."""
+        return [
+            action
+            for action in self.script.candidates("send", "send-snapshot")
+            if action.parts[0][0] == leader
+            if not isinstance(event := action.parts[0][1], SendAppendEntries | SendSnapshot)
+            or event.peer in peers
+        ]
+
+    def _send(self, leader: str, peer: str) -> None:
+        if any(map(self.script.try_take, self._sends(leader, [peer]))):
+            return
+        what = f"send a heartbeat to {peer}"  # with a fixed workload, that is a step of its own
+        self.script.grow("heartbeats", 1, what)
+        heartbeats = (action for action in self._own(leader, "heartbeat") if action.parts[0][1].peer == peer)
+        self.script.take_first(heartbeats, what)
 
     def _require(self, kind: str, feature: str, what: str) -> None:
         """Raise WrongUsage unless the scenario has a kind of action.
