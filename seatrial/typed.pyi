@@ -61,15 +61,77 @@ class Cluster(_Cluster):
     """
     @overload
     def __new__(cls, scenario: Literal[
-        "raft", "raft-election", "raft-faults", "raft-partition", "raft-heartbeats", "raft-no-op",
-        "raft-etcd", "raft-check-quorum", "raft-prevote", "raft-return", "raft-return-prevote",
-        "raft-single-change", "raft-single-change-no-op", "raft-single-change-of-four", "raft-joint",
-        "raft-joint-to-one", "raft-followers", "raft-commits", "raft-progress", "raft-split-votes",
-        "raft-partial", "raft-partial-prevote", "raft-prevote-migration", "raft-learner", "raft-split",
-        "raft-split-check-quorum", "raft-replace-members", "raft-replace-one-member", "raft-snapshots",
-        "raft-snapshots-unbatched", "raft-snapshots-joint", "raft-snapshots-abandoned-change", "raft-reads",
-        "raft-reads-lease", "raft-clients", "raft-transfer", "raft-transfer-timely", "raft-etcd-server",
-        "kubernetes-on-raft"
+        "raft", "raft+etcd", "raft+no-op", "raft+pre-vote", "raft+check-quorum", "raft+single-change",
+        "raft+joint", "raft+snapshots", "raft+read-index", "raft+sessions", "raft+transfer",
+        "raft+etcd+no-op", "raft+etcd+pre-vote", "raft+etcd+check-quorum", "raft+etcd+single-change",
+        "raft+etcd+joint", "raft+etcd+snapshots", "raft+etcd+read-index", "raft+etcd+sessions",
+        "raft+etcd+transfer", "raft+no-op+etcd", "raft+no-op+pre-vote", "raft+no-op+check-quorum",
+        "raft+no-op+single-change", "raft+no-op+joint", "raft+no-op+snapshots", "raft+no-op+read-index",
+        "raft+no-op+sessions", "raft+no-op+transfer", "raft+pre-vote+etcd", "raft+pre-vote+no-op",
+        "raft+pre-vote+check-quorum", "raft+pre-vote+single-change", "raft+pre-vote+joint",
+        "raft+pre-vote+snapshots", "raft+pre-vote+read-index", "raft+pre-vote+sessions",
+        "raft+pre-vote+transfer", "raft+check-quorum+etcd", "raft+check-quorum+no-op",
+        "raft+check-quorum+pre-vote", "raft+check-quorum+single-change", "raft+check-quorum+joint",
+        "raft+check-quorum+snapshots", "raft+check-quorum+read-index", "raft+check-quorum+sessions",
+        "raft+check-quorum+transfer", "raft+single-change+etcd", "raft+single-change+no-op",
+        "raft+single-change+pre-vote", "raft+single-change+check-quorum", "raft+single-change+joint",
+        "raft+single-change+learners", "raft+single-change+snapshots", "raft+single-change+read-index",
+        "raft+single-change+sessions", "raft+single-change+transfer", "raft+joint+etcd", "raft+joint+no-op",
+        "raft+joint+pre-vote", "raft+joint+check-quorum", "raft+joint+single-change", "raft+joint+learners",
+        "raft+joint+snapshots", "raft+joint+read-index", "raft+joint+sessions", "raft+joint+transfer",
+        "raft+learners+single-change", "raft+learners+joint", "raft+snapshots+etcd", "raft+snapshots+no-op",
+        "raft+snapshots+pre-vote", "raft+snapshots+check-quorum", "raft+snapshots+single-change",
+        "raft+snapshots+joint", "raft+snapshots+read-index", "raft+snapshots+sessions",
+        "raft+snapshots+transfer", "raft+read-index+etcd", "raft+read-index+no-op",
+        "raft+read-index+pre-vote", "raft+read-index+check-quorum", "raft+read-index+single-change",
+        "raft+read-index+joint", "raft+read-index+snapshots", "raft+read-index+sessions",
+        "raft+read-index+transfer", "raft+sessions+etcd", "raft+sessions+no-op", "raft+sessions+pre-vote",
+        "raft+sessions+check-quorum", "raft+sessions+single-change", "raft+sessions+joint",
+        "raft+sessions+snapshots", "raft+sessions+read-index", "raft+sessions+transfer",
+        "raft+transfer+etcd", "raft+transfer+no-op", "raft+transfer+pre-vote", "raft+transfer+check-quorum",
+        "raft+transfer+single-change", "raft+transfer+joint", "raft+transfer+snapshots",
+        "raft+transfer+read-index", "raft+transfer+sessions", "raft-election", "raft-faults",
+        "raft-partition", "raft-heartbeats", "raft-no-op", "raft-no-op+etcd", "raft-no-op+pre-vote",
+        "raft-no-op+check-quorum", "raft-no-op+single-change", "raft-no-op+joint", "raft-no-op+snapshots",
+        "raft-no-op+read-index", "raft-no-op+sessions", "raft-no-op+transfer", "raft-etcd",
+        "raft-etcd+no-op", "raft-etcd+pre-vote", "raft-etcd+check-quorum", "raft-etcd+single-change",
+        "raft-etcd+joint", "raft-etcd+snapshots", "raft-etcd+read-index", "raft-etcd+sessions",
+        "raft-etcd+transfer", "raft-check-quorum", "raft-check-quorum+etcd", "raft-check-quorum+no-op",
+        "raft-check-quorum+pre-vote", "raft-check-quorum+single-change", "raft-check-quorum+joint",
+        "raft-check-quorum+snapshots", "raft-check-quorum+read-index", "raft-check-quorum+sessions",
+        "raft-check-quorum+transfer", "raft-prevote", "raft-prevote+etcd", "raft-prevote+no-op",
+        "raft-prevote+single-change", "raft-prevote+joint", "raft-prevote+snapshots",
+        "raft-prevote+read-index", "raft-prevote+sessions", "raft-prevote+transfer", "raft-return",
+        "raft-return-prevote", "raft-single-change", "raft-single-change+etcd", "raft-single-change+no-op",
+        "raft-single-change+pre-vote", "raft-single-change+check-quorum", "raft-single-change+joint",
+        "raft-single-change+snapshots", "raft-single-change+read-index", "raft-single-change+sessions",
+        "raft-single-change+transfer", "raft-single-change-no-op", "raft-single-change-no-op+etcd",
+        "raft-single-change-no-op+pre-vote", "raft-single-change-no-op+check-quorum",
+        "raft-single-change-no-op+joint", "raft-single-change-no-op+snapshots",
+        "raft-single-change-no-op+read-index", "raft-single-change-no-op+sessions",
+        "raft-single-change-no-op+transfer", "raft-single-change-of-four", "raft-joint", "raft-joint+etcd",
+        "raft-joint+no-op", "raft-joint+pre-vote", "raft-joint+check-quorum", "raft-joint+single-change",
+        "raft-joint+learners", "raft-joint+snapshots", "raft-joint+read-index", "raft-joint+sessions",
+        "raft-joint+transfer", "raft-joint-to-one", "raft-followers", "raft-commits", "raft-progress",
+        "raft-split-votes", "raft-partial", "raft-partial-prevote", "raft-prevote-migration",
+        "raft-learner", "raft-split", "raft-split-check-quorum", "raft-replace-members",
+        "raft-replace-one-member", "raft-snapshots", "raft-snapshots+etcd", "raft-snapshots+no-op",
+        "raft-snapshots+pre-vote", "raft-snapshots+check-quorum", "raft-snapshots+single-change",
+        "raft-snapshots+joint", "raft-snapshots+read-index", "raft-snapshots+sessions",
+        "raft-snapshots+transfer", "raft-snapshots-unbatched", "raft-snapshots-joint",
+        "raft-snapshots-joint+etcd", "raft-snapshots-joint+no-op", "raft-snapshots-joint+pre-vote",
+        "raft-snapshots-joint+check-quorum", "raft-snapshots-joint+single-change",
+        "raft-snapshots-joint+learners", "raft-snapshots-joint+read-index", "raft-snapshots-joint+sessions",
+        "raft-snapshots-joint+transfer", "raft-snapshots-abandoned-change", "raft-reads", "raft-reads+etcd",
+        "raft-reads+no-op", "raft-reads+pre-vote", "raft-reads+check-quorum", "raft-reads+single-change",
+        "raft-reads+joint", "raft-reads+snapshots", "raft-reads+transfer", "raft-reads-lease",
+        "raft-clients", "raft-clients+etcd", "raft-clients+no-op", "raft-clients+pre-vote",
+        "raft-clients+check-quorum", "raft-clients+single-change", "raft-clients+joint",
+        "raft-clients+snapshots", "raft-clients+read-index", "raft-clients+transfer", "raft-transfer",
+        "raft-transfer+etcd", "raft-transfer+no-op", "raft-transfer+single-change", "raft-transfer+joint",
+        "raft-transfer+snapshots", "raft-transfer+read-index", "raft-transfer+sessions",
+        "raft-transfer-timely", "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint",
+        "raft-etcd-server+sessions", "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
@@ -167,6 +229,9 @@ class RaftCluster(Cluster):
     def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
         """Lose the messages in flight that match. The arguments are those of `deliver`.
         """
+    def duplicate(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Deliver a copy of each message that matches, as for `deliver`. The originals stay in flight.
+        """
     def elect(self, name: str | Named, voters: Collection[str | Named] | None=None) -> None:
         """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
 
@@ -207,6 +272,11 @@ class RaftCluster(Cluster):
         """
     def retry(self, request: str | Named | Read, name: str | Named | None=None) -> None:
         """Send a result of `request` or `read` again, to a server or by default the leader.
+        """
+    def send(self, name: str | Named | None=None, to: Collection[str | Named] | None=None) -> None:
+        """Make a leader send one message to each server in `to`, or to every peer, and leave it in flight.
+
+        A peer gets its next entries, the snapshot if those are compacted, or a heartbeat if it lacks none.
         """
     def settle(self) -> None:
         """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires.

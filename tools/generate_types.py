@@ -9,14 +9,19 @@ import inspect
 import re
 import textwrap
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from itertools import permutations
 from pathlib import Path
 from typing import Any, Literal, get_origin
 
 import attrs
 
 from seatrial.checker.scripting.cluster import Cluster
+from seatrial.core.errors import WrongUsage
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
+from seatrial.model.raft.features import Feature
+from seatrial.properties.raft.combined.names import PRESETS, features_of
 from seatrial.registry.catalogue import scenarios
 
 STUB = Path(__file__).parents[1] / "seatrial" / "typed.pyi"
@@ -76,6 +81,8 @@ def generate() -> str:
     for scenario in scenarios():
         key = scenario.description.cluster_verbs, scenario.description.cluster_view
         families.setdefault(key, []).append(scenario.name)
+        if scenario.name in PRESETS:
+            families[key].extend(short_combinations(scenario.name))
     imports: set[str] = set()
     constructors = [docstring(Cluster)]
     classes = []
@@ -97,6 +104,20 @@ def generate() -> str:
     classes.insert(0, block("class Cluster(_Cluster):", constructors))
     classes.append(block(f"class BuiltInView({', '.join(MEMBERS)}):", subscripts(all_members)))
     return TEMPLATE.format(imports="\n".join(sorted(imports)), classes="\n\n".join(classes))
+
+
+def short_combinations(preset: str) -> Iterator[str]:
+    """Yield the valid names that add one feature to a preset, or two to ``raft``.
+
+    A type cannot match a pattern, and there are millions of names. The mypy plugin recognizes the others.
+    """
+    absent = [feature.value for feature in Feature if feature not in features_of(preset)]
+    for count in (1, 2) if preset == "raft" else (1,):
+        for added in permutations(absent, count):
+            name = "+".join((preset, *added))
+            with suppress(WrongUsage):
+                features_of(name)
+                yield name
 
 
 def class_name(verbs: type) -> str:

@@ -34,6 +34,23 @@ def test_mypy():
 
 
 @pytest.mark.slow
+def test_the_mypy_plugin_knows_any_combination(tmp_path):
+    required_module("mypy", "pip install mypy")
+    config = tmp_path / "mypy.ini"
+    config.write_text("[mypy]\nplugins = seatrial.checker.scripting.mypy_plugin\nfollow_imports = silent\n")
+    program = """from seatrial import Cluster
+Cluster("raft+snapshots+learners+transfer+joint", servers=4).elct("n1")
+Cluster("raft-prevote+sessions+joint").elect(1)
+Cluster("raft-prevote+sessions+joint").elect("n1")
+Cluster("raft+mine.py:clock").tick()
+Cluster(input()).tick()
+"""
+    command = [sys.executable, "-m", "mypy", "--config-file", config, "--cache-dir", tmp_path, "-c", program]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert re.findall(r":(\d+): error", result.stdout) == ["2", "3"], result.stdout + result.stderr
+
+
+@pytest.mark.slow
 def test_pyright():
     pyright = required_program("pyright", "npm install -g pyright")
     assert_reports_marked_lines(pyright, "--pythonpath", sys.executable)

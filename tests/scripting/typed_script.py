@@ -28,6 +28,9 @@ def raft() -> None:
     assert cluster["n1"].comit_index  # error
     assert cluster.leader.comit_index  # error
     Cluster("raft-joint").setle()  # error
+    Cluster("raft+joint+transfer").elct("n1")  # error
+    Cluster("raft+transfer+joint").send(too=["n2"])  # error
+    Cluster("raft-etcd-server+joint").duplicat()  # error
     Cluster("ongaro").elect("n1")  # error
 
 
