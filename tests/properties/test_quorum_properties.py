@@ -64,8 +64,13 @@ def test_no_feature_removes_a_property():
 REPLACED_BY = {"writes-apply-once": "linearizable"}
 """A fixed workload reads after its writes, so a client observes one that was applied twice."""
 
-CHECKED_IN = {"raft-split-votes": "raft", "raft-partial": "raft", "raft-partial-prevote": "raft-prevote"}
-"""These erase history variables to find cycles. Another scenario checks the safety of their features."""
+CHECKED_IN = {
+    "raft-split-votes": "raft",
+    "raft-partial": "raft",
+    "raft-partial-prevote": "raft-prevote",
+    "raft-learner": "raft-etcd-server",
+}
+"""These scenarios are about liveness. Another scenario checks the safety of their features."""
 
 
 def test_every_scenario_has_the_properties_of_its_features():

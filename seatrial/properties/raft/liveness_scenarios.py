@@ -35,7 +35,6 @@ from seatrial.properties.raft.liveness import (
     candidates_follow,
     leader_commits_its_entries,
 )
-from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -205,7 +204,7 @@ PROMOTION = evolve(
     summary="The leader crashes before a learner receives its promotion to voter.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=4, requests=0, in_flight=None),
     build=build_promotion,
-    properties=(*MIGRATION.properties, only_voters_campaign, removed_leader_steps_down),
+    properties=RAFT.properties,
     check_parameters=validate_setup(build_promotion, validate_late_server),
     mutation_tests=(mutation_test(membership.LearnerRefusesVote, a_majority_elects, {}),),
     protocol=ImmediateHeartbeatChange,
