@@ -2,6 +2,7 @@
 # make test          run the quick tests, which need only Python; pytest options go in ARGS
 # make test-slow     run the slow tests, some of which need Go, Chromium, Node.js or Graphviz
 # make test-all      run the quick and the slow tests, as CI does
+# make test-minimal  collect all tests and run tests/fuzz, with only seatrial and pytest installed
 # make coverage      measure the branch coverage of the quick tests, in build/coverage; pytest options go in ARGS
 # make lint          run ruff, import-linter and mypy
 # make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
@@ -35,7 +36,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-all coverage drivers browser lint deep libraries conformance bench docs translations site gallery hints traces clean
+.PHONY: trial test test-slow test-all test-minimal coverage drivers browser lint deep libraries conformance bench docs translations site gallery hints traces clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -48,6 +49,13 @@ test-slow: browser drivers .venv/extra-interop
 
 test-all: browser drivers .venv/extra-interop
 	$(PYTEST) -m "not deep" $(ARGS)
+
+test-minimal: $(CREATED)
+	$(PYTHON) -m venv --clear --without-pip build/minimal
+	$(BIN)/python -m pip --python build/minimal $(PIP_INSTALL) . pytest
+	SEATRIAL_REQUIRE_TOOLS= build/minimal/bin/pytest --collect-only -qq -m "deep or not deep" >build/minimal/collected || \
+		{ cat build/minimal/collected; exit 1; }
+	build/minimal/bin/pytest tests/fuzz
 
 coverage: .venv/extra-coverage
 	$(PYTEST) --cov --cov-report=term --cov-report=html:build/coverage/html $(ARGS)
@@ -66,7 +74,7 @@ lint: $(READY)
 	$(BIN)/mypy conformance
 
 deep: drivers libraries .venv/extra-cluster
-	$(PYTEST) --fuzz-time 10m tests/search/test_fuzz.py
+	$(PYTEST) --fuzz-time 10m tests/fuzz tests/search/test_fuzz.py
 	$(PYTEST) -m "not deep" --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force"
 	$(PYTEST) -m deep --durations=20
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
 import click
 
@@ -50,7 +51,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
     type=click.IntRange(min=0),
     metavar="N",
     help="End each run by repairing all faults and taking up to N fair steps, then check liveness. "
-    "[default: 0 for no check, unless the scenario sets another]",
+    "[default: 0 for no check, but on for a whole cluster and for combined Raft features]",
 )
 @click.option(
     "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."
@@ -107,7 +108,10 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     require_text(form, output, verbose=verbose)
     given = with_resumed_model(scenario, given)
 
-    strategy = strategy or _stored_strategy() or "failures"
+    stored = _stored_settings()
+    strategy = strategy or (stored["strategy"] if stored.get("strategy") in STRATEGIES else "failures")
+    if recovery_steps is None and stored and not stored.get("recovery steps"):
+        recovery_steps = 0
     if max_delays is None and strategy != "failures":
         max_delays = 1
     search_only = strategy == "macro-steps"
@@ -148,10 +152,9 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     return report.exit_code
 
 
-def _stored_strategy() -> str | None:
-    """Return the strategy of the checkpoint to resume, since the default has changed between releases."""
+def _stored_settings() -> Mapping[str, Any]:
+    """Return the settings of the checkpoint to resume, since defaults have changed between releases."""
     directory = click.get_current_context().params["resume"]
     if directory is None or not (directory / HEADER_FILE).is_file():
-        return None
-    strategy = read_header(directory)["of"].get("strategy")
-    return strategy if strategy in STRATEGIES else None
+        return {}
+    return dict(read_header(directory)["of"])

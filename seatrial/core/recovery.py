@@ -1,11 +1,12 @@
 """The interface of a scenario's own recovery check, which needs no liveness property."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Mapping
 from random import Random
 
-from attrs import frozen
+from attrs import Factory, define, field, frozen
 
 from seatrial.core.system import Action, GlobalState
+from seatrial.core.verbs import Script
 
 
 @frozen
@@ -20,6 +21,51 @@ class Stall:
     is_out_of_steps: bool = False
 
 
+class OutOfStepsError(Exception):
+    """A run or a recovery has reached its maximum length."""
+
+
+@define
+class Attempt:
+    """One recovery. Its `script` checks the properties, and raises `OutOfStepsError` at the limit on steps.
+
+    Attributes:
+        goals: The goals to check.
+        judged: Those that were owed in some state, and were therefore checked.
+        captions: The phases so far, each after the number of steps before it.
+    """
+
+    script: Script
+    random: Random
+    goals: Collection[str]
+    judged: set[str] = Factory(set)
+    captions: list[tuple[int, str]] = Factory(list)
+
+    def begin(self, caption: str) -> None:
+        """Begin a phase. It replaces the phases that have no steps, or whose steps were undone."""
+        length = self.script.length
+        self.captions = [(start, text) for start, text in self.captions if start < length]
+        if not self.captions or self.captions[-1][1] != caption:
+            self.captions.append((length, caption))
+
+
+@frozen
+class Procedure:
+    """A recovery whose steps are checked against the safety properties.
+
+    Attributes:
+        recover: Returns None if every goal is reached.
+        parameters: Larger bounds, with which the model has the actions that a recovery needs.
+        settle: Lets time pass, without a repair. With it, a failure can shrink to a few incidents.
+        incidents: The kinds of those actions: faults, repairs and requests.
+    """
+
+    recover: Callable[[Attempt], Stall | None]
+    parameters: Mapping[str, int] = Factory(dict)
+    settle: Callable[[Attempt], None] | None = None
+    incidents: Collection[str] = ()
+
+
 @frozen
 class Recovery:
     """A procedure that ends all faults and drives a system towards some goals, regardless of its bounds.
@@ -28,8 +74,10 @@ class Recovery:
         goals: Their names.
         run: Takes a state, a source of choices and a limit on steps. Returns None if every goal is reached.
         interval: The check follows the first run, and then one in so many.
+        procedure: If set, `Fuzz` and ``simulate`` use it instead of `run`, whose steps they cannot see.
     """
 
     goals: tuple[str, ...]
-    run: Callable[[GlobalState, Random, int], Stall | None]
+    run: Callable[[GlobalState, Random, int], Stall | None] | None
     interval: int = 1
+    procedure: Procedure | None = field(default=None, kw_only=True)

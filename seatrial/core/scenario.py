@@ -421,6 +421,11 @@ class Scenario:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
         return None
 
+    def settled_goals(self) -> Sequence[Property]:
+        """Return the goals that a trace can leave unmet in its last state. A goal may have several forms."""
+        model = self.failure_model()
+        return () if model is None else tuple(model.goals.values())
+
     def failure_model(self) -> type[FailureModel] | None:
         """Return the model for a search over sequences of failures, if the scenario has one."""
         return None

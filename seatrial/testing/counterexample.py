@@ -12,9 +12,9 @@ from attrs import evolve
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
@@ -43,19 +43,25 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
     if models.is_wide:
         notes.append(f"Found with wide values for the unset bounds: {format_pairs(size_bounds(case))}")
-    if isinstance(failure, NotRecovered):
-        start = () if case.start is None else case.start.actions
-        notes.append(render_unmet(evolve(failure.unmet, actions=(*start, *failure.unmet.actions))))
-    else:
-        notes.append(_attach_trace(case, failure, Path(models.fuzz.traces)))
+    notes.append(_describe_run(model, failure, Path(models.fuzz.traces)))
     failure.__notes__ = [*map(printable, notes)]
 
 
-def _attach_trace(case: Case, violated: Violated, directory: Path) -> str:
-    """Give a violation its trace and the user's exception. Return the trace as text, and how to replay it."""
-    violation = violated.violation
-    trace = violated.trace = case.trace_of(violation)
-    violated.__cause__ = cause_of(case.scenario, case.system, violation)
+def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
+    case = model.case
+    if isinstance(failure, Violated):
+        return _attach_trace(case, failure, failure.violation, case.trace_of(failure.violation), directory)
+    unmet = failure.unmet
+    if model.recovery and unmet.failure and (trace := model.recovery.trace_of(unmet.failure)):
+        return _attach_trace(model.recovery.run.case, failure, unmet.failure.violation, trace, directory)
+    start = () if case.start is None else case.start.actions
+    return render_unmet(evolve(unmet, actions=(*start, *unmet.actions)))
+
+
+def _attach_trace(case: Case, failure: Failure, violation: Violation, trace: Trace, directory: Path) -> str:
+    """Give a failure its trace and the user's exception. Return the trace as text, and how to replay it."""
+    failure.trace = trace
+    failure.__cause__ = cause_of(case.scenario, case.system, violation)
     hint = _save(case, trace, directory)
     actions = (*(() if case.start is None else case.start.actions), *violation.actions)
     replayed = Replay(trace, case.scenario, case.whole_system, actions, trace.finding, len(actions))

@@ -7,7 +7,7 @@ from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexe
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import Run
-from seatrial.checker.fuzzing.widening import all_bounds, faults_off
+from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
@@ -70,6 +70,7 @@ class Coverage:
         self._reached: set[str] = set()
         self._witnesses: set[str] = set()
         self._kinds: set[str] = set()
+        self._goals: dict[str, set[str]] = {}
 
     @property
     def sizes(self) -> Counter[Size]:
@@ -86,13 +87,15 @@ class Coverage:
         case = model.case
         series = self.wide if is_wide else self.first
         if model.size not in series.sizes:
-            self._faults_off.append(faults_off(case))
+            self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
         series.add(model, run)
         self._reached |= run.witnesses
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
+        for key, names in model.recovery.statistics().items() if model.recovery else ():
+            self._goals.setdefault(key, set()).update(names)
 
     def assert_not_vacuous(self) -> None:
         """Fail if a required event cannot occur, or if searching for it finds a violation."""
@@ -157,7 +160,12 @@ class Coverage:
             "rejected": models.rejected.total(),
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,
-            "faults off": [name for name in faults_off(case) if all(name in off for off in self._faults_off)],
+            "faults off": [
+                name
+                for name in faults_never_taken(case, models.fuzz.weights)
+                if all(name in off for off in self._faults_off)
+            ],
+            "recovery goals": {key: sorted(names) for key, names in self._goals.items()},
             "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
         }
         return {

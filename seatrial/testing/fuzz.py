@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 from unittest import SkipTest
 
+from hypothesis import Phase
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis import strategies as st
 from hypothesis.errors import DidNotReproduce, Unsatisfiable
@@ -21,6 +22,7 @@ from hypothesis.strategies import SearchStrategy
 
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
     DrawingMachine,
     Machine,
@@ -37,7 +39,7 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.testing.counterexample import explain
-from seatrial.testing.coverage import Coverage
+from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, example_settings, with_decorators
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
@@ -57,6 +59,9 @@ E = TypeVar("E", bound=BaseException)
 
 WIDE_SHARE = 0.16
 """The examples with wide bounds, as a share of ``max_examples``. Each takes several times as long."""
+
+RARE_STATES_SHARE = 0.1
+"""The time that a search for rare states may add, as a share of the time budget."""
 
 MIN_WIDE_EXAMPLES = 5
 """Hypothesis's first examples are very simple. A test with fewer than this still gets only its own number."""
@@ -79,12 +84,13 @@ class Fuzz(FuzzTest):
             continues it. Its parameters and mutant are the defaults.
         mutant: A mutant class or name, to fuzz instead of the correct protocol.
         traces: The directory in which counterexamples are saved.
-        never: Names of witnesses, properties and action kinds that need not occur.
+        never: Names of witnesses, properties and action kinds that need not occur, and of a whole cluster's
+            recovery goals that need not be met.
         reaches: Names of witnesses that some run must reach.
         weights: Per action kind, a factor for how likely it is. With 0, no run takes it.
-        recovery_steps: If set, every rule ends by repairing all faults and taking up to this many fair steps.
-            None selects the scenario's default, and 0 turns the check off.
-            A liveness property that is still unmet fails the test.
+        recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
+            liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
+            it is on for a whole cluster and for combined Raft features.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile.
@@ -195,6 +201,8 @@ class _Runner:
         wide = models.widened()
         try:
             self._run_both_series(wide)
+            self._search_rare_states(models, self._coverage.first)
+            self._search_rare_states(wide, self._coverage.wide)
             with self._explaining(models):
                 self._coverage.assert_not_vacuous()
             self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
@@ -229,6 +237,19 @@ class _Runner:
                     "If Hypothesis prints a seed below, it is that of earlier runs, which passed."
                 )
             raise
+
+    def _search_rare_states(self, models: Models, series: Series) -> None:
+        """Give each size an effort in proportion to its runs, unless Hypothesis only replays examples."""
+        __tracebackhide__ = True
+        has_messages = models.current is None or models.current.target.table.has_messages
+        if has_messages or Phase.generate not in self._settings.phases:
+            return
+        deadline = clock.now() + self._seconds * RARE_STATES_SHARE
+        with self._explaining(models):
+            for size, runs in series.sizes.items():
+                target = models.select(size).target
+                steps = series.steps * runs // series.sizes.total()
+                search_rare_states(target.table, target.weights, steps, lambda: clock.now() >= deadline)
 
     def _can_widen(self) -> bool:
         if self._has_wide_values:

@@ -7,6 +7,7 @@ from attrs import frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.plan import check_weights
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
 from seatrial.checker.fuzzing.widening import most_deviating
@@ -34,6 +35,17 @@ class Model:
     size: Size
     case: Case
     target: Target
+
+    @property
+    def recovery(self) -> RecoveryCheck | None:
+        """The scenario's own recovery check, if it has a procedure."""
+        return self.target.recovery if isinstance(self.target.recovery, RecoveryCheck) else None
+
+    def release(self) -> None:
+        """Free the memoized steps."""
+        self.target.table.clear()
+        if self.recovery is not None:
+            self.recovery.run.clear()
 
 
 class Models:
@@ -91,13 +103,13 @@ class Models:
         ):
             oldest = self._kept.pop(next(iter(self._kept)))
             self._inspect_rule(oldest)
-            oldest.target.table.clear()
+            oldest.release()
         return model
 
     def release(self) -> None:
         """Free the tables at the end of a test. Hypothesis keeps its state machines, and so this object."""
         for model in self._kept.values():
-            model.target.table.clear()
+            model.release()
 
     def build(self, size: Size) -> Model:
         """Return a new model. Its runs do not count towards the coverage of the test."""
@@ -107,7 +119,7 @@ class Models:
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
         table = Table(case.system, case.checked)
         steps = case.scenario.recovery_steps if fuzz.recovery_steps is None else fuzz.recovery_steps
-        recovery = case.recovery() if steps else None
+        recovery = recovery_check(case, steps, fuzz.never)
         liveness = (
             () if self.is_wide else case.liveness
         )  # the length of a fair schedule suits the first bounds
@@ -148,6 +160,7 @@ class Models:
             self._inspect_rule(model)
 
     def _inspect_rule(self, model: Model) -> None:
-        if model.case.rule_monitor is not None:
-            model.case.rule_monitor.check_determinism()
-            self.rule_calls = most_deviating(self.rule_calls, model.case.rule_calls())
+        for case in (model.case, model.recovery.run.case) if model.recovery else (model.case,):
+            if case.rule_monitor is not None:
+                case.rule_monitor.check_determinism()
+                self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())

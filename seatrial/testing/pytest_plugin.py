@@ -188,7 +188,20 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     faults = [stats.get("faults off", ()) for stats in group]
     if off := [name for name in faults[0] if all(name in names for names in faults)]:
         yield f"faults that were off: {', '.join(off)}"
+    yield from _describe_recoveries(group)
     yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
+
+
+def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield what the recovery checks could not judge."""
+
+    def names(key: str) -> set[str]:
+        return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())}
+
+    if unchecked := names("never_owed") - names("met"):
+        yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
+    if violated := names("violated_beyond_bounds"):
+        yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
 
 
 def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:

@@ -10,6 +10,7 @@ from random import Random
 
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
+from seatrial.checker.fuzzing.recovery import Unmet, is_due
 from seatrial.checker.fuzzing.shrink import replayed, shrink
 from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered
 from seatrial.checker.search.inspection import Inspector
@@ -32,7 +33,10 @@ Failure = Violated | NotRecovered
 
 
 def shrink_run(model: Model, failure: Failure) -> None:
-    """Shrink the run of a safety violation. A lasso is already shrunk."""
+    """Shrink the run of a safety violation or a failed recovery. A lasso is already shrunk."""
+    if isinstance(failure, NotRecovered) and model.recovery and failure.unmet.failure:
+        failure.unmet = Unmet.of(model.recovery.shrink(failure.unmet.failure))
+        failure.args = (failure.unmet,)
     if isinstance(failure, Violated) and failure.violation.loop is None:
         case = model.case
         prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
@@ -72,7 +76,7 @@ class _SizeShrinker:
         return False
 
     def _replay(self, model: Model) -> Violated | None:
-        if not isinstance(self.failure, Violated):
+        if isinstance(self.failure, NotRecovered):
             return None
         system = model.case.system
         violation = replayed(
@@ -87,10 +91,11 @@ class _SizeShrinker:
             while self._steps_left > last:
                 execution = Execution(target.table)
                 explorer = Explorer(execution, random, target.weights)
-                for _ in range(RULES_PER_EXAMPLE):
+                for index in range(RULES_PER_EXAMPLE):
                     before = execution.steps
                     getattr(explorer, random.choice(RUNS))()
-                    if (outcome := target.check_recovery(execution, random)) and outcome.unmet:
+                    is_checked = is_due(index, target.liveness, target.recovery)
+                    if is_checked and (outcome := target.check_recovery(execution, random)) and outcome.unmet:
                         return NotRecovered(outcome.unmet) if isinstance(self.failure, NotRecovered) else None
                     self._steps_left -= max(10, execution.steps - before)  # a tiny model may take no step
                     if self._steps_left <= last:

@@ -12,8 +12,8 @@ from warnings import warn
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
 from seatrial.checker.case import Case, resolve_scenario
-from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
+from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.core.scenario import Scenario
@@ -153,7 +153,7 @@ def check_types(fuzz: FuzzSettings) -> None:
 
 def check_fits(fuzz: FuzzSettings, case: Case) -> None:
     """Raise WrongUsage if a setting names something that the scenario lacks at this size."""
-    check_never(case, fuzz.never)
+    check_exemptions(case, fuzz.never)
     check_weights(case.whole_system, fuzz.weights, case.name)
     witnesses = [prop.name for prop in case.checked if prop.is_witness]
     for name in map(property_name, fuzz.reaches):

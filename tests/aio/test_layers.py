@@ -3,10 +3,12 @@
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
-import grimp
 import pytest
+from prerequisites import required_module
 
 from seatrial import aio
+
+grimp = required_module("grimp")
 
 
 def find_cycle(graph):

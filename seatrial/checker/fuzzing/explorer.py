@@ -20,8 +20,9 @@ from random import Random
 from seatrial.checker.fuzzing.drills import Drills
 from seatrial.checker.fuzzing.execution import Effect, Execution, Snapshot
 from seatrial.checker.fuzzing.operations import Operations
-from seatrial.checker.fuzzing.scheduler import OutOfStepsError, Scheduler
+from seatrial.checker.fuzzing.scheduler import Scheduler
 from seatrial.checker.fuzzing.table import Move, Node
+from seatrial.core.recovery import OutOfStepsError
 
 FAILURES = ("partition", "flap", "isolate", "duplicate", "crash_and_restart", "delay", "reorder", "heal")
 """The methods of `Explorer` that perform a run."""

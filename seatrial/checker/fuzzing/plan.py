@@ -4,10 +4,11 @@ from collections.abc import Mapping
 from enum import Enum
 from math import inf
 
-from attrs import Factory, frozen
+from attrs import Factory, field, frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.recovery import Unmet
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.system import GlobalState, System
@@ -127,6 +128,7 @@ class Simulation:
         failed_run: The zero-based index of the run that produced `violation` or `unmet`.
         unmet: The liveness property that a recovery check left unmet, if any.
         inconclusive: The number of recovery checks that showed nothing.
+        recovery: The scenario's own recovery check, if it has a procedure.
     """
 
     runs: int
@@ -141,3 +143,4 @@ class Simulation:
     interrupted: bool = False
     unmet: Unmet | None = None
     inconclusive: int = 0
+    recovery: RecoveryCheck | None = field(default=None, kw_only=True, eq=False, repr=False)

@@ -4,15 +4,17 @@ A finite run cannot violate a liveness property, so an unmet goal is only bounde
 a schedule that returns to an earlier state: if that loop is fair, it is a real counterexample.
 """
 
+import builtins
 from collections.abc import Hashable, Iterator, Sequence
 from functools import partial
 from random import Random
 from typing import NamedTuple
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.recovery_check import Failure, RecoveryCheck
 from seatrial.checker.fuzzing.stalls import find_stall, shrink_stall
 from seatrial.checker.fuzzing.table import Move, Node
 from seatrial.checker.search.inspection import goal_argument
@@ -36,8 +38,24 @@ class Unmet:
     actions: tuple[Action, ...]
     fair_steps: int
     stall: Stall | None = None
+    failure: Failure | None = field(default=None, kw_only=True, eq=False, repr=False)
+    """Set by a `RecoveryCheck`, which can shrink it."""
+
+    @classmethod
+    def of(cls, failure: Failure) -> "Unmet":
+        found = failure.violation
+        steps = failure.recovery_steps
+        return cls(found.property, found.message, found.actions, steps, failure.stall, failure=failure)
+
+    @builtins.property
+    def is_unsafe(self) -> bool:
+        """Whether a step of the recovery has violated a safety property."""
+        return self.failure is not None and self.stall is None
 
     def __str__(self) -> str:
+        if self.failure is not None and (self.is_unsafe or self.failure.captions):
+            phases = [text for _, text in self.failure.captions]
+            return f"{self.property}: {'; '.join([*phases, self.message])}"
         return (
             f"{self.property} is still unmet {self.fair_steps:,} fair steps after all faults were repaired: "
             f"{self.message} (bounded evidence, not a proof)"
@@ -51,7 +69,7 @@ class Outcome(NamedTuple):
     is_inconclusive: bool
 
 
-def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | None) -> bool:
+def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | RecoveryCheck | None) -> bool:
     """Return whether a recovery check follows the run with this index."""
     return bool(properties) or own is None or run % own.interval == 0
 
@@ -61,7 +79,7 @@ def check_recovery(
     properties: Sequence[LivenessProperty],
     random: Random,
     max_steps: int,
-    own: Recovery | None = None,
+    own: Recovery | RecoveryCheck | None = None,
 ) -> Outcome:
     """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
 
@@ -81,7 +99,10 @@ def check_recovery(
         is_inconclusive |= recovery.is_inconclusive
     execution.restore(start)
     execution.is_blocked = is_blocked  # later runs must not depend on the check
-    if own is not None and not unmet:
+    if isinstance(own, RecoveryCheck) and not unmet:
+        failure, is_nothing_owed = own.check(execution, random)
+        return Outcome(None if failure is None else Unmet.of(failure), is_inconclusive or is_nothing_owed)
+    if isinstance(own, Recovery) and not unmet:
         recover = partial(find_stall, own, random.getrandbits(64), max_steps)
         if stall := recover(execution):
             moves, stall = shrink_stall(execution, stall, recover)

@@ -8,6 +8,7 @@ from typing import Any
 
 from seatrial.checker.fuzzing.execution import Effect, Execution, Violated
 from seatrial.checker.fuzzing.table import Move, Packet
+from seatrial.core.recovery import OutOfStepsError
 
 MAX_REPLIES = 60
 """Replies to deliver before moving on, since some protocols never fall silent."""
@@ -15,10 +16,6 @@ MAX_REPLIES = 60
 Sent = tuple[Packet, ...]
 Taken = tuple[Move, Sent]
 Accept = Callable[[Move, Effect], bool]
-
-
-class OutOfStepsError(Exception):
-    """The run has reached its maximum length."""
 
 
 class Scheduler:

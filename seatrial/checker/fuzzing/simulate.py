@@ -16,7 +16,7 @@ from attrs import evolve, frozen
 from seatrial._compat.stored_names import stored_report
 from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
+from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
 from seatrial.checker.construction import unbuilt_case, while_building
 from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
@@ -27,9 +27,11 @@ from seatrial.checker.fuzzing.plan import (
     default_weights,
     disabled_kinds,
 )
+from seatrial.checker.fuzzing.recovery import Unmet
+from seatrial.checker.fuzzing.recovery_check import check_exemptions, recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.fuzzing.widening import faults_off, most_deviating, wide_values
+from seatrial.checker.fuzzing.widening import faults_never_taken, most_deviating, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.budget import (
     Budget,
@@ -127,7 +129,8 @@ class SimulationReport:
 
     @property
     def verdict(self) -> Verdict:
-        if self.trace is not None:
+        unmet = self.simulation.unmet
+        if self.trace is not None or (unmet is not None and unmet.is_unsafe):
             return Verdict.VIOLATED
         return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
 
@@ -200,12 +203,13 @@ class SimulationReport:
                 "steps": list(map(str, simulation.unmet.actions)),
             },
             "inconclusive_recoveries": simulation.inconclusive,
+            "recovery_goals": simulation.recovery.statistics() if simulation.recovery else None,
             "failed_run": simulation.failed_run,
             "found_steps": shortened and shortened.found,
             "shrunk_steps": shortened and shortened.shrunk,
             "shortest": shortened and shortened.shortest,
             "wide": self.wide.as_json() if self.wide else None,
-            "faults_off": faults_off(self.case),
+            "faults_off": faults_never_taken(self.case, self.plan.weights),
             "mutant_rule": calls.as_json() if calls else None,
             "trace": self.trace.as_json() if self.trace else None,
         }
@@ -250,7 +254,7 @@ def simulate(
     if default_recovery:
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
-    check_never(case, never)
+    check_exemptions(case, never)
     check_weights(case.system, plan.weights, case.name)
     never = {*never, *disabled_kinds(plan.weights)}
     shortened, trace = None, None
@@ -271,7 +275,7 @@ def simulate(
     def run_wide() -> WideRuns | None:
         values = wide_values(case, {*given, *given_parameters(start_from)}) if plan.runs else {}
         return (
-            _walk_wide(partial(build, {**case.parameters, **values}), plan, on_progress, budget)
+            _walk_wide(partial(build, {**case.parameters, **values}), plan, on_progress, budget, never)
             if values
             else None
         )
@@ -281,7 +285,9 @@ def simulate(
         case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        simulation, searches = _explore(case, plan, on_progress, checkpoint, budget, run_wide=run_wide)
+        simulation, searches = _explore(
+            case, plan, on_progress, checkpoint, budget, run_wide=run_wide, never=never
+        )
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         found = (case.start.violation if case.start else None) or found
         missing: tuple[str, ...] = ()
@@ -301,11 +307,18 @@ def simulate(
             found = wide.simulation.violation
             if wide.simulation.unmet is not None:
                 failed_run = simulation.runs + wide.simulation.runs - 1
-                simulation = evolve(simulation, unmet=wide.simulation.unmet, failed_run=failed_run)
+                simulation = evolve(
+                    simulation,
+                    unmet=wide.simulation.unmet,
+                    failed_run=failed_run,
+                    recovery=wide.simulation.recovery,
+                )
         if found is not None:
             failed = case if wide is None else wide.case
             violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)
             trace = failed.trace_of(violation)
+        else:
+            simulation, trace = _shorten_recovery(simulation)
         if checkpoint is not None:
             checkpoint.record_verdict("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
@@ -339,7 +352,11 @@ def _unexercised(case: Case, simulation: Simulation, never: Collection[str]) -> 
 
 
 def _walk_wide(
-    build: Callable[[], Case], plan: Plan, on_progress: ProgressCallback, budget: Budget
+    build: Callable[[], Case],
+    plan: Plan,
+    on_progress: ProgressCallback,
+    budget: Budget,
+    never: Collection[str],
 ) -> WideRuns | None:
     """Perform the wide runs. Return None if a limit prevents building the model."""
     try:
@@ -349,7 +366,7 @@ def _walk_wide(
     seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
     plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds)
     # The length of a fair schedule suits the first bounds, so liveness properties are left out.
-    recovery = case.recovery() if plan.recovery_steps else None
+    recovery = recovery_check(case, plan.recovery_steps, never)
     with case.checking_determinism():
         return WideRuns(
             case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory, recovery=recovery)
@@ -364,6 +381,7 @@ def _explore(
     budget: Budget,
     *,
     run_wide: Callable[[], WideRuns | None],
+    never: Collection[str],
 ) -> tuple[Simulation, tuple[MacroStepResult, ...]]:
     """Run the random walks, then the macro-step searches.
 
@@ -379,7 +397,7 @@ def _explore(
             return False
         if any(witnesses.get(prop.name) for prop in case.secondary):
             return True  # leave time for the second walk below
-        if (wide := run_wide()) and (wide.simulation.violation or wide.simulation.interrupted):
+        if (wide := run_wide()) and (wide.simulation.failed_run is not None or wide.simulation.interrupted):
             searches = ()
             return True
         if searches is None:
@@ -395,11 +413,11 @@ def _explore(
         memory=memory,
         after_batch=after_batch,
         liveness=case.liveness,
-        recovery=case.recovery() if plan.recovery_steps else None,
+        recovery=recovery_check(case, plan.recovery_steps, never),
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
-    if secondary and simulation.violation is None and not simulation.interrupted:
+    if secondary and simulation.failed_run is None and not simulation.interrupted:
         simulation = walk(case.system, case.checked, plan, on_progress, memory=memory, liveness=case.liveness)
     witnesses = {
         name: runs
@@ -447,6 +465,14 @@ def _run_macro_searches(
         if searches[-1].violation is not None or searches[-1].interrupted:
             break
     return tuple(searches)
+
+
+def _shorten_recovery(simulation: Simulation) -> tuple[Simulation, Trace | None]:
+    """Shrink a failed recovery, if there is one. Also return its trace, if it can have one."""
+    if simulation.recovery is None or simulation.unmet is None or simulation.unmet.failure is None:
+        return simulation, None
+    failure = simulation.recovery.shrink(simulation.unmet.failure)
+    return evolve(simulation, unmet=Unmet.of(failure)), simulation.recovery.trace_of(failure)
 
 
 def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, ShrinkResult]:

@@ -19,7 +19,7 @@ def find_stall(recovery: Recovery, seed: int, max_steps: int, execution: Executi
     """Recover from the current state of an execution, without changing it."""
     messages = [packet.value for packet, copies in execution.in_flight.items() for _ in range(copies)]
     state = GlobalState(tuple(node.value for node in execution.nodes), tuple(messages))
-    return recovery.run(state, Random(seed), max_steps)  # noqa: S311  # not for secrets
+    return None if recovery.run is None else recovery.run(state, Random(seed), max_steps)  # noqa: S311  # not for secrets
 
 
 def shrink_stall(

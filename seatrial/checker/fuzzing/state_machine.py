@@ -18,6 +18,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import Explorer
 from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery, is_due
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
@@ -34,7 +35,7 @@ DUELS = 4
 
 
 class NotRecovered(CheckFailed):
-    """A liveness property was still unmet at the end of a recovery check."""
+    """A recovery check left a goal unmet, or one of its steps violated a safety property."""
 
     def __init__(self, unmet: Unmet) -> None:
         super().__init__(unmet)
@@ -71,7 +72,7 @@ class Target:
     liveness: Sequence[LivenessProperty] = ()
     recovery_steps: int = 0
     known: Violation | None = None
-    recovery: Recovery | None = None
+    recovery: Recovery | RecoveryCheck | None = None
 
     def check_recovery(self, execution: Execution, random: Random) -> Outcome | None:
         """Run a recovery check, if there are any."""

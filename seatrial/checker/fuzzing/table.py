@@ -94,6 +94,7 @@ class Table:
         message_kinds: The action kinds that need a message.
         owned: For each process, the static moves that it initiates, by kind.
         bits: The bit of each witness in a property result.
+        has_messages: Whether any reaction so far has sent a message.
     """
 
     def __init__(self, system: System, properties: Sequence[Property]) -> None:
@@ -101,6 +102,7 @@ class Table:
         self.inspector = Inspector(properties, raise_model_errors=True)
         self.bits = {prop.name: 2 << index for index, prop in enumerate(properties) if prop.is_witness}
         self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
+        self.has_messages = False
         self._start_empty()
 
     def _start_empty(self) -> None:
@@ -144,6 +146,7 @@ class Table:
             destination = getattr(message, "destination", None)
             packet = Packet(message, self._index.get(source, -1), self._index.get(destination, -1))
             self._packets[message] = packet
+            self.has_messages = True
         return packet
 
     def message_move(self, packet: Packet, kind: int) -> Move | None:
@@ -167,12 +170,27 @@ class Table:
         assert move is not None
         return move
 
+    def extra_move(self, action: Action) -> Move:
+        """Return a move for an action that the system does not offer. It counts as one of the first kind."""
+        if action not in self._branches:
+            self._branches[action] = self._move(action, 0)
+        return self._branches[action]
+
+    def nodes_of(self, local_states: Sequence[Local]) -> tuple[Node, ...]:
+        """Intern a state that was reached on another table."""
+        nodes = tuple(self._node(index, local) for index, local in enumerate(local_states))
+        for node in nodes:
+            if node.result is None:
+                self.check_local(node)
+        return nodes
+
     def within_capacity(self) -> "Table":
         """Return this table or, if it has outgrown `MAX_SIZE`, an empty one. Call this between executions."""
         if self.size < MAX_SIZE:
             return self
         table = Table(self.system, self.properties)
         table.inspector.evaluated = self.inspector.evaluated
+        table.has_messages = self.has_messages
         return table
 
     def clear(self) -> None:

@@ -10,8 +10,10 @@ from random import Random
 from time import monotonic
 
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.fuzzing.plan import Plan, Simulation
+from seatrial.checker.fuzzing.plan import Plan, Simulation, Strategy
+from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.recovery import Unmet, check_recovery, is_due
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.samplers import Sampler
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
@@ -43,7 +45,7 @@ def walk(
     memory: int | None = None,
     after_batch: AfterBatch = lambda _: False,
     liveness: Sequence[LivenessProperty] = (),
-    recovery: Recovery | None = None,
+    recovery: Recovery | RecoveryCheck | None = None,
 ) -> Simulation:
     """Perform random runs until one fails or the plan is complete.
 
@@ -65,7 +67,7 @@ class _Walker:
         plan: Plan,
         liveness: Sequence[LivenessProperty],
         checkpoint: Checkpoint | None,
-        recovery: Recovery | None,
+        recovery: Recovery | RecoveryCheck | None,
     ) -> None:
         self.recovery = recovery
         self.sampler, self.plan, self.liveness, self.checkpoint = sampler, plan, liveness, checkpoint
@@ -167,6 +169,8 @@ class _Walker:
                     and (is_last or self.checkpoint.is_due)
                 ):
                     self._save_checkpoint(self.checkpoint)
+            if self.runs == plan.runs and plan.strategy is Strategy.FAILURES and not self.has_failed:
+                budget.call(partial(self._search_rare_states, budget))
         except STOPPED as error:
             stopped_by = stop_reason(error)
         except KeyboardInterrupt:
@@ -185,6 +189,7 @@ class _Walker:
             interrupted=interrupted and not self.has_failed,
             unmet=self.unmet,
             inconclusive=self.inconclusive,
+            recovery=self.recovery if isinstance(self.recovery, RecoveryCheck) else None,
         )
 
     def _run_until(self, end: int) -> None:
@@ -200,6 +205,15 @@ class _Walker:
             except Violated as failure:
                 self.violation = failure.violation
             self._count_run()
+
+    def _search_rare_states(self, budget: Budget) -> None:
+        """End the last run with this search."""
+        try:
+            search_rare_states(
+                self.sampler.table, self.plan.weights, sum(self.kinds), lambda: not budget.seconds_left
+            )
+        except Violated as failure:
+            self.violation = failure.violation
 
     def _count_run(self) -> None:
         execution = self.sampler.execution

@@ -91,6 +91,18 @@ def faults_off(case: Case) -> list[str]:
     return list(dict.fromkeys(names))
 
 
+def faults_never_taken(case: Case, weights: Mapping[str, float]) -> list[str]:
+    """Return the `faults_off`, and the kinds of fault that have the weight 0."""
+    system = case.system
+    disabled = (kind for kind in system.kinds if weights.get(kind.name) == 0)
+    faults = (
+        kind
+        for kind in disabled
+        if kind.fault or kind.name in {"lose", "drop", "duplicate"} or any(map(system.is_fault, kind.static))
+    )
+    return [*faults_off(case), *(f"{kind.name} (weight 0)" for kind in faults)]
+
+
 def _system_limits(case: Case) -> dict[str, int | None]:
     labels = {parameter.name: parameter.label for parameter in case.scenario.parameters}
     limits = {bound.name.replace("_", "-"): bound.limit for bound in case.system.bounds}

@@ -7,9 +7,8 @@ A script runs on a system without bounds. But a budget also decides which action
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 
-from attrs import evolve
-
 from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.script import without_bounds as without_bounds  # noqa: PLC0414  # released here
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
 from seatrial.core.scenario import Scenario
@@ -21,14 +20,6 @@ IN_FLIGHT = "in-flight"
 
 INITIAL_BUDGET = 8
 """Enough for most scripts. A higher one adds actions, which slows building the system."""
-
-
-def without_bounds(system: System) -> System:
-    """Return a system that prunes no step. A network that is a set stays one."""
-    network = evolve(
-        system.network, capacity=None, copies=None if system.network.bag else system.network.copies
-    )
-    return evolve(system, bounds=(), network=network)
 
 
 def with_capacity(scenario: Scenario, values: Values) -> Values:

@@ -13,8 +13,9 @@ from attrs import evolve
 from seatrial.checker.added import AddedProperty, allow_properties, find_function
 from seatrial.checker.case import make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.script import Impossible
 from seatrial.checker.scripting.bounds import with_capacity
-from seatrial.checker.scripting.run import MAX_LISTED, Impossible, Run
+from seatrial.checker.scripting.run import MAX_LISTED, Run
 from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of

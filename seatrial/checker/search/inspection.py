@@ -17,6 +17,11 @@ from seatrial.core.process import Local, Message
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.system import Action, GlobalState, System
 
+NONDETERMINISTIC = (
+    "the model is nondeterministic: a run violated a property, but not when it was repeated; "
+    "make the model and its properties depend only on their arguments"
+)
+
 
 @frozen
 class Observation:
@@ -98,10 +103,7 @@ class Inspector:
         observations = (*self.of_step(before, after), *self.of_state(after))
         first = next((observation for observation in observations if observation.is_violation), None)
         if first is None:
-            raise WrongUsage(
-                "the model is nondeterministic: a run violated a property, but not when it was repeated; "
-                "make the model and its properties depend only on their arguments"
-            )
+            raise WrongUsage(NONDETERMINISTIC)
         return Violation(first.prop.name, first.message, tuple(actions))
 
     def _evaluate_locals(self, local_states: tuple[Local, ...]) -> Observations:

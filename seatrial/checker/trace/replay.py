@@ -52,7 +52,7 @@ class NotPossible(WrongUsage):
     """
 
 
-@frozen
+@frozen(repr=False)
 class Replay:
     """The result of `replay`.
 
@@ -90,6 +90,9 @@ class Replay:
     def is_witness(self) -> bool:
         """Whether the trace demonstrates a reachability property rather than a violation."""
         return self.kind is PropertyKind.SOMETIMES
+
+    def __repr__(self) -> str:
+        return f"<Replay of {self.trace.id}, {len(self.run)} steps: {self.finding or 'no finding'}>"
 
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays."""
@@ -257,10 +260,15 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
 
 
 def _goal_of(trace: Trace, scenario: Scenario) -> Property:
-    model = scenario.failure_model()
-    if model is None or trace.property not in model.goals:
+    forms = [goal for goal in scenario.settled_goals() if goal.name == trace.property]
+    if not forms:
         raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
-    return model.goals[trace.property]
+
+    def check(local_states: tuple[Any, ...]) -> PropertyResult:
+        findings = [goal(local_states) for goal in forms]
+        return next((finding for finding in findings if finding == trace.finding), findings[0])
+
+    return evolve(forms[0], check=check)
 
 
 def _only_in(state: GlobalState, prop: Property) -> Property:

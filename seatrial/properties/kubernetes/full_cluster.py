@@ -8,6 +8,8 @@ from attrs import evolve, frozen
 
 from seatrial._compat.kubernetes import step_words
 from seatrial.core.incidents import FailureModel
+from seatrial.core.property import Property
+from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
@@ -29,6 +31,7 @@ from seatrial.properties.kubernetes.whole.properties import (
     requests_die_with_their_host,
     writes_need_a_link,
 )
+from seatrial.properties.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS, recovery_of
 
 OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
 """The action kinds that need a mutant, or a fault at the right moment."""
@@ -48,7 +51,7 @@ class WholeClusterScenario(ClusterScenario):
             return self
         from seatrial._compat.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
-        return first_revision(self)
+        return evolve(first_revision(self), recovery_steps=0)
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         if self.is_outdated(parameters):
@@ -92,6 +95,12 @@ class WholeClusterScenario(ClusterScenario):
     def failure_model(self) -> type[FailureModel]:
         return ClusterFailures
 
+    def settled_goals(self) -> Sequence[Property]:
+        return (*super().settled_goals(), *GOALS)
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))
+
     def adopt_mutant(self, protocol: type) -> type | None:
         return _adopt(protocol) if Kubernetes in protocol.__mro__ else None
 
@@ -125,6 +134,7 @@ def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
         expected="incomplete",
         description=FullClusterDescription("db" if is_external else "cp"),
         never=OCCASIONAL_KINDS,
+        recovery_steps=RECOVERY_STEPS,
     )
     return scenario
 

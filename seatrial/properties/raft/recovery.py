@@ -1,23 +1,24 @@
 """Check that a Raft cluster recovers once its faults end.
 
 Raft promises progress only if messages are faster than timeouts (§5.6), and a fuzzed run has usually spent
-its terms and requests. So the recovery drives the servers directly, without bounds: every message arrives
-at once, and one server times out at a time, if it has no leader to follow.
+its terms and requests. So the recovery ignores the bounds: every message arrives at once, and one server
+times out at a time, if it has no leader to follow. It takes the model's own actions where it can, so that a
+violation has a trace, and adds those that the parameters have left out.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, partial
-from random import Random
 from typing import Any
 
 from attrs import frozen
 
-from seatrial.core.guard import Failure
-from seatrial.core.process import Event, Message, ProcessId, React, Receive
-from seatrial.core.recovery import Recovery, Stall
-from seatrial.core.system import Action, GlobalState, System
+from seatrial._compat.recoveries import from_a_state
+from seatrial.core.process import Event, Passed, ProcessId
+from seatrial.core.recovery import Attempt, OutOfStepsError, Procedure, Recovery, Stall
+from seatrial.core.system import Action, Parts, System
 from seatrial.model.raft import events
 from seatrial.model.raft.service import events as service
+from seatrial.model.raft.service.clients import CLIENTS
 from seatrial.model.raft.snapshots.state import SendSnapshot
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
@@ -37,16 +38,13 @@ TRANSFERS = "a-transfer-completes"
 MAX_ROUNDS = 10
 """How often every server gets its turn to campaign. An election is uncontested, so few rounds are needed."""
 
-MAX_REACTIONS = 2**15
-"""The number of reactions to memoize. Recoveries of one model repeat each other's steps."""
-
 
 @frozen
 class _Setting:
-    """What all recoveries of one system share. `kinds` names its action kinds."""
+    """What all recoveries of one system share. `actions` are by the event at a server."""
 
     system: System
-    react: React
+    actions: Mapping[tuple[ProcessId, Event], Sequence[Action]]
     initial: Configuration
     kinds: frozenset[str]
     has_clients: bool
@@ -56,9 +54,13 @@ class _Setting:
 
 def recovery_of(system: System, protocol: type, members: int, *, forwards: bool) -> Recovery:
     """Return the recovery check of a cluster. `forwards` says whether followers accept reads."""
+    actions: dict[tuple[ProcessId, Event], list[Action]] = {}
+    for action in (action for kind in system.kinds for action in kind.static if kind.name != "retry"):
+        for part in action.parts:
+            actions.setdefault(part, []).append(action)
     setting = _Setting(
         system,
-        lru_cache(MAX_REACTIONS)(system.react),
+        actions,
         first_servers(members),
         frozenset(kind.name for kind in system.kinds),
         has_clients=issubclass(protocol, Sessions),
@@ -72,56 +74,58 @@ def recovery_of(system: System, protocol: type, members: int, *, forwards: bool)
         goals.append(TRANSFERS)
     if "change" in setting.kinds:
         goals.append(CHANGES)
-    return Recovery(tuple(goals), partial(_recover, setting))
+    recover = partial(_recover, setting)
+    return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=Procedure(recover))
 
 
-def _recover(setting: _Setting, state: GlobalState, random: Random, max_steps: int) -> Stall | None:
-    run = _Run(setting, state, random, max_steps)
+def _recover(setting: _Setting, attempt: Attempt) -> Stall | None:
+    start = attempt.script.length
+    run = _Run(setting, attempt)
+    attempt.judged.update(attempt.goals)
     try:
         run.recover()
-    except _StalledError as error:
+    except (_StalledError, OutOfStepsError) as error:
         goal, message = run.unmet
-        actions = tuple(_describe(setting.system, *step) for step in run.steps)
-        return Stall(goal, message, actions, tuple(run.summaries()), isinstance(error, _OutOfStepsError))
+        actions = tuple(attempt.script.actions[start:])
+        return Stall(goal, message, actions, tuple(run.summaries()), isinstance(error, OutOfStepsError))
     return None
 
 
-def _describe(system: System, server: ProcessId, event: Event) -> Action:
-    """Return a step as an action, for display only. The bounded system may not offer it."""
-    match event:
-        case Receive(message):
-            text = f"{server} receives {message.payload} from {message.source}"
-        case events.ClientRequest(request) | service.Submit(request):
-            text = f"a client sends {server} the request “{request}”"
-        case _:
-            offered = (act for kind in system.kinds for act in kind.static if (server, event) in act.parts)
-            text = next(map(str, offered), f"{server} handles {type(event).__name__}")
-    return Action("recover", ((server, event),), description=text)
+@lru_cache(1024)
+def _extra_action(server: ProcessId, event: Event) -> Action:
+    """Return a step that the bounded system does not offer. The clients record it as any other."""
+    parts: Parts = ((server, event),)
+    text = f"{server} handles {type(event).__name__}"
+    if isinstance(event, events.ClientRequest):
+        text = f"a client sends {server} the request “{event.value}”"
+    elif isinstance(event, service.Submit):
+        parts = ((CLIENTS, service.Call(event.command)), *parts)
+        text = f"a client sends {server} the request “{event.command}”"
+    elif isinstance(event, service.Reply):
+        parts = (*parts, (CLIENTS, Passed()))
+        text = f"{server} answers the request “{event.command}”"
+    return Action("recover", parts, description=text)
 
 
 class _StalledError(Exception):
     """The recovery ends without reaching a goal."""
 
 
-class _OutOfStepsError(_StalledError):
-    """The recovery has used all its steps."""
-
-
 class _Run:
     """One recovery. `unmet` is the goal that it is working towards, and why that does not hold."""
 
-    def __init__(self, setting: _Setting, state: GlobalState, random: Random, max_steps: int) -> None:
+    def __init__(self, setting: _Setting, attempt: Attempt) -> None:
         self._setting = setting
-        self._random = random
-        self._max_steps = max_steps
-        self._servers: dict[Any, Any] = {item.id: item for item in state.locals if isinstance(item, Server)}
-        self._in_flight: list[Message] = list(state.messages)
+        self._script = attempt.script
+        self._random = attempt.random
+        self._names = [item.id for item in self._script.locals if isinstance(item, Server)]
         self._requests: dict[int, Value | Command] = {}
         """The request that the leader of each term has been sent."""
-        self.steps: list[tuple[ProcessId, Event]] = []
         self.unmet = (ELECTED, "the cluster has not come to rest")
 
     def recover(self) -> None:
+        for action in self._script.candidates("heal"):
+            self._script.try_take(action)
         for name in self._servers:
             self._take(name, events.Restart())
         self._deliver()
@@ -190,7 +194,9 @@ class _Run:
         # Without empty AppendEntries, a follower learns the commit index only with the next entry or read.
         for name in self._members(leader):
             server = self._servers[name]
-            is_told = self._setting.react(leader.id, leader, events.SendAppendEntries(name)) is not None
+            is_told = (
+                self._setting.system.react(leader.id, leader, events.SendAppendEntries(name)) is not None
+            )
             if server.durable.log != log:
                 yield CATCH_UP, f"{name} lacks entries of its leader {leader.id}"
             elif server.durable.current_term != leader.durable.current_term:
@@ -201,13 +207,18 @@ class _Run:
     def _request(self, leader: Server) -> None:
         term = leader.durable.current_term
         value = Value(f"probe{term}")
-        if self._setting.has_clients:
-            command = Write("probe", term, PUT, "probe", value)
-            self._requests[term] = command
-            self._take(leader.id, service.Submit(command))
-        else:
-            self._requests[term] = value
-            self._take(leader.id, events.ClientRequest(value))
+        probe = Write(f"probe{term}", 1, PUT, "probe", value) if self._setting.has_clients else value
+        self._requests[term] = self._submit(leader.id, probe)
+
+    def _submit(self, name: ServerId, probe: Value | Command) -> Any:
+        """Send a server the model's next request like `probe`, or else that. Return the request."""
+        for action in self._script.candidates("request"):
+            server, event = action.parts[-1]
+            request = event.command if isinstance(event, service.Submit) else event.value
+            if server == name and _is_read(request) == _is_read(probe) and self._script.try_take(action):
+                return request
+        self._take(name, service.Submit(probe) if isinstance(probe, Command) else events.ClientRequest(probe))
+        return probe
 
     def _acknowledge(self, leader: Server) -> None:
         command = self._requests[leader.durable.current_term]
@@ -218,10 +229,11 @@ class _Run:
 
     def _read(self, leader: Server) -> None:
         members = self._members(leader)
+        written = self._requests[leader.durable.current_term]
+        assert isinstance(written, Command)
         for name in members if self._setting.forwards and self._setting.has_reads else [leader.id]:
             self.unmet = (READS, f"{name} does not answer a read, although {leader.id} leads")
-            command = Command(f"probe of {name}", 1, GET, "probe")
-            self._take(name, service.Submit(command))
+            command = self._submit(name, Command(f"probe of {name}", 1, GET, written.key))
             self._deliver()
             if "start-lease" in self._setting.kinds:
                 self._take(leader.id, service.StartLease())
@@ -265,6 +277,10 @@ class _Run:
             raise _StalledError
 
     # The state
+
+    @property
+    def _servers(self) -> dict[Any, Any]:
+        return {name: self._script.local(name) for name in self._names}
 
     def _leader(self) -> Server | None:
         leaders: list[Server] = [server for server in self._servers.values() if server.leads()]
@@ -312,6 +328,8 @@ class _Run:
             if "lease" in self._setting.kinds and not self._follows(other):
                 self._take(other, events.LeaderTimeout())
             if "expire-promise" in self._setting.kinds and (promise := self._servers[other].promise):
+                while self._take(promise.leader, service.LeaseExpires()):  # a lease ends before its promises
+                    pass
                 self._take(other, service.PromiseExpires(promise.leader))
         has_campaigned = self._take(name, events.ElectionTimeout())
         self._deliver()
@@ -324,12 +342,12 @@ class _Run:
             is_changing = False
             for name in self._servers:
                 for event in self._routine(name) if self._servers[name].leads() else ():
-                    before = dict(self._servers)
-                    length = len(self.steps)
+                    before = self._servers
+                    length = self._script.length
                     self._take(name, event)
                     self._deliver()
                     if self._servers == before:
-                        del self.steps[length:]
+                        self._script.rewind(length)
                     else:
                         is_changing = True
 
@@ -348,20 +366,15 @@ class _Run:
             yield events.QuorumTimeout(frozenset(self._members(self._servers[leader])) - {leader})
 
     def _deliver(self) -> None:
-        while self._in_flight:
-            message = self._in_flight.pop(self._random.randrange(len(self._in_flight)))
-            self._take(message.destination, Receive(message))
+        while deliveries := self._script.candidates("deliver"):
+            self._random.shuffle(deliveries)
+            if not sum(map(self._script.try_take, deliveries)):
+                return
 
     def _take(self, name: ProcessId, event: Event) -> bool:
-        outcome = self._setting.react(name, self._servers[name], event)
-        if outcome is None:
-            return False
-        if len(self.steps) >= self._max_steps:
-            raise _OutOfStepsError
-        self.steps.append((name, event))
-        if isinstance(outcome.local, Failure):  # a rule has raised an exception
-            self.unmet = (self.unmet[0], outcome.local.error)
-            raise _StalledError
-        self._servers[name] = outcome.local
-        self._in_flight.extend(outcome.sends)
-        return True
+        own = self._setting.actions.get((name, event), ())
+        return any(map(self._script.try_take, (*own, _extra_action(name, event))))
+
+
+def _is_read(request: Value | Command) -> bool:
+    return isinstance(request, Command) and request.method == GET

@@ -12,15 +12,17 @@ def render_unmet(unmet: Unmet) -> str:
     total = len(unmet.actions)
     start = total - unmet.fair_steps
     stall = unmet.stall
-    if stall is None:
+    if stall is None and not unmet.is_unsafe:
         lines = _steps(unmet, "The last steps before the recovery:", max(0, start - SHOWN_STEPS), start)
     else:
         lines = _steps(unmet, "The steps before the recovery:", 0, start)
     lines += _steps(unmet, "The last steps of the recovery:", max(start, total - SHOWN_STEPS), total)
-    if stall is None:
+    if unmet.is_unsafe:
+        lines.append("The recovery took steps that the bounds rule out. For a trace, raise the bounds.")
+    elif stall is None:
         lines.append("The goal may still be met later. Allow more steps, or decide it with seatrial check.")
     else:
-        lines.append("The state after the recovery:")
+        lines += ["The state after the recovery:"] if stall.final_state else []
         for line in stall.final_state:
             lines += paragraph(line, "  ", " " * 6)
         if stall.is_out_of_steps:

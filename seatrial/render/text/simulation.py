@@ -8,7 +8,7 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
-from seatrial.checker.fuzzing.widening import faults_off, size_bounds
+from seatrial.checker.fuzzing.widening import faults_never_taken, size_bounds
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Verdict
@@ -34,8 +34,9 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
     yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
     for remark in report.case.remarks():
         yield from paragraph(remark, "  ")
-    yield from scope_lines(report.case, has_trace=report.trace is not None)
-    if simulation.unmet is not None:
+    checks_availability = simulation.recovery is not None and simulation.recovery.procedure.settle is not None
+    yield from scope_lines(report.case, has_trace=report.trace is not None or checks_availability)
+    if simulation.unmet is not None and report.trace is None:
         yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"
     if report.trace is not None:
         trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
@@ -59,19 +60,31 @@ def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
     yield from _scope(report)
     if report.verdict is Verdict.VACUOUS:
         yield f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}"
+    if report.trace is None and simulation.unmet is None:
+        yield from _recoveries(report)
+    if report.shortened is not None:
+        yield _describe_shrinking(report)
+
+
+def _recoveries(report: SimulationReport) -> Iterator[str]:
+    """Describe the liveness properties and recovery goals of a simulation in which no run failed."""
+    simulation = report.simulation
     recovery = report.case.recovery() if report.plan.recovery_steps and simulation.runs else None
-    goals = [*(prop.name for prop in report.case.liveness), *(recovery.goals if recovery else ())]
-    if goals and report.trace is None and simulation.unmet is None:
-        names = ", ".join(dict.fromkeys(goals))
+    own = simulation.recovery.statistics() if simulation.recovery else {}
+    goals = [prop.name for prop in report.case.liveness]
+    goals += own.get("met", recovery.goals if recovery else ())
+    if goals:
         status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
         if report.plan.recovery_steps:
             checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
             met = checks - simulation.inconclusive
             status = f"met after {met:,} of {checks:,} recoveries (bounded evidence, not a proof)"
             status += ", and the others were inconclusive" if simulation.inconclusive else ""
-        yield f"{status}: {names}"
-    if report.shortened is not None:
-        yield _describe_shrinking(report)
+        yield f"{status}: {', '.join(dict.fromkeys(goals))}"
+    if unchecked := own.get("never_owed"):
+        yield f"recovery goals that were never checked: {', '.join(unchecked)}"
+    if violated := own.get("violated_beyond_bounds"):
+        yield f"violated only in recoveries beyond the bounds: {', '.join(violated)}"
 
 
 def _scope(report: SimulationReport) -> Iterator[str]:
@@ -86,7 +99,7 @@ def _scope(report: SimulationReport) -> Iterator[str]:
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
             yield f"witnesses reached only with wide bounds: {', '.join(reached)}"
     if report.trace is None and report.simulation.unmet is None:
-        if off := faults_off(report.case):
+        if off := faults_never_taken(report.case, report.plan.weights):
             yield f"faults that were off: {', '.join(off)}"
         if calls := report.rule_calls:
             yield describe_survivor(calls)
@@ -127,6 +140,9 @@ def _describe_sampling(report: SimulationReport) -> str:
 
 
 def _verdict(report: SimulationReport) -> str:
+    unmet = report.simulation.unmet
+    if unmet is not None and report.verdict is Verdict.VIOLATED:
+        return f"VIOLATED: {unmet} (in the recovery after run {report.simulation.failed_run})."
     if report.trace is not None:
         run = report.simulation.failed_run
         where = "a short search after the runs" if run is None else f"run {run}"

@@ -1,5 +1,7 @@
 """What a whole cluster should do once it has settled. The first two goals judge a client's last request."""
 
+from collections.abc import Collection
+
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.model.kubernetes.api.objects import Pod, Scale
 from seatrial.model.kubernetes.api.requests import Create, Result
@@ -40,6 +42,11 @@ def new_pod_runs(states: Locals) -> PropertyResult:
 @always(Shape.ALL, object, cites="")
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
+    return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET))
+
+
+def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:
+    """Describe the first of some workloads that does not have its replicas running on Ready nodes."""
     view = view_of(states)
     ready = {node.name for node in view.nodes if node.is_ready}
     owners = [
@@ -50,7 +57,7 @@ def replicas_restored(states: Locals) -> PropertyResult:
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     for scale in store.latest.values(Scale):
         count = owners.count(scale.name)
-        if count != scale.replicas:
+        if scale.name in workloads and count != scale.replicas:
             return say(
                 "{} has {} of its {} replicas on Ready nodes", Identifier(scale.name), count, scale.replicas
             )

@@ -15,6 +15,7 @@ MAX_HOSTS = 7
 MAX_WORKERS = 10
 MAX_REPLICAS = 20
 MAX_SPARE_HOSTS = 6
+MAX_POD_NAMES = 1000
 
 SPARE_POD_NAMES = 4
 """Names beyond those for one replacement of every pod. Each adds actions at every worker."""
@@ -144,18 +145,20 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
         off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
         off("stops", "stops of one program, such as an API server", is_fault=True),
-        off("operations", "times that an operator scales or deletes"),
-        off("forced-deletions", "pods that an operator deletes by force"),
-        off("member-changes", "etcd members that are added or removed"),
+        off("operations", "times that an operator scales or deletes", is_fault=True),
+        off("forced-deletions", "pods that an operator deletes by force", is_fault=True),
+        off("member-changes", "etcd members that are added or removed", is_fault=True),
         off(
             "spare-hosts",
             "further hosts, down at first, that can get an etcd member",
             maximum=MAX_SPARE_HOSTS,
         ),
         Placement("spare-zones", "the zones that the spare hosts fill in turn", 0),
-        off("restores", "restores of etcd from a backup"),
+        off("restores", "restores of etcd from a backup", is_fault=True),
         Parameter("writes", "objects that the user creates", 3, minimum=1, maximum=MAX_SIZE),
-        Parameter("pods", "the highest number in a pod's name", _enough_names, minimum=1, maximum=1000),
+        Parameter(
+            "pods", "the highest number in a pod's name", _enough_names, minimum=1, maximum=MAX_POD_NAMES
+        ),
         Parameter(
             "revision",
             "the model; 1 is only for the runs of earlier releases",

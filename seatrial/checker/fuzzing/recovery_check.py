@@ -1,0 +1,220 @@
+"""Run a scenario's recovery `Procedure`, and shrink the run after which it fails."""
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from random import Random
+
+from attrs import evolve, frozen
+
+from seatrial.checker.case import Case
+from seatrial.checker.check import check_never
+from seatrial.checker.fuzzing.chunks import chunks_to_remove
+from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.recovery_run import RecoveryRun
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.stalls import MAX_ATTEMPTS
+from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace.file import Caption, Trace
+from seatrial.core.recovery import Attempt, Recovery, Stall
+from seatrial.core.system import Action, System
+from seatrial.support.text import say
+
+MAX_SHRINK_STEPS = 150_000
+"""The steps of all the shorter runs that are tried. It is not a time, so that every machine agrees."""
+
+SETTLE = Action("settle", ())
+"""In a run that is being shrunk, the place at which time passes until the system has settled."""
+
+WORKING = say("some routine steps follow")
+
+
+@frozen
+class Failure:
+    """A failed recovery, and what is needed to repeat it.
+
+    Attributes:
+        story: The actions before the recovery, with any `SETTLE`.
+        violation: The property or goal, with all actions from the initial state.
+        recovery_steps: The number of those that belong to the recovery.
+        stall: Set if a goal was not reached, rather than a safety property violated.
+    """
+
+    story: tuple[Action, ...]
+    seed: int
+    violation: Violation
+    recovery_steps: int
+    stall: Stall | None
+    captions: Sequence[tuple[int, str]]
+
+    @property
+    def is_out_of_steps(self) -> bool:
+        return self.stall is not None and self.stall.is_out_of_steps
+
+
+class RecoveryCheck:
+    """The recoveries of one case. `judged` has the goals that any of them has checked."""
+
+    def __init__(self, case: Case, recovery: Recovery, max_steps: int, never: Collection[str]) -> None:
+        assert recovery.procedure is not None
+        self.procedure = recovery.procedure
+        self.goals = tuple(goal for goal in recovery.goals if goal not in never)
+        self.interval = recovery.interval
+        self.judged: set[str] = set()
+        self.run = RecoveryRun(case, self.procedure.parameters)
+        self._max_steps = max_steps
+
+    def statistics(self) -> dict[str, list[str]]:
+        """Return the goals that were met and never owed, and the user's properties that rely on a bound."""
+        return {
+            "met": [goal for goal in self.goals if goal in self.judged],
+            "never_owed": [goal for goal in self.goals if goal not in self.judged],
+            "violated_beyond_bounds": sorted(self.run.beyond_bounds),
+        }
+
+    def check(self, execution: Execution, random: Random) -> tuple[Failure | None, bool]:
+        """Recover from the state of a run. Return the failure, if any, and whether no goal was owed."""
+        # A seed gives the same runs in every release, and only a procedure that does not settle drew here.
+        seed = execution.steps if self.procedure.settle else random.getrandbits(64)
+        self.run.start_at(execution)
+        attempt = Attempt(self.run, Random(seed), self.goals)  # noqa: S311  # not for secrets
+        failure = self._recover(attempt, (), seed)
+        self.judged |= attempt.judged
+        if failure is None:
+            return None, not attempt.judged
+        story = tuple(move.action for move in execution.moves())
+        violation = evolve(failure.violation, actions=(*story, *failure.violation.actions))
+        captions = [(len(story) + start, text) for start, text in failure.captions]
+        return evolve(failure, story=story, violation=violation, captions=captions), False
+
+    def repeat(self, story: Sequence[Action], seed: int) -> Failure | None:
+        """Take the possible actions of a story from the initial state, and then recover."""
+        self.run.start_at(None)
+        return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
+
+    def _recover(self, attempt: Attempt, story: Sequence[Action], seed: int) -> Failure | None:
+        run = self.run
+        taken: list[Action] = []
+        start = None
+        stall = None
+        try:
+            for action in story:
+                taken.append(action)
+                if not self._take(attempt, action):
+                    taken.pop()
+            start = run.length
+            run.max_length = start + self._max_steps
+            stall = self.procedure.recover(attempt)
+            if stall is None:
+                return None
+            violation = Violation(stall.goal, stall.message, tuple(run.actions))
+        except Violated as error:
+            violation = error.violation
+        captions = [(first, text) for first, text in attempt.captions if first < run.length]
+        steps = 0 if start is None else run.length - start
+        return Failure(tuple(taken), seed, violation, steps, stall, captions)
+
+    def _take(self, attempt: Attempt, action: Action) -> bool:
+        if self.procedure.settle is None:
+            return self.run.take_similar(action)
+        if action is SETTLE:
+            self.procedure.settle(attempt)
+            return True
+        attempt.begin(str(action) if action.kind in self.procedure.incidents else WORKING)
+        return self.run.take_similar(action)
+
+    def shrink(self, failure: Failure) -> Failure:
+        """Return a shorter failure, or the best so far if a limit is reached."""
+        shrinker = _StoryShrinker(self, failure)
+        with suppress(LimitReached):
+            Budget().call(shrinker.run)
+        failure = shrinker.best
+        if failure.stall is not None or self.procedure.settle or not self._is_offered(failure):
+            return failure
+        case = self.run.case
+        prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
+        is_unbounded = _exceeds_bounds(case.system, failure.violation.actions)
+        if is_unbounded and prop.source is not None:  # the shrinker would exceed further bounds
+            return failure
+        system = self.run.system if is_unbounded else case.system
+        return evolve(failure, violation=shrink(system, prop, failure.violation), recovery_steps=0)
+
+    def trace_of(self, failure: Failure) -> Trace | None:
+        """Return the trace of a failure, or None if a replay could not show it."""
+        case = self.run.case
+        violation = failure.violation
+        goals = [goal.name for goal in case.scenario.settled_goals()]
+        is_settled = violation.property in goals and not failure.is_out_of_steps
+        if not self._is_offered(failure) or (failure.stall is not None and not is_settled):
+            return None
+        trace = case.trace_of(violation)
+        offset = len(trace.actions) - len(violation.actions)
+        reword = case.scenario.description.reword
+        captions = [Caption(offset + start, str(reword(text))) for start, text in failure.captions]
+        return evolve(
+            trace,
+            captions=(*trace.captions, *captions),
+            settled=failure.stall is not None,
+            unbounded=_exceeds_bounds(case.system, violation.actions),
+        )
+
+    def _is_offered(self, failure: Failure) -> bool:
+        return all(map(self.run.offers, failure.violation.actions))
+
+
+def recovery_check(case: Case, max_steps: int, never: Collection[str]) -> RecoveryCheck | Recovery | None:
+    """Return a case's own check, if it has one and may take steps. The goals in `never` are left out."""
+    recovery = case.recovery() if max_steps else None
+    if recovery is None or recovery.procedure is None:
+        return recovery
+    return RecoveryCheck(case, recovery, max_steps, never)
+
+
+def check_exemptions(case: Case, never: Collection[str]) -> None:
+    """Like `check_never`, but the goals of a settled state may be named too."""
+    goals = {goal.name for goal in case.scenario.settled_goals()}
+    check_never(case, [name for name in never if name not in goals])
+
+
+def _exceeds_bounds(system: System, actions: Sequence[Action]) -> bool:
+    states = states_of(system, actions)
+    return any(system.exceeded(state) or system.network.exceeded(state.messages) for state in states)
+
+
+class _StoryShrinker:
+    """Replaces routine steps by settling if it can, and then removes whatever the failure does not need."""
+
+    def __init__(self, check: RecoveryCheck, failure: Failure) -> None:
+        self._check = check
+        self.best = failure
+        self._attempts = 0
+        self._steps = 0
+
+    def run(self) -> None:
+        if self._improves(()):
+            return
+        procedure = self._check.procedure
+        if procedure.settle is not None:
+            incidents = [action for action in self.best.story if action.kind in procedure.incidents]
+            paced = [step for incident in incidents for step in (SETTLE, incident)]
+            any(map(self._improves, (paced, [SETTLE, *incidents], incidents, self.best.story)))
+        length = None
+        while length != len(self.best.story):
+            length = len(self.best.story)
+            for start, size in chunks_to_remove(lambda: len(self.best.story)):
+                if self._attempts >= MAX_ATTEMPTS or self._steps >= MAX_SHRINK_STEPS:
+                    return
+                self._improves(self.best.story[:start] + self.best.story[start + size :])
+
+    def _improves(self, story: Sequence[Action]) -> bool:
+        """Accept a story if it fails in the same way."""
+        found = self._check.repeat(story, self.best.seed)
+        self._attempts += 1
+        self._steps += self._check.run.length
+        if found is None or found.violation.property != self.best.violation.property:
+            return False
+        if found.is_out_of_steps != self.best.is_out_of_steps:
+            return False
+        self.best = found
+        return True

@@ -1,0 +1,118 @@
+"""The steps of a scenario's own recovery. They may exceed the bounds, and are checked for safety."""
+
+from collections.abc import Mapping
+from math import inf
+
+from attrs import evolve
+
+from seatrial.checker.added import find_function
+from seatrial.checker.case import Case, case_of
+from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
+from seatrial.checker.fuzzing.script import ScriptedExecution
+from seatrial.checker.fuzzing.shrink import similar_moves
+from seatrial.checker.fuzzing.table import MAX_SIZE, Move
+from seatrial.checker.search.inspection import NONDETERMINISTIC, Inspector
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.errors import WrongUsage
+from seatrial.core.recovery import OutOfStepsError
+from seatrial.core.system import Action, GlobalState
+
+MAX_TABLE_SIZE = MAX_SIZE // 8
+"""A test keeps a table for each of several sizes, and recoveries from different states share little."""
+
+
+class RecoveryRun(ScriptedExecution):
+    """Continues the runs of a case, on a model with larger `parameters`.
+
+    The user's properties may rely on the bounds, as in ``term <= 3``. They fail a run only within those.
+
+    Attributes:
+        max_length: The number of steps beyond which `try_take` raises `OutOfStepsError`.
+        beyond_bounds: The names of the user's properties that did not hold beyond the bounds.
+    """
+
+    def __init__(self, case: Case, parameters: Mapping[str, int]) -> None:
+        self._bounded = case.system
+        self._offered = {action for kind in case.system.kinds for action in kind.static}
+        names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
+        larger = _with_parameters(case, parameters) if parameters else case
+        super().__init__(evolve(larger, checked=tuple(prop for prop in larger.checked if prop.name in names)))
+        self.max_length = inf
+        self.beyond_bounds: set[str] = set()
+
+    def start_at(self, execution: Execution | None) -> None:
+        """Go to the state of a fuzzed run, or else to the initial state. Further processes start afresh."""
+        if self._execution.table.size >= MAX_TABLE_SIZE:
+            self.clear()
+        table = self._execution.table
+        self._execution = Execution(table)
+        if execution is not None:
+            states = dict(zip(self.system.processes, self.system.initial_locals, strict=True))
+            states |= {self._bounded.processes[node.process]: node.value for node in execution.nodes}
+            in_flight = {table.packet(packet.value): copies for packet, copies in execution.in_flight.items()}
+            self._execution.restore(Snapshot(table.nodes_of([*states.values()]), in_flight, None, 0, 0))
+        self._snapshots = [self._execution.snapshot()]
+        self.actions = []
+        self.max_length = inf
+
+    def clear(self) -> None:
+        """Free the memoized steps."""
+        self._execution.table.clear()
+        self._load(self.case)
+
+    def offers(self, action: Action) -> bool:
+        """Return whether an action is one of the model's own, which a trace can name."""
+        return action.message is not None or action in self._static
+
+    def try_take(self, action: Action) -> bool:
+        if len(self.actions) >= self.max_length and self._execution.effect(self._move(action)):
+            raise OutOfStepsError
+        return super().try_take(action)
+
+    def take_similar(self, action: Action) -> bool:
+        """Take an action or, since shrinking changes the values in messages, a similar one."""
+        if self.try_take(action):
+            return True
+        others = similar_moves(self._execution, self._move(action)) if action.message is not None else ()
+        return any(self.try_take(move.action) for move in others)
+
+    def _move(self, action: Action) -> Move:
+        if action.message is not None:
+            return self._execution.table.move_of(action)
+        return self._static.get(action) or self._execution.table.extra_move(action)
+
+    def _raise_if_violated(self) -> None:
+        if not self._execution.is_violated:
+            return
+        *_, before, after = self._snapshots
+        inspector = Inspector(self.case.checked)
+        found = (*inspector.of_step(_state(before), self.state), *inspector.of_state(self.state))
+        if not found:
+            raise WrongUsage(NONDETERMINISTIC)
+        for observation in found:
+            if observation.prop.source is None or self._is_within_bounds():
+                raise Violated(Violation(observation.prop.name, observation.message, tuple(self.actions)))
+            self.beyond_bounds.add(observation.prop.name)
+        self._snapshots[-1] = after._replace(reached=0)
+        self._execution.restore(self._snapshots[-1])
+
+    def _is_within_bounds(self) -> bool:
+        if not all(action.message is not None or action in self._offered for action in self.actions):
+            return False
+        return not any(self._bounded.exceeded(_state(snapshot)) for snapshot in reversed(self._snapshots))
+
+
+def _state(snapshot: Snapshot) -> GlobalState:
+    return GlobalState(tuple(node.value for node in snapshot.nodes))
+
+
+def _with_parameters(case: Case, parameters: Mapping[str, int]) -> Case:
+    """Build a case again. The user's properties are compiled anew, since it may have further processes."""
+    built_in = tuple(prop for prop in case.scenario.properties if prop.source is None)
+    added = [find_function(prop.source) for prop in case.scenario.properties if prop.source is not None]
+    scenario = evolve(case.scenario, properties=built_in)
+    larger = case_of(scenario, case.name, {**case.parameters, **parameters}, case.mutant, properties=added)
+    if case.start is None:
+        return larger
+    start = evolve(case.start, system=larger.system)
+    return evolve(larger, system=start.rest(), start=start)

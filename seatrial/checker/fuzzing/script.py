@@ -1,0 +1,179 @@
+"""Let verbs drive an `Execution`, without bounds. This implements `seatrial.core.verbs.Script`."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Collection, Iterable, Sequence
+from functools import lru_cache
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.execution import Execution
+from seatrial.checker.fuzzing.table import Move, Node, Table
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.trace.replay import NotPossible
+from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import Values
+from seatrial.core.process import Event, Message
+from seatrial.core.system import Action, GlobalState, System
+
+
+class Impossible(NotPossible):
+    """A verb cannot be carried out. `Cluster` undoes its steps, and then adds the possible ones."""
+
+
+def without_bounds(system: System) -> System:
+    """Return a system that prunes no step. A network that is a set stays one."""
+    network = evolve(
+        system.network, capacity=None, copies=None if system.network.bag else system.network.copies
+    )
+    return evolve(system, bounds=(), network=network)
+
+
+class ScriptedExecution(ABC):
+    """The steps of a story or of a recovery, which can be extended and rewound."""
+
+    explicit: frozenset[str] = frozenset()
+    taken_by_hand: frozenset[int] = frozenset()  # indices into `actions`
+
+    def __init__(self, case: Case) -> None:
+        self._describer = Describer(case.scenario)
+        self._load(case)
+
+    def _load(self, case: Case) -> None:
+        """Go to the initial state of a case."""
+        self.case = case
+        self.system: System = without_bounds(self.case.system)
+        self._execution = Execution(Table(self.system, self.case.checked))
+        self._static = {move.action: move for moves in self._execution.table.static for move in moves}
+        self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
+        self._indexes: dict[tuple[str, ...], list[int]] = {}
+        self._by_event: dict[Event, list[Action]] = {}
+        for action in self._static:
+            for _, event in action.parts:
+                self._by_event.setdefault(event, []).append(action)
+        project = self.case.scenario.description.cluster_view.project
+        memoize = lru_cache(2 * len(self.system.processes))  # the states before and after a step
+        self._project: Callable[[Node], Any] = memoize(lambda node: project(node.value))
+        self._snapshots = [self._execution.snapshot()]
+        self.actions: list[Action] = []
+
+    @abstractmethod
+    def _raise_if_violated(self) -> None:
+        """Raise `Violated` if the last step has violated a property."""
+
+    def _move(self, action: Action) -> Move:
+        is_static = action.branch is None and action in self._static
+        return self._static[action] if is_static else self._execution.table.move_of(action)
+
+    @property
+    def state(self) -> GlobalState:
+        return self.system.global_state(self.locals, tuple(self.in_flight))
+
+    @property
+    def locals(self) -> tuple[Any, ...]:
+        return tuple([node.value for node in self._execution.nodes])
+
+    def local(self, process: str) -> Any:
+        return self._execution.nodes[self._positions[process]].value
+
+    @property
+    def view(self) -> Any:
+        view = self.case.scenario.description.cluster_view
+        found = view.of(self.system.processes, tuple(map(self._project, self._execution.nodes)))
+        if found is None:
+            raise self.impossible("read the state", "the model has several initial states; take() one first")
+        return found
+
+    @property
+    def in_flight(self) -> Sequence[Message]:
+        return [packet.value for packet, copies in self._execution.in_flight.items() for _ in range(copies)]
+
+    @property
+    def members(self) -> Sequence[str]:
+        return [name for name in self.system.processes if not self._describer.process(name).background]
+
+    @property
+    def cuts(self) -> Collection[frozenset[str]]:
+        return {*map(frozenset, self.case.scenario.description.cuts(self.locals))}
+
+    @property
+    def length(self) -> int:
+        return len(self.actions)
+
+    @property
+    def evaluated(self) -> set[str]:
+        """The names of the properties that were evaluated, even in steps that were undone."""
+        return {*self._execution.table.inspector.evaluated}
+
+    @property
+    def witnesses(self) -> frozenset[str]:
+        """The names of the witnesses that were reached, likewise."""
+        return self._execution.table.witnesses(self._execution.ever_reached)
+
+    def candidates(self, *kinds: str) -> list[Action]:
+        if kinds not in self._indexes:
+            names = [kind.name for kind in self.system.kinds]
+            self._indexes[kinds] = [index for index, name in enumerate(names) if not kinds or name in kinds]
+        moves = [move for index in self._indexes[kinds] for move in self._execution.candidates(index)]
+        if not self._execution.in_flight or len(moves) < 2:
+            return [move.action for move in moves]
+        ages = {packet: age for age, packet in enumerate(self._execution.in_flight)}
+        return [move.action for move in sorted(moves, key=lambda move: ages.get(move.packet, -1))]  # type: ignore[arg-type]  # None has no age
+
+    def with_event(self, event: Event) -> Sequence[Action]:
+        return self._by_event.get(event, ())
+
+    def enabled(self) -> list[Action]:
+        """Return the actions that can be taken now, with one for each result of a choice."""
+        return [action for action, _, _ in self.system.actions(self.state)]
+
+    def try_take(self, action: Action) -> bool:
+        __tracebackhide__ = True
+        if self._execution.take(self._move(action)) is None:
+            return False
+        assert self._execution.history is not None
+        self.actions.append(self._execution.history[0].action)
+        self._snapshots.append(self._execution.snapshot())
+        self._raise_if_violated()
+        return True
+
+    def take_first(self, actions: Iterable[Action], what: str) -> None:
+        __tracebackhide__ = True
+        actions = list(actions)
+        if not any(map(self.try_take, actions)):
+            raise self.impossible(
+                what, self._why_disabled(actions[0]) if actions else "the model has no such step"
+            )
+
+    @property
+    def parameters(self) -> Values:
+        return self.case.scenario.with_defaults(self.case.parameters)
+
+    def was_taken_by_hand(self, kind: str) -> bool:
+        indices = (index for index, action in enumerate(self.actions) if action.kind == kind)
+        return bool(self.taken_by_hand) and max(indices, default=None) in self.taken_by_hand
+
+    def grow(self, name: str, value: int | None, what: str) -> None:
+        if self.parameters.get(name, value) != value:
+            raise self.impossible(what, f"it needs {name}={value}")
+
+    def rewind(self, length: int) -> None:
+        del self.actions[length:], self._snapshots[length + 1 :]
+        self._execution.restore(self._snapshots[-1])
+
+    def impossible(self, what: str, reason: str) -> WrongUsage:
+        return Impossible(f"cannot {what}: {reason}")
+
+    def _why_disabled(self, action: Action) -> str:
+        """Return the scenario's reason, or else one from the state of the processes and links."""
+        state, message = self.state, action.message
+        if message is not None and frozenset((message.source, message.destination)) in self.cuts:
+            return "its link is cut; call heal() or drop()"
+        description = self.case.scenario.description
+        for part in self.system.parts(state, action):
+            if part.outcome is None:
+                reason = description.disabled_reason(part.process, part.local, part.event)
+                summary = self._describer.state(part.process, part.local, part.local).summary
+                return reason or f"the state does not allow it ({part.process}: {summary})"
+        return str(self.system.disabled_reason(state, action))
