@@ -30,7 +30,7 @@ def assert_is_excerpt(excerpt, output):
     """Ignore numbers, which depend on the seed."""
     printed = re.sub(r"\d[\d, ]*", "", output)
     for line in excerpt.splitlines():
-        assert re.sub(r"\d[\d, ]*", "", line).strip(" …") in printed, output
+        assert re.sub(r"\d[\d, ]*|… ?", "", line).strip() in printed, output
 
 
 def install_wheel(directory):

@@ -72,3 +72,21 @@ def test_an_id_that_matches_no_case_is_an_error(tmp_path):
 def test_the_state_count_decides_the_tier():
     counts = (QUICK_STATES, QUICK_STATES + 1, SLOW_STATES, SLOW_STATES + 1)
     assert [[], ["slow"], ["slow"], ["deep"]] == [[mark.name for mark in marks_for(n)] for n in counts]
+
+
+@pytest.mark.slow
+def test_the_stateful_tests_run_first_and_each_has_a_summary():
+    arguments = ["tests/core/test_system.py", "tests/fuzz", "--fuzz-time", "1"]
+    result = subprocess.run(
+        [sys.executable, "-m", "pytest", "-v", "--hypothesis-seed", "0", *arguments],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    lines = result.stdout.splitlines()
+    directories = [line.split("/")[1] for line in lines if " PASSED" in line]
+    assert [*["fuzz"] * 5, "core"] == directories[:6]
+    names = {line.partition(":")[0] for line in lines if " runs, " in line and not line.startswith(" ")}
+    clusters = {"kubernetes-stacked", "kubernetes-external"}
+    assert {"raft", "raft-etcd-server", "raft, as a plain state machine", *clusters} == names

@@ -158,6 +158,18 @@ class Member(ABC):  # `as_member` registers the subclasses
     name: str
 
 
+_references: dict[str, str] = {}
+
+
+def reference_to(name: str) -> str:
+    """Return a name for a list of members, such as ``voters``. The member equals it, even in a set.
+
+    ``{server, "n1"}`` must keep two items, and a name must stay a plain string. So only its identity can tell
+    that a string stands for a member.
+    """
+    return _references.setdefault(name, name.encode().decode())  # a copy, which nothing else has
+
+
 def as_member(cls: type[T]) -> type[T]:
     """Make a class a `Member`, and make it an error to compare one with a string.
 
@@ -167,6 +179,8 @@ def as_member(cls: type[T]) -> type[T]:
 
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
+            if other is _references.get(other):
+                return str(self.name) == other
             if are_colliding_keys(self, other):
                 return False
             raise WrongUsage(_not_a_string(self, other))
@@ -176,7 +190,7 @@ def as_member(cls: type[T]) -> type[T]:
 
     def differs(self: Any, other: object) -> bool:
         # Containers call only __eq__, so they may still hold names, and members of several kinds.
-        if isinstance(other, str):
+        if isinstance(other, str) and other is not _references.get(other):
             raise WrongUsage(_not_a_string(self, other))
         if not isinstance(other, cls) and isinstance(other, Member):
             raise WrongUsage(f"{self!r} is compared with {other!r}, of another kind; compare .name")

@@ -259,7 +259,7 @@ def test_a_set_holds_a_server_and_its_name(raft):
     [
         lambda view: "n1" in set(view.leaders),
         lambda view: view.leader in {"n1", "n2"},
-        lambda view: set(view.voters) - {view.leader} == {"n2", "n3"},
+        lambda view: {"n1", "n2", "n3"} - {view.leader} == {"n2", "n3"},
     ],
 )
 def test_a_server_among_a_set_of_names_warns(raft, compare):
@@ -271,10 +271,20 @@ def test_a_server_among_a_set_of_names_warns(raft, compare):
 @pytest.mark.slow
 def test_a_property_may_put_servers_and_names_in_a_set():
     def are_distinct(cluster):
-        return len({*cluster.servers, *cluster.voters}) == 6
+        return len({*cluster.servers, "n1", "n2", "n3"}) == 6
 
     with pytest.warns(ModelWarning, match="does not equal"):
         check("raft-election", properties=[are_distinct], deepen=False)
+
+
+def test_the_leader_is_in_a_set_of_the_voters():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    for view in (cluster, cluster.view, copy.deepcopy(cluster.view)):
+        assert view.leader in view.voters
+        assert {"n2", "n3"} == set(view.voters) - {view.leader}
+        assert ["n2", "n3"] == [name for name in view.voters if name != view.leader]
+        assert {str} == {*map(type, view.voters)}
 
 
 def test_a_set_holds_a_pod_its_sandbox_and_its_name(kubernetes):

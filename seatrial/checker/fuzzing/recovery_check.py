@@ -24,6 +24,10 @@ from seatrial.support.text import say
 MAX_SHRINK_STEPS = 150_000
 """The steps of all the shorter runs that are tried. It is not a time, so that every machine agrees."""
 
+SHORT_RUN = 300
+"""In fewer steps, faults tend to strike before a system has started up. Half of the recoveries from such runs
+repeat only their incidents, and let the system settle before each."""
+
 SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""
 
@@ -77,16 +81,21 @@ class RecoveryCheck:
         """Recover from the state of a run. Return the failure, if any, and whether no goal was owed."""
         # A seed gives the same runs in every release, and only a procedure that does not settle drew here.
         seed = execution.steps if self.procedure.settle else random.getrandbits(64)
-        self.run.start_at(execution)
+        is_paced = self.procedure.settle is not None and execution.depth < SHORT_RUN and seed % 2 == 1
+        incidents = self.incidents_in([move.action for move in execution.moves()]) if is_paced else []
+        self.run.start_at(None if is_paced else execution)
         attempt = Attempt(self.run, Random(seed), self.goals)  # noqa: S311  # not for secrets
-        failure = self._recover(attempt, (), seed)
+        failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
-        if failure is None:
-            return None, not attempt.judged
+        if failure is None or is_paced:
+            return failure, failure is None and not attempt.judged
         story = tuple(move.action for move in execution.moves())
         violation = evolve(failure.violation, actions=(*story, *failure.violation.actions))
         captions = [(len(story) + start, text) for start, text in failure.captions]
         return evolve(failure, story=story, violation=violation, captions=captions), False
+
+    def incidents_in(self, story: Sequence[Action]) -> list[Action]:
+        return [action for action in story if action.kind in self.procedure.incidents]
 
     def repeat(self, story: Sequence[Action], seed: int) -> Failure | None:
         """Take the possible actions of a story from the initial state, and then recover."""
@@ -111,7 +120,8 @@ class RecoveryCheck:
             violation = Violation(stall.goal, stall.message, tuple(run.actions))
         except Violated as error:
             violation = error.violation
-        captions = [(first, text) for first, text in attempt.captions if first < run.length]
+        reword = run.case.scenario.description.reword
+        captions = [(first, reword(text)) for first, text in attempt.captions if first < run.length]
         steps = 0 if start is None else run.length - start
         return Failure(tuple(taken), seed, violation, steps, stall, captions)
 
@@ -150,8 +160,7 @@ class RecoveryCheck:
             return None
         trace = case.trace_of(violation)
         offset = len(trace.actions) - len(violation.actions)
-        reword = case.scenario.description.reword
-        captions = [Caption(offset + start, str(reword(text))) for start, text in failure.captions]
+        captions = [Caption(offset + start, str(text)) for start, text in failure.captions]
         return evolve(
             trace,
             captions=(*trace.captions, *captions),
@@ -177,6 +186,10 @@ def check_exemptions(case: Case, never: Collection[str]) -> None:
     check_never(case, [name for name in never if name not in goals])
 
 
+def _paced(incidents: Sequence[Action]) -> list[Action]:
+    return [step for incident in incidents for step in (SETTLE, incident)]
+
+
 def _exceeds_bounds(system: System, actions: Sequence[Action]) -> bool:
     states = states_of(system, actions)
     return any(system.exceeded(state) or system.network.exceeded(state.messages) for state in states)
@@ -194,11 +207,22 @@ class _StoryShrinker:
     def run(self) -> None:
         if self._improves(()):
             return
-        procedure = self._check.procedure
-        if procedure.settle is not None:
-            incidents = [action for action in self.best.story if action.kind in procedure.incidents]
-            paced = [step for incident in incidents for step in (SETTLE, incident)]
-            any(map(self._improves, (paced, [SETTLE, *incidents], incidents, self.best.story)))
+        if self._check.procedure.settle is not None and not self._keep_only_incidents():
+            self._improves(self.best.story)  # for its captions
+        self._remove_chunks()
+        if self._check.procedure.settle is not None and self._keep_only_incidents():
+            self._remove_chunks()
+
+    def _keep_only_incidents(self) -> bool:
+        """Try all incidents without the routine steps between them, and then each alone."""
+        story = [action for action in self.best.story if action is not SETTLE]
+        incidents = self._check.incidents_in(story)
+        if incidents == story:
+            return False
+        alone = [(SETTLE, incident) for incident in dict.fromkeys(incidents)]
+        return any(map(self._improves, (_paced(incidents), [SETTLE, *incidents], incidents, *alone)))
+
+    def _remove_chunks(self) -> None:
         length = None
         while length != len(self.best.story):
             length = len(self.best.story)
@@ -212,9 +236,9 @@ class _StoryShrinker:
         found = self._check.repeat(story, self.best.seed)
         self._attempts += 1
         self._steps += self._check.run.length
-        if found is None or found.violation.property != self.best.violation.property:
+        if found is None or found.is_out_of_steps != self.best.is_out_of_steps:
             return False
-        if found.is_out_of_steps != self.best.is_out_of_steps:
+        if found.violation.property != self.best.violation.property:
             return False
         self.best = found
         return True

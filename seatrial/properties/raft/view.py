@@ -20,6 +20,7 @@ from seatrial.core.view import (
     hash_states,
     hashed_by_name,
     name_of,
+    reference_to,
 )
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.snapshots.state import Snapshot
@@ -74,7 +75,7 @@ def _names_among(servers: tuple[str, ...]) -> type[_Names]:
 
 
 def _restore_names(servers: tuple[str, ...], names: tuple[str, ...]) -> _Names:
-    return _names_among(servers)(names)
+    return _names_among(servers)(map(reference_to, names))
 
 
 _NOBODY = _Names()
@@ -260,9 +261,9 @@ class RaftView(ClusterView):
         servers = Items(
             replace(
                 view,
-                voters=names(view.voters or initial),
-                outgoing=names(view.outgoing),
-                learners=names(view.learners),
+                voters=names(map(reference_to, view.voters or initial)),
+                outgoing=names(map(reference_to, view.outgoing)),
+                learners=names(map(reference_to, view.learners)),
             )
             for view in views
         )

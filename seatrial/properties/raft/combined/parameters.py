@@ -57,7 +57,9 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
                 enables=("confirm", "follower-serves-read"),
             )
         )
-        parameters.append(Parameter("retries", "requests that are sent again, or arrive late", 0, wide=3))
+        parameters.append(
+            Parameter("retries", "requests that are sent again, or arrive late", 0, wide=3, is_fault=True)
+        )
     if Feature.SNAPSHOTS in features:
         parameters.append(
             switch("compactions", "1 lets servers take snapshots", 1, enables=("snapshot-installed",))

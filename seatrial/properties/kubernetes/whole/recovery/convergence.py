@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from attrs import evolve
 
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.model.kubernetes.api.objects import Endpoints
+from seatrial.model.kubernetes.api.objects import Endpoints, Leadership
+from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import proxy_on
@@ -113,6 +114,17 @@ def routes_converge(states: Locals) -> PropertyResult:
     return None
 
 
+@always(Shape.ALL, object, cites="client-go, tools/leaderelection")
+def leases_move_forward(states: Locals) -> PropertyResult:
+    """A late renewal does not take a lease back from its new holder."""
+    stored = {lease.name: lease for lease in Expectations(states).store.latest.values(Leadership)}
+    for local in states:
+        seen = local.memory.lease if isinstance(local, Component) and local.memory else None
+        if isinstance(seen, Leadership) and seen.transitions > stored.get(seen.name, seen).transitions:
+            return say("{} has taken its lease back from {}", stored[seen.name].holder, seen.holder)
+    return None
+
+
 # These depend on how a state was reached, so `procedure` decides when they apply.
 
 
@@ -129,7 +141,7 @@ def evictions_pause(states: Locals) -> PropertyResult:
     """No eviction begins in an unhealthy zone, or while all nodes are unreachable."""
     expected = Expectations(states)
     for name, node in expected.nodes.items():
-        if node.no_execute and expected.pauses_evictions(name):
+        if node.no_execute and expected.pauses_evictions(name, expected.untainted):
             return say("{} is tainted NoExecute, although too many nodes are unreachable", name)
     return None
 

@@ -34,6 +34,7 @@ class Expectations:
         self.store: ReplicatedStore = self.locals[ETCD]
         self.pods: tuple[Pod, ...] = self.store.latest.values(Pod)
         self.nodes: dict[str, Node] = {node.name: node for node in self.store.latest.values(Node)}
+        self.untainted = {name for name, node in self.nodes.items() if not node.tainted}
         self.replicas = {scale.name: scale.replicas for scale in self.store.latest.values(Scale)}
         self.kubelets: dict[str, Kubelet] = {item.node: item for item in states if isinstance(item, Kubelet)}
         self.pool = [*map(host_of, self.locals[BALANCER].pool)]
@@ -110,16 +111,12 @@ class Expectations:
         """The `reachable` nodes, except those whose pods a restore has changed unnoticed."""
         return {name for name in self.reachable if not _has_missed_restore(self.kubelets[name])}
 
-    def zone_of(self, node: str) -> set[str]:
-        """Return the registered nodes in the zone of a node."""
-        return {name for name, other in self.nodes.items() if other.zone == self.nodes[node].zone}
-
-    def pauses_evictions(self, node: str) -> bool:
-        """Return whether all nodes are unreachable, or the node's zone is unhealthy but not wholly lost."""
-        zone = self.zone_of(node)
-        lost = len(zone - self.reachable)
+    def pauses_evictions(self, node: str, ready: set[str]) -> bool:
+        """Return whether no node is `ready`, or a node's zone is unhealthy but not wholly lost."""
+        zone = {name for name, other in self.nodes.items() if other.zone == self.nodes[node].zone}
+        lost = len(zone - ready)
         is_unhealthy = 2 < lost < len(zone) and 100 * lost >= UNHEALTHY_ZONE_PERCENT * len(zone)
-        return is_unhealthy or not self.reachable
+        return is_unhealthy or not ready
 
     def room_on(self, node: str) -> int:
         """Return the number of further pods that fit. It is negative after two schedulers have raced."""
@@ -128,8 +125,7 @@ class Expectations:
     @cached_property
     def feasible(self) -> list[str]:
         """The nodes that a scheduler can choose. Without the controllers, taints stay as they are."""
-        untainted = {name for name, node in self.nodes.items() if not node.tainted}
-        ready = self.reachable if self.has_controllers else untainted
+        ready = self.reachable if self.has_controllers else self.untainted
         return [name for name in sorted(ready) if self.room_on(name) > 0]
 
     # Pods
@@ -144,7 +140,7 @@ class Expectations:
         """The model has no garbage collector for the pods of a deleted Node."""
         if pod.node is None or pod.node not in self.nodes or pod.node in self.reachable:
             return False
-        return self.has_controllers and not self.pauses_evictions(pod.node)
+        return self.has_controllers and not self.pauses_evictions(pod.node, self.reachable)
 
     def pods_of(self, workload: str) -> list[Pod]:
         return [pod for pod in self.pods if type(pod) is POD_CLASSES[workload]]

@@ -1,23 +1,21 @@
 """Let a cluster settle with its faults, and again after each repair. Check the goals that it owes."""
 
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from seatrial.core.parameter import MAX_SIZE
 from seatrial.core.property import Property
-from seatrial.core.recovery import Attempt, OutOfStepsError, Procedure, Recovery, Stall
+from seatrial.core.recovery import OutOfStepsError, Procedure, Recovery, Stall
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.faults import Return
-from seatrial.model.kubernetes.spec import KUBECTL, component_on
+from seatrial.model.kubernetes.spec import KUBECTL
 from seatrial.model.kubernetes.whole.actions.kinds import FAULT_KINDS, REPAIR_KINDS
 from seatrial.model.kubernetes.whole.network import Reconnect
 from seatrial.properties.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.properties.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.properties.kubernetes.whole.recovery import convergence
 from seatrial.properties.kubernetes.whole.recovery.expectations import Expectations
-from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
+from seatrial.properties.kubernetes.whole.recovery.races import MAX_BURST, Races
 from seatrial.support.text import say
 
 GOALS = (
@@ -28,6 +26,7 @@ GOALS = (
     convergence.pods_converge,
     convergence.endpoints_converge,
     convergence.routes_converge,
+    convergence.leases_move_forward,
     convergence.pods_fit,
     convergence.evictions_pause,
     convergence.routes_survive,
@@ -40,20 +39,19 @@ RECOVERY_STEPS = 200_000
 INTERVAL = 5
 """The runs for each recovery, which takes as long as several of them."""
 
-BASE_ROUNDS = 10
-ROUNDS_PER_POD = 6
-"""The rounds in which a cluster must settle. A pod is stopped, removed, created, bound, run and reported."""
-
 OPERATIONS = ("submit", "scale", "delete", "force-delete", "pin", "change", "join", "backup", "restore")
 
 
 def recovery_of(values: Mapping[str, Any]) -> Recovery:
     """Return the recovery check of a cluster with these parameters."""
-    most_replicas = max(values["replicas"], values["pods"] // 2 if values["operations"] else 0)
+    most_replicas = values["replicas"]
+    if values["operations"]:
+        most_replicas = max(most_replicas, values["pods"] // 2) + MAX_BURST
     larger = {
-        "writes": min(values["writes"] + 1, MAX_SIZE),
-        "user-pods": min(values["user-pods"] + 1, MAX_SIZE),
+        "writes": min(values["writes"] + 2, MAX_SIZE),
+        "user-pods": min(values["user-pods"] + 2, MAX_SIZE),
         "pods": min(values["pods"] + 2 * most_replicas, MAX_POD_NAMES),
+        "placements": 1,
     }
     procedure = Procedure(
         recover=lambda attempt: _Recovery(attempt).recover(),
@@ -65,62 +63,52 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
     return Recovery(tuple(goal.name for goal in goals), None, INTERVAL, procedure=procedure)
 
 
-class _OutOfRoundsError(Exception):
-    """The cluster does not come to rest."""
-
-
-class _Recovery(WholeClusterVerbs):
-    def __init__(self, attempt: Attempt) -> None:
-        super().__init__(attempt.script)
-        self._recovery = attempt
-        self._rounds_left = 0
-
+class _Recovery(Races):
     def recover(self) -> Stall | None:
         try:
-            while True:
-                for goal in self._due_goals():
-                    if goal.name not in self._recovery.goals:
-                        continue
+            for goal in self._due_goals():
+                if goal.name in self._recovery.goals:
                     self._recovery.judged.add(goal.name)
                     if message := goal(self.script.locals):
                         return Stall(goal.name, message, ())
-                if not self._repair():
-                    return None
         except OutOfStepsError:
             return Stall("recovery", "the recovery has used all its steps", (), is_out_of_steps=True)
-
-    # Time
-
-    def pause(self) -> None:
-        """Settle, as a phase of the trace."""
-        self._recovery.begin(say("the cluster settles"))
-        self.settle()
-
-    def settle(self) -> None:
-        expected = Expectations(self.script.locals)
-        pods = len(expected.pods) + sum(expected.replicas.values())
-        self._rounds_left = BASE_ROUNDS + ROUNDS_PER_POD * pods
-        with suppress(_OutOfRoundsError):  # the goals say what is wrong
-            super().settle()
-
-    def _round(self) -> None:
-        if not self._rounds_left:
-            raise _OutOfRoundsError
-        self._rounds_left -= 1
-        super()._round()
-
-    def _check_length(self, start: int) -> None:
-        """The script and the rounds limit a recovery."""
+        return None
 
     # Goals
 
     def _due_goals(self) -> Iterator[Property]:
-        """Settle, and yield each goal that is owed, while the run is in the state that it should judge."""
+        """Drive the recovery. Yield each goal that is owed, while the run is in the state that it judges."""
+        race = self._recovery.random.choice((self.delay_leaders, self.scale_in_a_burst))
+        has_raced = False
+        while True:
+            yield from self._goals_after_settling()
+            expected = Expectations(self.script.locals)
+            if not has_raced and expected.owes_writes and expected.has_scheduler and expected.has_controllers:
+                has_raced = True
+                yield from self._goals_of_races(race, expected)
+            if not self._repair():
+                return
+
+    def _goals_of_races(
+        self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations
+    ) -> Iterator[Property]:
+        """Try the two short races and a long one, and undo each."""
+        settled = self.script.length
+        self.read_from_new_leader(expected)
+        self.script.rewind(settled)
+        yield from self.delay_heartbeats(expected)
+        self.script.rewind(settled)
+        yield from race(expected)
+        if self.script.length > settled:
+            yield from self._goals_after_settling()
+            self.script.rewind(settled)
+
+    def _goals_after_settling(self) -> Iterator[Property]:
         self._recovery.begin(say("the cluster settles"))
         self._prepare()
         did_fit = convergence.pods_fit(self.script.locals) is None
         had_routes = convergence.routes_survive(self.script.locals) is None
-        must_pause = self._must_pause_evictions()
         self.settle()
         expected = Expectations(self.script.locals)
         settled = self.script.length
@@ -132,14 +120,13 @@ class _Recovery(WholeClusterVerbs):
             self.script.rewind(settled)
         if expected.owes_new_pod:
             self._recovery.begin(say("a user creates a pod"))
-            self.script.take_first(self._at(KUBECTL.id, "submit"), "create a pod")
+            self._request(KUBECTL.id)
             self.settle()
             yield new_pod_runs
             self.script.rewind(settled)
         owed = (
             (convergence.nodes_converge, expected.has_controllers),
             (convergence.pods_fit, expected.has_scheduler and did_fit),
-            (convergence.evictions_pause, expected.has_controllers and must_pause),
             (convergence.routes_survive, had_routes),
             (convergence.pods_converge, True),
             (convergence.owed_replicas_restored, expected.owed_workloads),
@@ -154,21 +141,6 @@ class _Recovery(WholeClusterVerbs):
             any(map(self.script.try_take, self.script.candidates("restore")))
             yield convergence.backup_restores
             self.script.rewind(settled)
-
-    def _must_pause_evictions(self) -> bool:
-        """Return whether the controller will see at once which nodes are lost, and has not evicted yet."""
-        expected = Expectations(self.script.locals)
-        ready = {name for name, node in expected.nodes.items() if not node.tainted}
-        if not expected.reachable <= ready or convergence.evictions_pause(self.script.locals):
-            return False
-        unnoticed = {lease for lease in self._node_leases() if lease.name in ready - expected.reachable}
-        memories = [
-            self._local(component_on(host, Role.NODE_LIFECYCLE)).memory for host in expected.apiservers
-        ]
-        return all(
-            memory is None or unnoticed <= memory.remembered or unnoticed.isdisjoint(memory.remembered)
-            for memory in memories
-        )
 
     # Repairs
 

@@ -1,0 +1,191 @@
+"""The recovery check of a whole cluster: each goal can fail, and nothing is owed that a real one lacks."""
+
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+from console import run_in_process
+from hypothesis import seed, settings
+
+from seatrial import CheckFailed, Cluster, Fuzz, replay
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.recovery_check import recovery_check
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.properties.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.properties.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
+from seatrial.render.text.simulation import render_simulation
+from seatrial.testing.pytest_plugin import summary
+
+STACKED = "kubernetes-stacked"
+
+
+class NoFailover(WholeCluster):
+    """An expired lease is never taken over."""
+
+    def can_acquire_lease(self, lease, seen):
+        return lease is None
+
+
+@pytest.fixture
+def bugs(monkeypatch):
+    monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks")
+    return import_module("cluster_bugs").BUGS
+
+
+def story(verbs, scenario=STACKED, **parameters):
+    """Return a cluster that has settled, and then followed verbs such as ``crash w1; settle``."""
+    cluster = Cluster(scenario, **parameters)
+    cluster.settle()
+    for verb, *arguments in filter(None, map(str.split, verbs.split(";"))):
+        getattr(cluster, verb)(*arguments)
+    return cluster
+
+
+def check_after(cluster, never=()):
+    return recovery_check(make_case(cluster.trace.scenario, {}, start_from=cluster), RECOVERY_STEPS, never)
+
+
+def fuzz(tmp_path, examples=1, rules=6, **attributes):
+    defaults = {
+        "scenario": STACKED,
+        "traces": tmp_path,
+        "settings": settings(max_examples=examples, stateful_step_count=rules, database=None),
+    }
+    test = seed(1)(type("Trial", (Fuzz,), defaults | attributes))
+    test().test_keeps_its_properties()
+    return "\n".join(summary([test.fuzzed]))
+
+
+FAILURES = {
+    "writes-succeed": ("select_backend:never", "", "through the load balancer fail"),
+    "new-pod-runs": ("can_acquire_lease:stale", "crash cp1", "stays Pending"),
+    "replicas-restored": ("may_evict:never", "crash w1", "web has 1 of its 2"),
+    "nodes-converge": ("may_untaint:never", "crash w3", "w3 is not Ready"),
+    "pods-converge": ("is_pod_terminated:never", "isolate w1", "stays Terminating"),
+    "endpoints-converge": ("is_ready_endpoint:never", "", "never gets the endpoint w1/1"),
+    "routes-converge": ("sync_proxy_rules:always", "crash w1", "keeps routing to w1/1"),
+    "leases-move-forward": ("revision_matches:always", "", "has taken its lease back"),
+    "pods-fit": ("requested_capacity:stale", "", "than fit there"),
+    "evictions-pause": ("zone_evicts:always", "", "tainted NoExecute"),
+    "routes-survive": ("backends_when_disconnected:never", "isolate w3", "w3 is cut off"),
+    "backup-restores": ("restore_snapshot:stale", "backup; write", "objects of the backup"),
+}
+
+
+@pytest.mark.slow_except("new-pod-runs")
+@pytest.mark.parametrize("goal", [goal.name for goal in GOALS])
+def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
+    bug, verbs, message = FAILURES[goal]
+    check = check_after(story(verbs, mutant=bugs[bug], operations=1), never=FAILURES.keys() - {goal})
+    failure = next(filter(None, (check.repeat((), number) for number in range(20))))
+    assert goal == failure.violation.property
+    assert message in replay(check.trace_of(failure)).finding
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("verbs", "parameters", "writes", "new_pod", "workloads"),
+    [
+        pytest.param("crash cp1 w1", {}, True, True, ["web"], id="tolerated"),
+        pytest.param("crash cp1 cp2", {}, False, False, [], id="no quorum"),
+        pytest.param("crash cp3 w1 w2 w3", {"workers": 4}, True, True, [], id="unhealthy zone"),
+        pytest.param("crash w3", {"stateful_replicas": 1}, True, True, ["web"], id="StatefulSet"),
+        pytest.param("crash w1", {"workers": 2, "capacity": 1}, True, False, [], id="no room"),
+        pytest.param("isolate cp1", {"health_check": "tcp"}, False, False, ["web"], id="TCP check"),
+        pytest.param("backup; create_pod; settle; restore", {}, True, False, ["web"], id="restore"),
+        pytest.param(
+            "stop cp1 scheduler; crash w1", {"control_planes": 1}, True, False, [], id="no scheduler"
+        ),
+    ],
+)
+def test_a_correct_cluster_owes_only_what_its_faults_allow(verbs, parameters, writes, new_pod, workloads):
+    cluster = story(verbs, **parameters)
+    check = check_after(cluster)
+    assert [None, None] == [check.repeat((), number) for number in range(2)]
+    cluster.settle()
+    expected = Expectations(cluster._run.locals)
+    assert (writes, new_pod, workloads) == (
+        expected.owes_writes,
+        expected.owes_new_pod,
+        expected.owed_workloads,
+    )
+
+
+@pytest.mark.slow
+def test_a_stuck_stateful_set_does_not_excuse_the_deployment(bugs):
+    cluster = story("crash w1 w3", stateful_replicas=1, mutant=bugs["replicas_missing:never"])
+    check = check_after(cluster, never=["pods-converge"])
+    assert "web has 1 of its 2" in replay(check.trace_of(check.repeat((), 0))).finding
+
+
+@pytest.mark.slow
+def test_default_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_path):
+    with pytest.raises(CheckFailed, match="stays Pending") as caught:
+        fuzz(tmp_path, examples=5, rules=50, mutant=NoFailover)
+    first, fault, second, trial = (caption.text for caption in caught.value.trace.captions)
+    assert "cp1" in fault
+    assert ("the cluster settles", "the cluster settles", "a user creates a pod") == (first, second, trial)
+    assert "a new pod stays Pending" == replay(next(tmp_path.iterdir())).finding
+
+
+@pytest.mark.slow
+def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
+    command = ("simulate", STACKED, "--mutant", f"{__name__}:NoFailover", "--runs", "200", "--format", "json")
+    found = run_in_process(capsys, *command)
+    assert (12, True) == (found.code, found.json["trace"]["settled"])
+    assert 20 == run_in_process(capsys, *command, "--recovery-steps", "0").code
+
+
+def no_host_returns(before, after):
+    return all(old.is_up or not new.is_up for old, new in zip(before.hosts, after.hosts, strict=True))
+
+
+def no_bare_pods(cluster):
+    return not any(pod.is_bare for pod in cluster.pods)
+
+
+@pytest.mark.slow
+def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
+    with pytest.raises(CheckFailed, match="no-host-returns") as caught:
+        fuzz(tmp_path, examples=3, rules=30, properties=[no_host_returns], weights={"return": 0, "die": 10})
+    assert replay(caught.value.trace).finding
+
+
+@pytest.mark.slow
+def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_path):
+    text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
+    assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
+    assert "off: stops, operations, forced-deletions, member-changes, restores, fail (weight 0)" in text
+
+
+@pytest.mark.slow
+def test_a_goal_that_is_never_owed_is_reported():
+    report = simulate(STACKED, {"workers": 1}, Plan(runs=1, late=None), default_recovery=True)
+    assert "never checked: new-pod-runs" in render_simulation(report)
+
+
+@pytest.mark.slow
+def test_too_few_steps_fail_without_a_trace(tmp_path):
+    with pytest.raises(CheckFailed, match="used all its steps"):
+        fuzz(tmp_path, recovery_steps=5)
+    assert [] == list(tmp_path.iterdir())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "bug", ["may_bind:always", "name_is_free:always", "can_serve_linearizable_read:always"]
+)
+def test_the_races_violate_safety_properties(bugs, bug):
+    check = check_after(story("", mutant=bugs[bug], operations=1))
+    failure = next(filter(None, (check.repeat((), number) for number in range(20))))
+    assert failure.stall is None
+    assert replay(check.trace_of(failure)).finding
+
+
+@pytest.mark.slow
+def test_the_benchmark_tells_harmful_bugs_from_harmless_ones(bugs):
+    harm = import_module("cluster_harm").harm
+    assert "control_plane_dies" == harm(bugs["can_acquire_lease:stale"]).__name__
+    assert harm(bugs["force_deletes_pods:never"]) is None
