@@ -10,7 +10,7 @@ from functools import cache, lru_cache
 from types import ModuleType
 from typing import Any, Protocol, TypeVar
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from seatrial._compat.two_names import comparable
 from seatrial.core.rule import description_of
@@ -213,3 +213,8 @@ def properties_in(*modules: ModuleType) -> tuple[Property, ...]:
 def instances_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]:
     """Return the module-level instances of a class in definition order."""
     return tuple(value for module in modules for value in vars(module).values() if isinstance(value, cls))
+
+
+def replaceable(prop: Property) -> Property:
+    """Mark a property that a released scenario has gained. A program may have its own with that name."""
+    return evolve(prop, is_replaceable=True)

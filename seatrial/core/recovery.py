@@ -41,6 +41,11 @@ class Attempt:
     judged: set[str] = Factory(set)
     captions: list[tuple[int, str]] = Factory(list)
 
+    @property
+    def phase_start(self) -> int:
+        """The number of steps before the current phase. The limit on steps applies to each phase."""
+        return self.captions[-1][0] if self.captions else 0
+
     def begin(self, caption: str) -> None:
         """Begin a phase. It replaces the phases that have no steps, or whose steps were undone."""
         length = self.script.length

@@ -87,7 +87,8 @@ class Fuzz(FuzzTest):
         never: Names of witnesses, properties and action kinds that need not occur, and of a whole cluster's
             recovery goals that need not be met.
         reaches: Names of witnesses that some run must reach.
-        weights: Per action kind, a factor for how likely it is. With 0, no run takes it.
+        weights: Per action kind, a factor for how likely it is. With 0, no run takes it, but a
+            recovery may, unless it is a fault.
         recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
             it is on for a whole cluster and for combined Raft features.

@@ -6,7 +6,7 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing.plan import check_weights
+from seatrial.checker.fuzzing.plan import check_weights, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
@@ -119,7 +119,7 @@ class Models:
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
         table = Table(case.system, case.checked)
         steps = case.scenario.recovery_steps if fuzz.recovery_steps is None else fuzz.recovery_steps
-        recovery = recovery_check(case, steps, fuzz.never)
+        recovery = recovery_check(case, steps, fuzz.never, disabled_kinds(fuzz.weights))
         liveness = (
             () if self.is_wide else case.liveness
         )  # the length of a fair schedule suits the first bounds

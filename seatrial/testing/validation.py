@@ -69,6 +69,9 @@ def _check_hypothesis_setting(test: object, name: str, value: object) -> None:
     if name in HYPOTHESIS_SETTINGS and _is_unread(test, name, value):
         message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
         warn(message, ModelWarning, stacklevel=1)
+    if name == "deadlock" and _is_unread(test, name, value):
+        message = f"{fuzz.__name__}.deadlock has no effect; add an invariant, or use check(…, deadlock=True)"
+        warn(message, ModelWarning, stacklevel=1)
     if name == "seed" and _is_unread(test, name, value):
         message = f"{fuzz.__name__}.seed has no effect; decorate the class with @hypothesis.seed(…)"
         warn(message, ModelWarning, stacklevel=1)

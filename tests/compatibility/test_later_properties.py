@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from seatrial import CheckFailed, check
+from seatrial import CheckFailed, Cluster, check
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.later_properties import implied_exemptions
@@ -64,3 +64,14 @@ def test_no_released_scenario_has_a_new_requirement(recording):
                 assert prop.name in inspector.evaluated, name
                 assert prop.shape in {Shape.ONE, Shape.ALL}, (name, prop.name)
                 assert not prop.is_witness, (name, prop.name)
+
+
+@pytest.mark.parametrize("name", ["leader_grants_no_pre_vote", "quorum_check_needs_majority"])
+def test_a_program_keeps_its_own_property_of_the_same_name(name):
+    def own(cluster):
+        return cluster.leader is None
+
+    own.__name__ = name
+    cluster = Cluster("raft-transfer", properties=[own])
+    with pytest.raises(CheckFailed, match=name.replace("_", "-")):
+        cluster.elect("n1")

@@ -7,7 +7,7 @@ import pytest
 from console import run_in_process
 from hypothesis import seed, settings
 
-from seatrial import CheckFailed, Cluster, Fuzz, replay
+from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
@@ -71,6 +71,8 @@ FAILURES = {
     "evictions-pause": ("zone_evicts:always", "", "tainted NoExecute"),
     "routes-survive": ("backends_when_disconnected:never", "isolate w3", "w3 is cut off"),
     "backup-restores": ("restore_snapshot:stale", "backup; write", "objects of the backup"),
+    "pending-pods-go-first": ("pod_to_delete:always", "", "the running pod p1 is deleted"),
+    "forced-deletion-is-immediate": ("deletes_immediately:never", "", "stays in the API"),
 }
 
 
@@ -78,7 +80,9 @@ FAILURES = {
 @pytest.mark.parametrize("goal", [goal.name for goal in GOALS])
 def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
     bug, verbs, message = FAILURES[goal]
-    check = check_after(story(verbs, mutant=bugs[bug], operations=1), never=FAILURES.keys() - {goal})
+    check = check_after(
+        story(verbs, mutant=bugs[bug], operations=1, forced_deletions=1), never=FAILURES.keys() - {goal}
+    )
     failure = next(filter(None, (check.repeat((), number) for number in range(20))))
     assert goal == failure.violation.property
     assert message in replay(check.trace_of(failure)).finding
@@ -167,10 +171,31 @@ def test_a_goal_that_is_never_owed_is_reported():
 
 
 @pytest.mark.slow
-def test_too_few_steps_fail_without_a_trace(tmp_path):
-    with pytest.raises(CheckFailed, match="used all its steps"):
+def test_too_few_steps_are_a_usage_error(tmp_path):
+    with pytest.raises(WrongUsage, match="more than 5 recovery steps"):
         fuzz(tmp_path, recovery_steps=5)
-    assert [] == list(tmp_path.iterdir())
+    assert "0 inconclusive" in fuzz(tmp_path, recovery_steps=500, parameters={"operations": 2})
+
+
+@pytest.mark.slow
+def test_a_recovery_takes_no_fault_with_weight_zero():
+    case = make_case(STACKED, {}, properties=[lambda cluster: all(m.term <= 1 for m in cluster.etcd.members)])
+    assert recovery_check(case, RECOVERY_STEPS, ()).repeat((), 0) is not None
+    assert recovery_check(case, RECOVERY_STEPS, (), ["early-time-out"]).repeat((), 0) is None
+
+
+@pytest.mark.slow
+def test_a_cluster_that_never_rests_fails_without_any_goal(bugs):
+    check = recovery_check(make_case(STACKED, {}, bugs["replicas_missing:always"]), RECOVERY_STEPS, FAILURES)
+    assert "never comes to rest" in check.repeat((), 0).violation.message
+
+
+@pytest.mark.slow
+def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
+    command = ("simulate", STACKED, "--runs", "1", "--property", "new-pod-runs", "--format", "json")
+    for option in ("--checkpoint", "--resume"):
+        report = run_in_process(capsys, *command, option, str(tmp_path / "saved")).json
+        assert ["new-pod-runs"] == report["recovery_goals"]["met"]
 
 
 @pytest.mark.slow

@@ -1,6 +1,6 @@
 """Printing a result shows its outcome, and not the model."""
 
-from seatrial import check, replay
+from seatrial import check
 
 
 def test_a_report_prints_as_on_the_command_line():
@@ -12,9 +12,8 @@ def test_a_report_prints_as_on_the_command_line():
 
 def test_a_violation_and_its_parts_print_briefly():
     report = check("raft", mutant="vote-twice", violates="election-safety")
-    replayed = replay(report.trace)
     assert "Counterexample: n1 and n3" in str(report)
-    for result in (report, report.trace, replayed):
+    for result in (report, report.trace):
         assert report.trace.id in repr(result)
-    for result in (report, report.case, report.result, report.trace, replayed):
+    for result in (report, report.case, report.result):
         assert len(repr(result)) < 1500

@@ -52,8 +52,13 @@ class Unmet:
         """Whether a step of the recovery has violated a safety property."""
         return self.failure is not None and self.stall is None
 
+    @builtins.property
+    def is_violation(self) -> bool:
+        """Whether this is more than bounded evidence."""
+        return self.failure is not None and (self.is_unsafe or self.failure.has_settled)
+
     def __str__(self) -> str:
-        if self.failure is not None and (self.is_unsafe or self.failure.captions):
+        if self.failure is not None and self.is_violation:
             phases = [text for _, text in self.failure.captions]
             return f"{self.property}: {'; '.join([*phases, self.message])}"
         return (

@@ -1,7 +1,8 @@
 """Run a scenario's recovery `Procedure`, and shrink the run after which it fails."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from difflib import get_close_matches
 from random import Random
 
 from attrs import evolve, frozen
@@ -17,6 +18,7 @@ from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Caption, Trace
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.recovery import Attempt, Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.text import say
@@ -43,6 +45,7 @@ class Failure:
         violation: The property or goal, with all actions from the initial state.
         recovery_steps: The number of those that belong to the recovery.
         stall: Set if a goal was not reached, rather than a safety property violated.
+        has_settled: Whether the procedure waits until nothing changes, so that a stall is a violation.
     """
 
     story: tuple[Action, ...]
@@ -51,6 +54,7 @@ class Failure:
     recovery_steps: int
     stall: Stall | None
     captions: Sequence[tuple[int, str]]
+    has_settled: bool
 
     @property
     def is_out_of_steps(self) -> bool:
@@ -60,13 +64,20 @@ class Failure:
 class RecoveryCheck:
     """The recoveries of one case. `judged` has the goals that any of them has checked."""
 
-    def __init__(self, case: Case, recovery: Recovery, max_steps: int, never: Collection[str]) -> None:
+    def __init__(
+        self,
+        case: Case,
+        recovery: Recovery,
+        max_steps: int,
+        never: Collection[str],
+        disabled: Collection[str],
+    ) -> None:
         assert recovery.procedure is not None
         self.procedure = recovery.procedure
         self.goals = tuple(goal for goal in recovery.goals if goal not in never)
         self.interval = recovery.interval
         self.judged: set[str] = set()
-        self.run = RecoveryRun(case, self.procedure.parameters)
+        self.run = RecoveryRun(case, self.procedure.parameters, disabled)
         self._max_steps = max_steps
 
     def statistics(self) -> dict[str, list[str]]:
@@ -77,9 +88,14 @@ class RecoveryCheck:
             "violated_beyond_bounds": sorted(self.run.beyond_bounds),
         }
 
+    def add(self, statistics: Mapping[str, Sequence[str]]) -> None:
+        """Include the `statistics` of other recoveries."""
+        self.judged.update(statistics.get("met", ()))
+        self.run.beyond_bounds.update(statistics.get("violated_beyond_bounds", ()))
+
     def check(self, execution: Execution, random: Random) -> tuple[Failure | None, bool]:
         """Recover from the state of a run. Return the failure, if any, and whether no goal was owed."""
-        # A seed gives the same runs in every release, and only a procedure that does not settle drew here.
+        # Drawing from `random` changes the later runs. The released seeds of a whole cluster lack that draw.
         seed = execution.steps if self.procedure.settle else random.getrandbits(64)
         is_paced = self.procedure.settle is not None and execution.depth < SHORT_RUN and seed % 2 == 1
         incidents = self.incidents_in([move.action for move in execution.moves()]) if is_paced else []
@@ -87,6 +103,11 @@ class RecoveryCheck:
         attempt = Attempt(self.run, Random(seed), self.goals)  # noqa: S311  # not for secrets
         failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
+        if failure is not None and failure.is_out_of_steps and failure.has_settled:
+            raise WrongUsage(
+                f"{self.run.case.name} needs more than {self._max_steps:,} recovery steps to settle; "
+                "raise that limit, or remove it"
+            )
         if failure is None or is_paced:
             return failure, failure is None and not attempt.judged
         story = tuple(move.action for move in execution.moves())
@@ -113,7 +134,8 @@ class RecoveryCheck:
                 if not self._take(attempt, action):
                     taken.pop()
             start = run.length
-            run.max_length = start + self._max_steps
+            first_step = start
+            run.max_length = lambda: max(first_step, attempt.phase_start) + self._max_steps
             stall = self.procedure.recover(attempt)
             if stall is None:
                 return None
@@ -123,7 +145,9 @@ class RecoveryCheck:
         reword = run.case.scenario.description.reword
         captions = [(first, reword(text)) for first, text in attempt.captions if first < run.length]
         steps = 0 if start is None else run.length - start
-        return Failure(tuple(taken), seed, violation, steps, stall, captions)
+        return Failure(
+            tuple(taken), seed, violation, steps, stall, captions, self.procedure.settle is not None
+        )
 
     def _take(self, attempt: Attempt, action: Action) -> bool:
         if self.procedure.settle is None:
@@ -172,18 +196,28 @@ class RecoveryCheck:
         return all(map(self.run.offers, failure.violation.actions))
 
 
-def recovery_check(case: Case, max_steps: int, never: Collection[str]) -> RecoveryCheck | Recovery | None:
+def recovery_check(
+    case: Case, max_steps: int, never: Collection[str], disabled: Collection[str] = ()
+) -> RecoveryCheck | Recovery | None:
     """Return a case's own check, if it has one and may take steps. The goals in `never` are left out."""
     recovery = case.recovery() if max_steps else None
     if recovery is None or recovery.procedure is None:
         return recovery
-    return RecoveryCheck(case, recovery, max_steps, never)
+    if case.liveness and recovery.procedure.settle:  # the limit was chosen for the user's liveness properties
+        max_steps = max(max_steps, case.scenario.recovery_steps)
+    return RecoveryCheck(case, recovery, max_steps, never, disabled)
 
 
 def check_exemptions(case: Case, never: Collection[str]) -> None:
     """Like `check_never`, but the goals of a settled state may be named too."""
     goals = {goal.name for goal in case.scenario.settled_goals()}
-    check_never(case, [name for name in never if name not in goals])
+    for name in (name for name in never if name not in goals):
+        try:
+            check_never(case, [name])
+        except WrongUsage:
+            if get_close_matches(str(name), goals, cutoff=0.8):
+                raise unknown_name("recovery goal", name, sorted(goals), owner=case.name) from None
+            raise
 
 
 def _paced(incidents: Sequence[Action]) -> list[Action]:

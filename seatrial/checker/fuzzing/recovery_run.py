@@ -1,6 +1,6 @@
 """The steps of a scenario's own recovery. They may exceed the bounds, and are checked for safety."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Collection, Mapping
 from math import inf
 
 from attrs import evolve
@@ -25,19 +25,21 @@ class RecoveryRun(ScriptedExecution):
     """Continues the runs of a case, on a model with larger `parameters`.
 
     The user's properties may rely on the bounds, as in ``term <= 3``. They fail a run only within those.
+    No fault of a `disabled` kind is taken.
 
     Attributes:
-        max_length: The number of steps beyond which `try_take` raises `OutOfStepsError`.
+        max_length: Returns the number of steps beyond which `try_take` raises `OutOfStepsError`.
         beyond_bounds: The names of the user's properties that did not hold beyond the bounds.
     """
 
-    def __init__(self, case: Case, parameters: Mapping[str, int]) -> None:
+    def __init__(self, case: Case, parameters: Mapping[str, int], disabled: Collection[str]) -> None:
+        self._disabled = {kind.name for kind in case.system.kinds if kind.fault and kind.name in disabled}
         self._bounded = case.system
         self._offered = {action for kind in case.system.kinds for action in kind.static}
         names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
         larger = _with_parameters(case, parameters) if parameters else case
         super().__init__(evolve(larger, checked=tuple(prop for prop in larger.checked if prop.name in names)))
-        self.max_length = inf
+        self.max_length: Callable[[], float] = lambda: inf
         self.beyond_bounds: set[str] = set()
 
     def start_at(self, execution: Execution | None) -> None:
@@ -53,7 +55,7 @@ class RecoveryRun(ScriptedExecution):
             self._execution.restore(Snapshot(table.nodes_of([*states.values()]), in_flight, None, 0, 0))
         self._snapshots = [self._execution.snapshot()]
         self.actions = []
-        self.max_length = inf
+        self.max_length = lambda: inf
 
     def clear(self) -> None:
         """Free the memoized steps."""
@@ -65,7 +67,9 @@ class RecoveryRun(ScriptedExecution):
         return action.message is not None or action in self._static
 
     def try_take(self, action: Action) -> bool:
-        if len(self.actions) >= self.max_length and self._execution.effect(self._move(action)):
+        if action.kind in self._disabled:
+            return False
+        if len(self.actions) >= self.max_length() and self._execution.effect(self._move(action)):
             raise OutOfStepsError
         return super().try_take(action)
 

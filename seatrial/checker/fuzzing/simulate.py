@@ -15,7 +15,7 @@ from attrs import evolve, frozen
 
 from seatrial._compat.stored_names import stored_report
 from seatrial.checker.added import AddedProperty, allow_properties
-from seatrial.checker.case import Case, make_case
+from seatrial.checker.case import Case, make_case, resolve_scenario
 from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
 from seatrial.checker.construction import unbuilt_case, while_building
 from seatrial.checker.fuzzing.plan import (
@@ -130,7 +130,7 @@ class SimulationReport:
     @property
     def verdict(self) -> Verdict:
         unmet = self.simulation.unmet
-        if self.trace is not None or (unmet is not None and unmet.is_unsafe):
+        if self.trace is not None or (unmet is not None and unmet.is_violation):
             return Verdict.VIOLATED
         return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
 
@@ -237,11 +237,13 @@ def simulate(
     of `seatrial.checker.check.check`. `default_recovery` takes the length of recoveries from the scenario.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
+    goals = {goal.name for goal in resolve_scenario(scenario).settled_goals()} if property else set()
+    is_goal = property in goals
     build = partial(
         make_case,
         scenario,
         mutant=mutant,
-        property=property,
+        property=None if is_goal else property,
         properties=allow_properties(properties),
         start_from=start_from,
         is_random=True,
@@ -251,12 +253,12 @@ def simulate(
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
-    if default_recovery:
+    if default_recovery or (is_goal and not plan.recovery_steps):
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
     check_exemptions(case, never)
     check_weights(case.system, plan.weights, case.name)
-    never = {*never, *disabled_kinds(plan.weights)}
+    never = {*never, *disabled_kinds(plan.weights), *(goal for goal in goals if goal != property)}
     shortened, trace = None, None
     identity: dict[str, Json] = {
         "scenario": case.name,
@@ -305,14 +307,7 @@ def simulate(
             unexercised = tuple(name for name in unexercised if name in still_unexercised)
             missing = tuple(name for name in missing if name in still_unexercised)
             found = wide.simulation.violation
-            if wide.simulation.unmet is not None:
-                failed_run = simulation.runs + wide.simulation.runs - 1
-                simulation = evolve(
-                    simulation,
-                    unmet=wide.simulation.unmet,
-                    failed_run=failed_run,
-                    recovery=wide.simulation.recovery,
-                )
+            simulation = _with_recoveries_of(wide.simulation, simulation)
         if found is not None:
             failed = case if wide is None else wide.case
             violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)
@@ -320,7 +315,9 @@ def simulate(
         else:
             simulation, trace = _shorten_recovery(simulation)
         if checkpoint is not None:
-            checkpoint.record_verdict("incomplete" if trace is None else "violated")
+            checkpoint.record_verdict(
+                "violated" if trace or (simulation.unmet and simulation.unmet.is_violation) else "incomplete"
+            )
     if trace is not None and mutant is not None:
         assert_replays(trace)
     return SimulationReport(
@@ -366,7 +363,7 @@ def _walk_wide(
     seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
     plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds)
     # The length of a fair schedule suits the first bounds, so liveness properties are left out.
-    recovery = recovery_check(case, plan.recovery_steps, never)
+    recovery = recovery_check(case, plan.recovery_steps, never, disabled_kinds(plan.weights))
     with case.checking_determinism():
         return WideRuns(
             case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory, recovery=recovery)
@@ -413,7 +410,7 @@ def _explore(
         memory=memory,
         after_batch=after_batch,
         liveness=case.liveness,
-        recovery=recovery_check(case, plan.recovery_steps, never),
+        recovery=recovery_check(case, plan.recovery_steps, never, disabled_kinds(plan.weights)),
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
@@ -465,6 +462,15 @@ def _run_macro_searches(
         if searches[-1].violation is not None or searches[-1].interrupted:
             break
     return tuple(searches)
+
+
+def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
+    """Return the first runs with the results of the wide runs' recovery checks."""
+    if wide.unmet is not None:
+        return evolve(first, unmet=wide.unmet, failed_run=first.runs + wide.runs - 1, recovery=wide.recovery)
+    if first.recovery is not None and wide.recovery is not None:
+        first.recovery.add(wide.recovery.statistics())
+    return first
 
 
 def _shorten_recovery(simulation: Simulation) -> tuple[Simulation, Trace | None]:

@@ -78,6 +78,7 @@ class _Walker:
         self.violation: Violation | None = None
         self.unmet: Unmet | None = None
         self.inconclusive = 0
+        self.has_searched = False
         if sampler.execution.is_violated:
             self.violation = sampler.execution.violation()
             self._count_run()
@@ -104,6 +105,8 @@ class _Walker:
         self.reached, self.seconds_before = record["reached"], record["seconds"]
         self.evaluated.update(record["asked"])
         self.inconclusive = record.get("inconclusive", 0)
+        if isinstance(self.recovery, RecoveryCheck):
+            self.recovery.add(record.get("recovery_goals", {}))
 
     def _is_current(self, record: SimulationRecord) -> bool:
         stored = record.get("source"), len(record["kinds"]), record["reached"].keys()
@@ -141,6 +144,8 @@ class _Walker:
             "asked": sorted(self.evaluated),
             "inconclusive": self.inconclusive,
         }
+        if isinstance(self.recovery, RecoveryCheck):
+            record["recovery_goals"] = self.recovery.statistics()
         checkpoint.write(record, {"runs": runs, "steps": sum(self.kinds), "seconds": round(seconds)})
 
     def run(self, budget: Budget, on_progress: ProgressCallback, after_batch: AfterBatch) -> Simulation:
@@ -153,6 +158,7 @@ class _Walker:
                 with defer_sigint():
                     budget.call(partial(self._run_until, min(last, self.runs + batch_size)))
                 self._compare_with_baseline()
+                self._search_rare_states(budget)
                 elapsed, seconds = monotonic() - self.started - seconds, monotonic() - self.started
                 batch_size = max(
                     1, int(batch_size * min(2.0, PROGRESS_INTERVAL / elapsed if elapsed > 0 else 2.0))
@@ -169,8 +175,6 @@ class _Walker:
                     and (is_last or self.checkpoint.is_due)
                 ):
                     self._save_checkpoint(self.checkpoint)
-            if self.runs == plan.runs and plan.strategy is Strategy.FAILURES and not self.has_failed:
-                budget.call(partial(self._search_rare_states, budget))
         except STOPPED as error:
             stopped_by = stop_reason(error)
         except KeyboardInterrupt:
@@ -207,11 +211,21 @@ class _Walker:
             self._count_run()
 
     def _search_rare_states(self, budget: Budget) -> None:
-        """End the last run with this search."""
+        """Search after the last run, and also halfway through a time limit, which may end the runs sooner."""
+        plan = self.plan
+        is_halfway = plan.seconds is not None and budget.seconds_left < plan.seconds / 2
+        is_due_now = self.runs == plan.runs or (is_halfway and not self.has_searched)
+        if (
+            not is_due_now
+            or self.has_failed
+            or self.sampler.table.has_messages
+            or plan.strategy is not Strategy.FAILURES
+        ):
+            return
+        self.has_searched = True
+        search = partial(search_rare_states, self.sampler.table, plan.weights, sum(self.kinds))
         try:
-            search_rare_states(
-                self.sampler.table, self.plan.weights, sum(self.kinds), lambda: not budget.seconds_left
-            )
+            budget.call(partial(search, lambda: not budget.seconds_left))
         except Violated as failure:
             self.violation = failure.violation
 

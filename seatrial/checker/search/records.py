@@ -89,6 +89,7 @@ class SimulationRecord(TypedDict):
     seconds: float
     asked: list[str]
     inconclusive: NotRequired[Count]
+    recovery_goals: NotRequired[dict[str, list[str]]]
 
 
 class InvalidRecordError(ValueError):

@@ -86,8 +86,8 @@ class Trace:
     mutant: str | None
     property: str = attrs.field(converter=comparable)
     finding: str
-    actions: tuple[Mapping[str, Any], ...] = attrs.field(repr=False)
-    steps: tuple[Step, ...] = attrs.field(repr=False)
+    actions: tuple[Mapping[str, Any], ...]
+    steps: tuple[Step, ...]
     loop: int | None = None
     returns: str | None = None
     fair: bool = True

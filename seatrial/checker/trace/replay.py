@@ -52,7 +52,7 @@ class NotPossible(WrongUsage):
     """
 
 
-@frozen(repr=False)
+@frozen
 class Replay:
     """The result of `replay`.
 
@@ -90,9 +90,6 @@ class Replay:
     def is_witness(self) -> bool:
         """Whether the trace demonstrates a reachability property rather than a violation."""
         return self.kind is PropertyKind.SOMETIMES
-
-    def __repr__(self) -> str:
-        return f"<Replay of {self.trace.id}, {len(self.run)} steps: {self.finding or 'no finding'}>"
 
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays."""

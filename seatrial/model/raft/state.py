@@ -55,7 +55,7 @@ class Configuration:
         return say("{}, learners {}", text, format_servers(self.learners)) if self.learners else text
 
     def has_quorum(self, servers: frozenset[ServerId]) -> bool:
-        """Return whether some servers include a quorum. No mutant can override this definition."""
+        """Return whether some servers include a quorum. This is not a rule, so properties can rely on it."""
         groups = (group for group in (self.voters, self.outgoing) if group)
         return all(is_quorum(len(servers & group), len(group)) for group in groups)
 

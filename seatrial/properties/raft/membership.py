@@ -2,9 +2,7 @@
 
 from functools import cache
 
-from attrs import evolve
-
-from seatrial.core.property import Property, PropertyResult, Shape, always, each_step
+from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, replaceable
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId, format_servers
 from seatrial.model.raft.variants.membership import configurations_in, replaced_configuration
 from seatrial.properties.raft import projections
@@ -81,7 +79,7 @@ def commit_property(members: int) -> Property:
                 )
         return None
 
-    return evolve(committed_on_majority, is_replaceable=True)
+    return replaceable(committed_on_majority)
 
 
 def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Configuration) -> bool:

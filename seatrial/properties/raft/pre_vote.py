@@ -1,11 +1,12 @@
 """Properties of Raft's PreVote and CheckQuorum extensions."""
 
-from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, replaceable, sometimes
 from seatrial.model.raft.state import Role, Server, format_servers
 from seatrial.properties.raft import projections
 from seatrial.support.text import say
 
 
+@replaceable
 @always(Shape.ONE, Server, cites="Ongaro's dissertation §9.6; daos-stack/raft#70")
 def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
     """A leader grants no pre-vote."""
@@ -14,6 +15,7 @@ def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
     return say("{} led term {} and granted a pre-vote", server.id, server.history.pre_votes_as_leader[0])
 
 
+@replaceable
 @each_step(Server, cites="Ongaro's dissertation §9.6")
 def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResult:
     """A server that requests pre-votes keeps its term, and does not vote for itself."""
@@ -29,6 +31,7 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResul
     return None
 
 
+@replaceable
 @always(Shape.ALL, Server, cites="Raft paper §5.2, Ongaro's dissertation §9.6", projection=projections.vote)
 def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     """A term begins with a candidate that votes for itself, never with a pre-vote."""
@@ -48,6 +51,7 @@ def leader_deposed(before: Server, after: Server) -> PropertyResult:
     return say("{} led term {}, and follows in term {}", after.id, old, new) if new > old else None
 
 
+@replaceable
 @always(Shape.ONE, Server, cites="Ongaro's dissertation §6.2; hashicorp/raft#308")
 def quorum_check_needs_majority(server: Server) -> PropertyResult:
     """A leader passes its quorum check only if a majority of the voters is active."""

@@ -6,10 +6,12 @@ from attrs import evolve
 
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.model.kubernetes.api.objects import Endpoints, Leadership
+from seatrial.model.kubernetes.api.requests import Delete
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import proxy_on
+from seatrial.model.kubernetes.whole.layout import OPERATOR
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
 from seatrial.properties.kubernetes.display.explanation import Locals
 from seatrial.properties.kubernetes.whole.goals import missing_replicas, replicas_restored
@@ -164,3 +166,27 @@ def backup_restores(states: Locals) -> PropertyResult:
     if store.snapshot is None or store.latest.items == store.snapshot.items:
         return None
     return say("etcd does not get the objects of the backup")
+
+
+@always(Shape.ALL, object, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
+def pending_pods_go_first(states: Locals) -> PropertyResult:
+    """A Deployment that scales down deletes no running pod while it has a Pending one."""
+    pods = Expectations(states).pods_of(DEPLOYMENT)
+    deleted = [pod.name for pod in pods if pod.address and pod.deleting and not pod.evicted]
+    pending = [pod.name for pod in pods if not pod.address and not pod.deleting]
+    return (
+        say("the running pod {} is deleted, although {} is Pending", deleted[0], pending[0])
+        if deleted and pending
+        else None
+    )
+
+
+@always(Shape.ALL, object, cites="Kubernetes documentation, Pod lifecycle, Forced pod termination")
+def forced_deletion_is_immediate(states: Locals) -> PropertyResult:
+    """A pod that the operator has just deleted by force is not in the API."""
+    expected = Expectations(states)
+    operator = expected.locals.get(OPERATOR.id)
+    match operator.outcomes if operator else ():
+        case (*_, (Delete(key=(_, name), force=True), _)) if expected.store.latest.pod(name):
+            return say("{} stays in the API after a forced deletion", name)
+    return None

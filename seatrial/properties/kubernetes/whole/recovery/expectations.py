@@ -1,6 +1,7 @@
 """What a settled cluster owes, given its hosts, programs and links.
 
-Nothing here calls a rule or asks who holds a lease, so a mutant cannot excuse its own failure.
+Nothing here calls a rule or asks who holds a lease, so a mutant cannot excuse its own failure. The
+load balancer's pool is read, but ``health-check-is-accurate`` and ``routes-converge`` check it.
 """
 
 from functools import cached_property

@@ -11,6 +11,7 @@ from seatrial.model.kubernetes.faults import Return
 from seatrial.model.kubernetes.spec import KUBECTL
 from seatrial.model.kubernetes.whole.actions.kinds import FAULT_KINDS, REPAIR_KINDS
 from seatrial.model.kubernetes.whole.network import Reconnect
+from seatrial.properties.kubernetes.display.explanation import spare_hosts
 from seatrial.properties.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.properties.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.properties.kubernetes.whole.recovery import convergence
@@ -31,7 +32,15 @@ GOALS = (
     convergence.evictions_pause,
     convergence.routes_survive,
     convergence.backup_restores,
+    convergence.pending_pods_go_first,
+    convergence.forced_deletion_is_immediate,
 )
+
+NEEDED_PARAMETERS = {
+    convergence.backup_restores.name: "restores",
+    convergence.pending_pods_go_first.name: "operations",
+    convergence.forced_deletion_is_immediate.name: "forced-deletions",
+}
 
 RECOVERY_STEPS = 200_000
 """Far more than the largest cluster needs. One that never comes to rest runs out of rounds much sooner."""
@@ -59,7 +68,9 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
         settle=lambda attempt: _Recovery(attempt).pause(),
         incidents={*FAULT_KINDS, *REPAIR_KINDS, *OPERATIONS},
     )
-    goals = [goal for goal in GOALS if values["restores"] or goal is not convergence.backup_restores]
+    goals = [
+        goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
+    ]
     return Recovery(tuple(goal.name for goal in goals), None, INTERVAL, procedure=procedure)
 
 
@@ -73,6 +84,8 @@ class _Recovery(Races):
                         return Stall(goal.name, message, ())
         except OutOfStepsError:
             return Stall("recovery", "the recovery has used all its steps", (), is_out_of_steps=True)
+        if self._is_restless:
+            return Stall("recovery", "the cluster never comes to rest", ())
         return None
 
     # Goals
@@ -83,6 +96,8 @@ class _Recovery(Races):
         has_raced = False
         while True:
             yield from self._goals_after_settling()
+            if self._is_restless:
+                return
             expected = Expectations(self.script.locals)
             if not has_raced and expected.owes_writes and expected.has_scheduler and expected.has_controllers:
                 has_raced = True
@@ -93,11 +108,13 @@ class _Recovery(Races):
     def _goals_of_races(
         self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations
     ) -> Iterator[Property]:
-        """Try the two short races and a long one, and undo each."""
+        """Try the short races and a long one, and undo each."""
         settled = self.script.length
         self.read_from_new_leader(expected)
         self.script.rewind(settled)
         yield from self.delay_heartbeats(expected)
+        self.script.rewind(settled)
+        yield from self.delete_by_force(expected)
         self.script.rewind(settled)
         yield from race(expected)
         if self.script.length > settled:
@@ -118,7 +135,7 @@ class _Recovery(Races):
             self._write(None, host)
             yield writes_succeed
             self.script.rewind(settled)
-        if expected.owes_new_pod:
+        if expected.owes_new_pod and not self._is_restless:
             self._recovery.begin(say("a user creates a pod"))
             self._request(KUBECTL.id)
             self.settle()
@@ -136,7 +153,8 @@ class _Recovery(Races):
         yield from (goal for goal, is_owed in owed if is_owed)
         if self._store.snapshot is not None and expected.members:
             self._recovery.begin(say("the operator restores the backup"))
-            self._take_all("halt")
+            if not self._take_all("halt"):  # its weight is 0
+                return
             self._take_all("reset")
             any(map(self.script.try_take, self.script.candidates("restore")))
             yield convergence.backup_restores
@@ -161,5 +179,5 @@ class _Recovery(Races):
         """A spare host that was never used stays down, and `Reconnect` trades one cut for another."""
         _, event = action.parts[0]
         if isinstance(event, Return):
-            return any(host.name == event.host for host in self._view.hosts)
+            return event.host not in spare_hosts(self.script.locals)
         return not isinstance(event, Reconnect)

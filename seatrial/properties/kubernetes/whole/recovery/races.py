@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from seatrial.core.property import Property
 from seatrial.model.kubernetes.api.objects import Role
-from seatrial.model.kubernetes.api.requests import Resize
+from seatrial.model.kubernetes.api.requests import Delete, Resize
 from seatrial.model.kubernetes.spec import KUBECTL, USER, component_on
 from seatrial.model.kubernetes.whole.events import Campaign, Order
 from seatrial.model.kubernetes.whole.network import Choose
@@ -94,6 +94,21 @@ class Races(Settling):
             yield convergence.pods_fit
         self._recovery.begin(say("the operator scales down again"))
         self._resize(replicas)
+        if convergence.pending_pods_go_first(self.script.locals) is None:
+            for controller in self._components(expected, Role.REPLICA_SET, leads=True):
+                self._reconcile(controller)
+            yield convergence.pending_pods_go_first
+
+    def delete_by_force(self, expected: Expectations) -> Iterator[Property]:
+        """The operator does not wait for a kubelet, even if the pod is already Terminating."""
+        if not expected.pods or not self.script.candidates("force-delete"):
+            return
+        pod = self._recovery.random.choice(expected.pods)
+        self._recovery.begin(say("the operator deletes a pod by force"))
+        for force in self._recovery.random.choice(([True], [False, True])):
+            self._try(Order(Delete(pod.key, force=force)))
+            self._commit()
+        yield convergence.forced_deletion_is_immediate
 
     def _request(self, user: str) -> None:
         """Send and commit the next request of a user."""

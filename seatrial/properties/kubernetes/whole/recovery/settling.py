@@ -1,7 +1,6 @@
 """Let time pass in a recovery, even in a cluster that never comes to rest."""
 
 from collections.abc import Collection
-from contextlib import suppress
 
 from seatrial.core.process import Message
 from seatrial.core.recovery import Attempt
@@ -26,6 +25,7 @@ class Settling(StagedVerbs):
         super().__init__(attempt.script)
         self._recovery = attempt
         self._rounds_left = 0
+        self._is_restless = False
         self._delayed: Collection[Message] = ()
 
     def pause(self) -> None:
@@ -37,8 +37,10 @@ class Settling(StagedVerbs):
         expected = Expectations(self.script.locals)
         pods = len(expected.pods) + sum(expected.replicas.values())
         self._rounds_left = BASE_ROUNDS + ROUNDS_PER_POD * pods
-        with suppress(_OutOfRoundsError):  # the goals say what is wrong
+        try:
             super().settle()
+        except _OutOfRoundsError:  # a goal may say what is wrong
+            self._is_restless = True
 
     def _round(self) -> None:
         if not self._rounds_left:
