@@ -179,7 +179,7 @@ def test_too_few_steps_are_a_usage_error(tmp_path):
 
 @pytest.mark.slow
 def test_a_recovery_takes_no_fault_with_weight_zero():
-    case = make_case(STACKED, {}, properties=[lambda cluster: all(m.term <= 1 for m in cluster.etcd.members)])
+    case = make_case(STACKED, {}, properties=[lambda cluster: cluster["cp1"].member.term <= 1])
     assert recovery_check(case, RECOVERY_STEPS, ()).repeat((), 0) is not None
     assert recovery_check(case, RECOVERY_STEPS, (), ["early-time-out"]).repeat((), 0) is None
 
