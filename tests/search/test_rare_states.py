@@ -82,6 +82,18 @@ def test_a_simulation_finds_it_with_other_sizes():
     assert "someone-awake" == walk(case.system, case.checked, Plan(runs=5000)).violation.property
 
 
+def test_a_simulation_that_a_time_limit_ends_searches_too(monkeypatch):
+    batches = []
+    searches = []
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: len(batches))
+    monkeypatch.setattr(
+        "seatrial.checker.fuzzing.walks.search_rare_states", lambda *_: searches.append(len(batches))
+    )
+    case = make_case(queue, {"producers": 1, "consumers": 1})
+    assert walk(case.system, case.checked, Plan(runs=10**9, seconds=5), batches.append).stopped_by
+    assert [3] == searches
+
+
 def test_the_search_takes_no_action_with_weight_zero():
     case = make_case(queue, {"producers": 2, "consumers": 1, "capacity": 1})
     table = Table(case.system, case.checked)
