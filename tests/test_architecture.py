@@ -83,12 +83,13 @@ def test_nested_imports_are_detected() -> None:
 def test_imports_are_declared_dependencies() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
-    # pytest loads the plugin, and Ray is an extra. annotationlib comes with Python 3.14.
+    # pytest and mypy load the plugins, and Ray is an extra. annotationlib comes with Python 3.14.
     known = {
         *sys.stdlib_module_names,
         "annotationlib",
         "seatrial",
         "_seatrial_pytest",
+        "mypy",
         "pytest",
         "ray",
     }.union(*(IMPORTED_AS.get(name, {name}) for name in names))
@@ -138,8 +139,7 @@ def test_models_import_only_pure_modules() -> None:
 def test_only_lemmas_import_z3() -> None:
     """The catalogue imports lemmas lazily."""
     more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}}
-    # The recovery check names the type of the seeded generator that it is given.
-    assert {"seatrial/properties/raft/recovery.py": ["random"]} == violations(
+    assert {} == violations(
         (path, packages_of(path) - {*PURE, "attrs", "seatrial"} - more.get(path.split("/")[2], set()))
         for path in files_in("properties")
     )

@@ -7,10 +7,10 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial._compat.later_properties import implied_exemptions
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
-from seatrial.checker.later_properties import implied_exemptions
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference

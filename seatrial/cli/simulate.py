@@ -51,7 +51,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
     type=click.IntRange(min=0),
     metavar="N",
     help="End each run by repairing all faults and taking up to N fair steps, then check liveness. "
-    "[default: 0 for no check, but on for a whole cluster and for combined Raft features]",
+    "[default: 0 for no check, unless the scenario sets another]",
 )
 @click.option(
     "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."

@@ -37,7 +37,7 @@ def test_mypy():
 def test_the_mypy_plugin_knows_any_combination(tmp_path):
     required_module("mypy", "pip install mypy")
     config = tmp_path / "mypy.ini"
-    config.write_text("[mypy]\nplugins = seatrial.checker.scripting.mypy_plugin\nfollow_imports = silent\n")
+    config.write_text("[mypy]\nplugins = seatrial.support.mypy_plugin\nfollow_imports = silent\n")
     program = """from seatrial import Cluster
 Cluster("raft+snapshots+learners+transfer+joint", servers=4).elct("n1")
 Cluster("raft-prevote+sessions+joint").elect(1)
