@@ -142,6 +142,11 @@ def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
     assert 20 == run_in_process(capsys, *command, "--recovery-steps", "0").code
 
 
+def test_a_selected_goal_must_be_checked():
+    with pytest.raises(WrongUsage, match="backup-restores would not be checked"):
+        simulate(STACKED, {}, Plan(runs=1), property="backup-restores")
+
+
 def no_host_returns(before, after):
     return all(old.is_up or not new.is_up for old, new in zip(before.hosts, after.hosts, strict=True))
 

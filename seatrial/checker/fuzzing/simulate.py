@@ -257,6 +257,11 @@ def simulate(
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
     check_exemptions(case, never)
+    recovery = case.recovery() if is_goal else None
+    if recovery is not None and (property in never or property not in recovery.goals):
+        raise WrongUsage(
+            f"{property} would not be checked; remove it from --never, and allow the operation that it judges"
+        )
     check_weights(case.system, plan.weights, case.name)
     never = {*never, *disabled_kinds(plan.weights), *(goal for goal in goals if goal != property)}
     shortened, trace = None, None

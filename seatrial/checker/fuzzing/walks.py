@@ -153,6 +153,7 @@ class _Walker:
         batch_size, seconds = 1, 0.0
         self._compare_with_baseline()
         try:
+            self._search_rare_states(budget)  # a checkpoint may have all the runs, but not the search
             while self.runs < plan.runs and not (self.has_failed or stopped_by or is_ended):
                 last = min(plan.runs, self.baseline["runs"]) if self.baseline else plan.runs
                 with defer_sigint():
@@ -214,7 +215,7 @@ class _Walker:
         """Search after the last run, and also halfway through a time limit, which may end the runs sooner."""
         plan = self.plan
         is_halfway = plan.seconds is not None and budget.seconds_left < plan.seconds / 2
-        is_due_now = self.runs == plan.runs or (is_halfway and not self.has_searched)
+        is_due_now = self.runs == plan.runs or (is_halfway and self.runs > 0 and not self.has_searched)
         if (
             not is_due_now
             or self.has_failed
