@@ -142,6 +142,15 @@ def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
     assert 20 == run_in_process(capsys, *command, "--recovery-steps", "0").code
 
 
+@pytest.mark.slow
+def test_settling_goes_on_after_a_leader_has_lost_and_regained_its_lease(bugs):
+    cluster = story("")
+    import_module("cluster_harm").take_over(cluster, "replicaset-cp2")
+    cluster.crash("cp2")
+    failure = check_after(cluster).repeat((), 0)
+    assert (failure and failure.violation.message) is None
+
+
 def test_a_selected_goal_must_be_checked():
     with pytest.raises(WrongUsage, match="backup-restores would not be checked"):
         simulate(STACKED, {}, Plan(runs=1), property="backup-restores")
