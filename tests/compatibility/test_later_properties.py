@@ -72,6 +72,5 @@ def test_a_program_keeps_its_own_property_of_the_same_name(name):
         return cluster.leader is None
 
     own.__name__ = name
-    cluster = Cluster("raft-transfer", properties=[own])
     with pytest.raises(CheckFailed, match=name.replace("_", "-")):
-        cluster.elect("n1")
+        Cluster("raft-transfer", properties=[own])  # it starts with a leader

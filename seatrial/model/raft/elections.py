@@ -12,8 +12,8 @@ from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, Reques
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.replication import advance_commit, initial_heartbeats
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Configuration, Durable, Progress, Role, Server, ServerId, Volatile
-from seatrial.model.raft.variants.membership import Membership, configurations_in
+from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
+from seatrial.model.raft.variants.membership import configurations_in, initial_configuration
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
@@ -150,7 +150,7 @@ def _record_false_quorum(rules: Raft, leader: Server, active: frozenset[ServerId
 
     This calls no rule: `rules` only supplies the initial voters.
     """
-    initial = rules.initial if isinstance(rules, Membership) else Configuration(frozenset(rules.servers))
+    initial = initial_configuration(rules)
     configuration = configurations_in(leader.durable.log, initial)[-1]
     if configuration.has_quorum(active) or leader.history.false_quorum_:
         return leader

@@ -21,6 +21,11 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Log, Role, ServerId, term_at
 
 
+def initial_configuration(rules: Raft) -> Configuration:
+    """Return the first configuration of a cluster, with or without membership changes."""
+    return rules.initial if isinstance(rules, Membership) else Configuration(frozenset(rules.servers))
+
+
 def configurations_in(log: Log, initial: Configuration) -> list[Configuration]:
     """Return the initial configuration, followed by those in a log."""
     return [initial, *(entry.value for entry in log if isinstance(entry.value, Configuration))]
