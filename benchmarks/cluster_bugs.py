@@ -1,7 +1,7 @@
 """The simplest bugs in each rule of the whole cluster: it never applies, always applies, or is stale.
 
 A rule that returns a boolean gets both constants. `OTHERS` has the bugs of the remaining rules, and a stale
-form for those that are told both an old and a new value. `cluster_recovery.py` runs them.
+form for those that receive both an old and a new value. `cluster_recovery.py` runs them.
 """
 
 # ruff: noqa: ARG005  # a bug keeps the signature of its rule

@@ -1,6 +1,6 @@
 """Stories that show whether a bug harms a whole cluster. They use neither `Fuzz` nor its recovery goals.
 
-A bug is harmful if a story violates a property, cannot be told, or leaves an operator with another result
+A bug is harmful if a story violates a property, cannot be run, or leaves an operator with another result
 than the correct rules do. A story yields wherever the operator looks at the cluster.
 """
 
@@ -10,8 +10,8 @@ from typing import Any
 
 from seatrial import CheckFailed, Cluster, WrongUsage
 
-Looks = Iterator[object]
-Story = Callable[[Any], Looks]
+Observations = Iterator[object]
+Story = Callable[[Any], Observations]
 
 STORIES: dict[Story, tuple[str, dict[str, Any]]] = {}
 
@@ -25,13 +25,13 @@ def story(scenario: str = "kubernetes-stacked", **parameters: Any) -> Callable[[
 
 
 @story()
-def controllers_start(cluster: Any) -> Looks:
+def controllers_start(cluster: Any) -> Observations:
     for _ in range(3):
         yield cluster.reconcile("replicaset")
 
 
 @story()
-def pods_are_created(cluster: Any) -> Looks:
+def pods_are_created(cluster: Any) -> Observations:
     yield cluster.settle()
     yield str(cluster.write())
     for _ in range(3):
@@ -40,7 +40,7 @@ def pods_are_created(cluster: Any) -> Looks:
 
 
 @story()
-def control_plane_dies(cluster: Any) -> Looks:
+def control_plane_dies(cluster: Any) -> Observations:
     cluster.settle()
     cluster.write()
     cluster.take("user asks balancer")
@@ -55,7 +55,7 @@ def control_plane_dies(cluster: Any) -> Looks:
 
 
 @story()
-def leader_is_cut_off(cluster: Any) -> Looks:
+def leader_is_cut_off(cluster: Any) -> Observations:
     cluster.settle()
     cluster.isolate("cp1")
     yield "user reads through the quorum, by apiserver-cp1" in cluster.enabled()
@@ -65,7 +65,7 @@ def leader_is_cut_off(cluster: Any) -> Looks:
 
 
 @story("kubernetes-external")
-def member_dies(cluster: Any) -> Looks:
+def member_dies(cluster: Any) -> Observations:
     cluster.settle()
     cluster.crash("db1")
     cluster.settle()
@@ -73,7 +73,7 @@ def member_dies(cluster: Any) -> Looks:
 
 
 @story()
-def worker_is_cut_off(cluster: Any) -> Looks:
+def worker_is_cut_off(cluster: Any) -> Observations:
     cluster.settle()
     cluster.isolate("w1")
     yield cluster.settle()
@@ -82,20 +82,20 @@ def worker_is_cut_off(cluster: Any) -> Looks:
 
 
 @story()
-def container_fails(cluster: Any) -> Looks:
+def container_fails(cluster: Any) -> Observations:
     cluster.take("the container of p1 fails")
     yield cluster.settle()
 
 
 @story()
-def workload_is_scaled(cluster: Any) -> Looks:
+def workload_is_scaled(cluster: Any) -> Observations:
     for replicas in (7, 1):
         cluster.scale("web", replicas)
         yield cluster.settle()
 
 
 @story()
-def scaled_down_after_a_loss(cluster: Any) -> Looks:
+def scaled_down_after_a_loss(cluster: Any) -> Observations:
     cluster.crash("w1")
     cluster.settle()
     cluster.scale("web", 1)
@@ -103,14 +103,14 @@ def scaled_down_after_a_loss(cluster: Any) -> Looks:
 
 
 @story()
-def zone_is_unhealthy(cluster: Any) -> Looks:
+def zone_is_unhealthy(cluster: Any) -> Observations:
     cluster.settle()
     cluster.crash("w1", "w2", "w3", "cp3")
     yield cluster.settle()
 
 
 @story()
-def all_kubelets_stop(cluster: Any) -> Looks:
+def all_kubelets_stop(cluster: Any) -> Observations:
     cluster.crash("w3")
     cluster.settle()
     for host in ("cp1", "cp2", "cp3", "w1", "w2"):
@@ -119,7 +119,7 @@ def all_kubelets_stop(cluster: Any) -> Looks:
 
 
 @story()
-def backup_is_restored(cluster: Any) -> Looks:
+def backup_is_restored(cluster: Any) -> Observations:
     cluster.settle()
     cluster.backup()
     cluster.write()
@@ -158,7 +158,7 @@ def take_over(cluster: Any, client: str) -> None:
 
 
 @story()
-def renewal_arrives_late(cluster: Any) -> Looks:
+def renewal_arrives_late(cluster: Any) -> Observations:
     cluster.settle()
     poll(cluster, "scheduler-cp1")
     take_over(cluster, "scheduler-cp2")
@@ -168,7 +168,7 @@ def renewal_arrives_late(cluster: Any) -> Looks:
 
 
 @story(placements=1)
-def binding_arrives_late(cluster: Any) -> Looks:
+def binding_arrives_late(cluster: Any) -> Observations:
     cluster.settle()
     cluster.create_pod()
     cluster.take("scheduler-cp1 prefers w1")
@@ -178,7 +178,7 @@ def binding_arrives_late(cluster: Any) -> Looks:
 
 
 @story()
-def creation_arrives_late(cluster: Any) -> Looks:
+def creation_arrives_late(cluster: Any) -> Observations:
     cluster.settle()
     cluster.scale("web", 3)
     poll(cluster, "replicaset-cp1")
@@ -191,7 +191,7 @@ def creation_arrives_late(cluster: Any) -> Looks:
 
 
 @story(capacity=1)
-def two_pods_are_bound_at_once(cluster: Any) -> Looks:
+def two_pods_are_bound_at_once(cluster: Any) -> Observations:
     cluster.settle()
     cluster.create_pod()
     cluster.create_pod()
@@ -202,7 +202,7 @@ def two_pods_are_bound_at_once(cluster: Any) -> Looks:
 
 
 @story()
-def lost_node_meets_new_controller(cluster: Any) -> Looks:
+def lost_node_meets_new_controller(cluster: Any) -> Observations:
     cluster.settle()
     cluster.crash("w1")
     cluster.settle()
@@ -224,24 +224,24 @@ def observe(cluster: Any) -> object:
     )
 
 
-def tell(told: Story, mutant: type | None) -> Looks:
-    scenario, parameters = STORIES[told]
+def run_story(script: Story, mutant: type | None) -> Observations:
+    scenario, parameters = STORIES[script]
     cluster = Cluster(scenario, mutant=mutant, **parameters)
-    return ((result, observe(cluster)) for result in told(cluster))
+    return ((result, observe(cluster)) for result in script(cluster))
 
 
 @cache
-def correct(told: Story) -> list[object]:
-    return list(tell(told, None))
+def correct(script: Story) -> list[object]:
+    return list(run_story(script, None))
 
 
 def harm(mutant: type) -> Story | None:
     """Return the first story that a bug changes for the worse."""
-    for told in STORIES:
-        expected = correct(told)
+    for script in STORIES:
+        expected = correct(script)
         try:
-            if any(seen != wanted for seen, wanted in zip(tell(told, mutant), expected, strict=True)):
-                return told
+            if any(seen != wanted for seen, wanted in zip(run_story(script, mutant), expected, strict=True)):
+                return script
         except (CheckFailed, WrongUsage):
-            return told
+            return script
     return None
