@@ -36,13 +36,25 @@ class KubernetesVerbs(Routine):
         etcd elects a leader if it can, the controllers reconcile, and a node that cannot renew its lease
         loses its pods. No other node is suspected.
         """
-        start, seen = self.script.length, set[Hashable]()
+        start = self.script.length
         self._commit()
+        if not self._comes_to_rest(start):
+            # A state also repeats when a leader loses its lease and regains it. A true cycle is shown once.
+            length = self.script.length
+            if not self._comes_to_rest(start):
+                self.script.rewind(length)
+        self._commit(everywhere=True)
+
+    def _comes_to_rest(self, start: int) -> bool:
+        """Run rounds until a state repeats, and return whether the last round has changed nothing."""
+        seen = set[Hashable]()
+        previous = None
         while (progress := self._progress()) not in seen:
             seen.add(progress)
+            previous = progress
             self._round()
             self._check_length(start)
-        self._commit(everywhere=True)
+        return progress == previous
 
     def reconcile(self, *names: str) -> None:
         """Give components one turn each, in order, and commit their requests: a part of `settle`.
