@@ -13,6 +13,7 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.properties.kubernetes.whole.recovery.convergence import nodes_converge
 from seatrial.properties.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.properties.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 from seatrial.render.text.simulation import render_simulation
@@ -149,6 +150,30 @@ def test_settling_goes_on_after_a_leader_has_lost_and_regained_its_lease(bugs):
     cluster.crash("cp2")
     failure = check_after(cluster).repeat((), 0)
     assert (failure and failure.violation.message) is None
+    cluster.settle()
+    assert nodes_converge(cluster._run.locals) is None
+
+
+class WaitsForTerminatingPods(WholeCluster):
+    """No pod is replaced while two are Terminating."""
+
+    def replicas_missing(self, pods, expected):
+        missing = super().replicas_missing(pods, expected)
+        return min(missing, 0) if sum(pod.deleting for pod in pods) >= 2 else missing
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("budget", "is_found"), [(1, False), (2, True)])
+def test_a_recovery_loses_busy_workers_only_within_the_fault_budgets(budget, is_found):
+    check = check_after(story("", mutant=WaitsForTerminatingPods, deaths=budget, cuts=0))
+    assert is_found == any(check.repeat((), number) for number in range(20))
+
+
+def test_a_selected_goal_needs_recovery_steps(capsys):
+    command = ("simulate", STACKED, "--property", "pods-fit", "--recovery-steps", "0")
+    result = run_in_process(capsys, *command)
+    assert 2 == result.code
+    assert "remove --recovery-steps 0" in result.err
 
 
 def test_a_selected_goal_must_be_checked():

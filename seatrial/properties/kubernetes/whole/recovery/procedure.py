@@ -92,7 +92,7 @@ class _Recovery(Races):
 
     def _due_goals(self) -> Iterator[Property]:
         """Drive the recovery. Yield each goal that is owed, while the run is in the state that it judges."""
-        race = self._recovery.random.choice((self.delay_leaders, self.scale_in_a_burst))
+        race = self._recovery.random.choice((self.delay_leaders, self.scale_in_a_burst, self._lose_workers))
         has_raced = False
         while True:
             yield from self._goals_after_settling()
@@ -120,6 +120,13 @@ class _Recovery(Races):
         if self.script.length > settled:
             yield from self._goals_after_settling()
             self.script.rewind(settled)
+
+    def _lose_workers(self, expected: Expectations) -> Iterator[Property]:
+        settled = self.script.length
+        self.lose_busy_workers(expected)
+        if self.script.length > settled:
+            yield from self._goals_after_settling()
+            self._repair()
 
     def _goals_after_settling(self) -> Iterator[Property]:
         self._recovery.begin(say("the cluster settles"))

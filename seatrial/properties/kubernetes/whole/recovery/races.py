@@ -1,16 +1,19 @@
 """Requests with bad timing, which a settled cluster must withstand. Random steps rarely line them up.
 
-Nothing fails here: messages are only late. Each race yields the goals that apply on its way.
+Messages are late, or workers fail while they are busy. Each race yields the goals that apply on its way.
 """
 
 from collections.abc import Iterator
 
 from seatrial.core.property import Property
+from seatrial.core.system import Action
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.api.requests import Delete, Resize
+from seatrial.model.kubernetes.faults import Die
 from seatrial.model.kubernetes.spec import KUBECTL, USER, component_on
+from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import Campaign, Order
-from seatrial.model.kubernetes.whole.network import Choose
+from seatrial.model.kubernetes.whole.network import Choose, CutLinks
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
 from seatrial.properties.kubernetes.whole.recovery import convergence
 from seatrial.properties.kubernetes.whole.recovery.expectations import Expectations
@@ -94,10 +97,30 @@ class Races(Settling):
             yield convergence.pods_fit
         self._recovery.begin(say("the operator scales down again"))
         self._resize(replicas)
-        if convergence.pending_pods_go_first(self.script.locals) is None:
+        started = {bool(pod.address) for pod in Expectations(self.script.locals).pods_of(DEPLOYMENT)}
+        if started == {False, True} and convergence.pending_pods_go_first(self.script.locals) is None:
             for controller in self._components(expected, Role.REPLICA_SET, leads=True):
                 self._reconcile(controller)
             yield convergence.pending_pods_go_first
+
+    def lose_busy_workers(self, expected: Expectations) -> None:
+        """Up to two workers with pods fail or are cut off, as far as the fault budgets allow."""
+        random = self._recovery.random
+        self._recovery.begin(say("the operator scales up in a burst"))
+        if self._resize(expected.replicas[DEPLOYMENT] + random.randint(1, MAX_BURST)):
+            self.pause()
+        busy = {pod.node for pod in Expectations(self.script.locals).pods}
+        workers = sorted(expected.reachable.intersection(busy).difference(self._control_hosts))
+        for worker in random.sample(workers, min(len(workers), random.randint(1, 2))):
+            faults: list[Action] = []
+            if self._network.deaths < self.script.parameters["deaths"]:
+                faults += self.script.with_event(Die(worker))[:1]  # not its whole zone
+            if self._network.cuts < self.script.parameters["cuts"]:
+                faults += self.script.with_event(CutLinks(links_between([worker], self._hosts)))
+            if faults:
+                fault = random.choice(faults)
+                self._recovery.begin(str(fault))
+                self.script.try_take(fault)
 
     def delete_by_force(self, expected: Expectations) -> Iterator[Property]:
         """The operator does not wait for a kubelet, even if the pod is already Terminating."""
@@ -106,9 +129,10 @@ class Races(Settling):
         pod = self._recovery.random.choice(expected.pods)
         self._recovery.begin(say("the operator deletes a pod by force"))
         for force in self._recovery.random.choice(([True], [False, True])):
-            self._try(Order(Delete(pod.key, force=force)))
+            is_sent = self._try(Order(Delete(pod.key, force=force)))
             self._commit()
-        yield convergence.forced_deletion_is_immediate
+            if force and is_sent:
+                yield convergence.forced_deletion_is_immediate
 
     def _request(self, user: str) -> None:
         """Send and commit the next request of a user."""
