@@ -11,6 +11,7 @@ import resource
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from concurrent.futures import ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
+from contextlib import suppress
 from tempfile import TemporaryDirectory
 from time import process_time
 
@@ -19,6 +20,7 @@ from cluster_harm import STORIES, harm
 from hypothesis import Verbosity, seed, settings
 
 from seatrial import CheckFailed, Fuzz
+from seatrial.checker.trace.library import TRACES
 
 ALL_FAULTS = {
     "stops": 2,
@@ -61,11 +63,18 @@ def _limited(topology: str, bug: str | None, number: int, directory: str, second
 
 def trial(topology: str, bug: str | None, number: int, seconds: int) -> str | None:
     """Return the failure and its CPU seconds as two cells, or None if the time ran out."""
-    with TemporaryDirectory() as directory, ProcessPoolExecutor(1) as pool:
-        try:
-            return pool.submit(_limited, topology, bug, number, directory, seconds).result()
-        except BrokenProcessPool:
-            return None
+    before = _cpu_of_children()
+    with TemporaryDirectory() as temporary, ProcessPoolExecutor(1) as pool, suppress(BrokenProcessPool):
+        directory = temporary if bug else str(TRACES)  # the trace of a false alarm is kept
+        return pool.submit(_limited, topology, bug, number, directory, seconds).result()
+    if _cpu_of_children() - before < seconds - 1:
+        raise SystemExit("a trial was killed before its time ran out, perhaps for lack of memory")
+    return None
+
+
+def _cpu_of_children() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 def main() -> None:

@@ -25,6 +25,7 @@ from seatrial.cli.options import (
 )
 from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.screen import format_simulation_progress, progress_line
+from seatrial.core.errors import WrongUsage
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
@@ -100,6 +101,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.
     """
     # Imported late to keep --help fast.
+    from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.render.text.next_step import after_simulation, with_next_step  # noqa: PLC0415
@@ -108,6 +110,9 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     require_text(form, output, verbose=verbose)
     given = with_resumed_model(scenario, given)
 
+    goals = resolve_scenario(scenario).settled_goals() if recovery_steps == 0 else ()
+    if any(goal.name == property_name for goal in goals):
+        raise WrongUsage(f"{property_name} is checked only in a recovery; remove --recovery-steps 0")
     stored = _stored_settings()
     strategy = strategy or (stored["strategy"] if stored.get("strategy") in STRATEGIES else "failures")
     if recovery_steps is None and stored and not stored.get("recovery steps"):

@@ -194,6 +194,7 @@ class _Runner:
         self._started = clock.now()
         self._failed: dict[BaseException, Model] = {}
         self._has_wide_values: dict[Size, bool] = {}
+        self._sizes_with_messages: set[Size] = set()
 
     def run(self) -> None:
         """Run the test, and leave its statistics in the class."""
@@ -242,12 +243,13 @@ class _Runner:
     def _search_rare_states(self, models: Models, series: Series) -> None:
         """Give each size an effort in proportion to its runs, unless Hypothesis only replays examples."""
         __tracebackhide__ = True
-        has_messages = models.current is None or models.current.target.table.has_messages
-        if has_messages or Phase.generate not in self._settings.phases:
+        if Phase.generate not in self._settings.phases:
             return
         deadline = clock.now() + self._seconds * RARE_STATES_SHARE
         with self._explaining(models):
             for size, runs in series.sizes.items():
+                if size in self._sizes_with_messages:
+                    continue
                 target = models.select(size).target
                 steps = series.steps * runs // series.sizes.total()
                 search_rare_states(target.table, target.weights, steps, lambda: clock.now() >= deadline)
@@ -277,6 +279,8 @@ class _Runner:
         model = models.current
         assert model is not None
         self._coverage.add(model, run, is_wide=models.is_wide)
+        if model.target.table.has_messages:
+            self._sizes_with_messages.add(model.size)
         error = sys.exception()
         if isinstance(error, Exception | ModelError):
             self._failed[error] = model

@@ -31,7 +31,7 @@ from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.fuzzing.recovery_check import check_exemptions, recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.fuzzing.widening import faults_never_taken, most_deviating, wide_values
+from seatrial.checker.fuzzing.widening import faults_off, most_deviating, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.budget import (
     Budget,
@@ -209,7 +209,7 @@ class SimulationReport:
             "shrunk_steps": shortened and shortened.shrunk,
             "shortest": shortened and shortened.shortest,
             "wide": self.wide.as_json() if self.wide else None,
-            "faults_off": faults_never_taken(self.case, self.plan.weights),
+            "faults_off": faults_off(self.case),
             "mutant_rule": calls.as_json() if calls else None,
             "trace": self.trace.as_json() if self.trace else None,
         }

@@ -225,8 +225,9 @@ class _Walker:
             return
         self.has_searched = True
         search = partial(search_rare_states, self.sampler.table, plan.weights, sum(self.kinds))
+        reserved = 0.0 if self.runs == plan.runs else budget.seconds_left / 2  # for the remaining runs
         try:
-            budget.call(partial(search, lambda: not budget.seconds_left))
+            budget.call(partial(search, lambda: budget.seconds_left <= reserved))
         except Violated as failure:
             self.violation = failure.violation
 

@@ -159,7 +159,8 @@ class History:
     @cached_property
     def commits_only(self) -> "History":
         """This history without the elections. Projections share it, and so its `committed_log`."""
-        return History(committed=self.committed)
+        commits = History(committed=self.committed)
+        return self if commits == self else commits
 
     @cached_property
     def committed_log(self) -> Log | None:
