@@ -146,6 +146,9 @@ class Part:
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that tell it from others of its class, in any state."""
 
+    _is_separate_key: ClassVar[bool] = False
+    """Whether a set keeps it beside a part of another kind with its name."""
+
 
 def identity_of(part: Part) -> Hashable:
     """Return a key that is the same for all states of a part."""
@@ -217,8 +220,14 @@ def are_colliding_keys(part: Part, other: object) -> bool:
     ``{server, "n1"}`` is valid and has two items, while ``server in {"n1"}`` is a mistake. Python makes the
     same calls for both, so neither can be refused, not even by an ``error`` filter for warnings.
     """
+    if isinstance(other, Part):
+        may_collide = type(other) is not type(part) and (part._is_separate_key or other._is_separate_key)  # noqa: SLF001
+    else:
+        may_collide = isinstance(other, str) and not (
+            isinstance(part, Member) and other is _references.get(other)
+        )
     were_hashed = all(isinstance(key, str) or hasattr(key, "_may_be_key") for key in (part, other))
-    if not were_hashed or hash(part) != hash(other):
+    if not may_collide or not were_hashed or hash(part) != hash(other):
         return False
     described = repr(other) if isinstance(other, str) else f"the {type(other).__name__} of that name"
     warning = ModelWarning(

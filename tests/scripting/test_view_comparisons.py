@@ -304,8 +304,24 @@ def test_a_host_equals_its_member_and_its_node():
         assert ["w1"] == [node.name for node in view.nodes if node == view["w1"]]
         with pytest.raises(WrongUsage, match="not a string"):
             assert view.etcd.leader == "cp1"
-    with pytest.warns(ModelWarning, match="does not equal the MemberView of that name"):
-        assert cluster.etcd.leader not in set(cluster.hosts)
+    assert cluster.etcd.leader in set(cluster.hosts)
+    assert cluster.etcd.leader == cluster["cp1"]
+    with pytest.warns(ModelWarning, match="does not equal") as caught:
+        assert cluster["w1"].node not in set(cluster.hosts)
+    assert {__file__} == {warning.filename for warning in caught}
+
+
+@pytest.mark.slow
+def test_a_search_does_not_change_comparisons():
+    def is_named(cluster):
+        return cluster.etcd.members[0].is_up or cluster.etcd.members[0] == "db1"
+
+    def no_host_is_a_member(cluster):
+        return set(cluster.hosts).isdisjoint(set(cluster.etcd.members))
+
+    with pytest.raises(WrongUsage, match="not a string"):
+        check("kubernetes-writes", properties=[is_named], members=1)
+    assert check("kubernetes-writes", properties=[no_host_is_a_member], violates=no_host_is_a_member).trace
 
 
 @pytest.mark.filterwarnings("ignore:.*used with a set")

@@ -18,7 +18,7 @@ import attrs
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
 from seatrial.core.errors import ModelWarning, WrongUsage
-from seatrial.core.view import ClusterView, Items, Part, identity_of
+from seatrial.core.view import ClusterView, Items, Part, are_colliding_keys, identity_of
 
 
 class Watcher:
@@ -150,6 +150,8 @@ class _Proxy:
     def __eq__(self, other: object) -> bool:
         __tracebackhide__ = True
         other = _unwrap(other)
+        if are_colliding_keys(self._part, other):  # from here, its warning names the user's line
+            return False
         if self._part == other:
             return True
         if isinstance(other, Part) and identity_of(other) == identity_of(self._part):

@@ -134,7 +134,7 @@ class EtcdView(Part):
         members: Every member, up or down.
     """
 
-    members: tuple[MemberView, ...]
+    members: tuple[MemberView, ...] = field(hash=False)  # hashing would mark them as keys; see `hash_as`
     _connected: frozenset[str] | None = None
 
     _identified_by = ()
@@ -203,6 +203,8 @@ class NodeView(Part):
     capacity: int
     taints: tuple[str, ...]
 
+    _is_separate_key = True
+
     @property
     def is_ready(self) -> bool:
         """Whether the control plane considers it reachable."""
@@ -253,6 +255,7 @@ class SandboxView(Part):
     address: str
 
     _identified_by = ("pod", "host", "address")
+    _is_separate_key = True
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, SandboxView):

@@ -14,7 +14,9 @@ from typing import Any
 
 from seatrial.core.encoding import encode, fields_of
 from seatrial.core.errors import WrongUsage
-from seatrial.core.view import Items
+from seatrial.core.view import Items, Part
+
+_VIEWS = (Part, Items)
 
 BITS = 64 + 12
 """The bits that identify a state: its fingerprint and its bucket."""
@@ -111,7 +113,11 @@ class _Texts(dict[tuple[type, Any], str]):
         self.words: set[str] = set()
 
     def __missing__(self, key: tuple[type, Any]) -> str:
-        kind, value = key
+        text = self._serialize(*key)
+        self[key] = text
+        return text
+
+    def _serialize(self, kind: type, value: Any) -> str:
         names = fields_of(kind)
         if names is not None:
             self.classes.add((kind.__name__, *names))
@@ -124,12 +130,15 @@ class _Texts(dict[tuple[type, Any], str]):
             text = json.dumps(encode(value), sort_keys=True)
             if kind not in {int, float, bool}:
                 self.words.add(text)
-        if not isinstance(value, Items):  # members hash like their names, but refuse a comparison with them
-            self[key] = text
         return text
 
     def of(self, values: Iterable[Any]) -> str:
-        return ",".join([self[type(value), value] for value in values])
+        # Hashing a part of a view changes how it compares; see `hash_as`.
+        texts = [
+            self._serialize(type(value), value) if isinstance(value, _VIEWS) else self[type(value), value]
+            for value in values
+        ]
+        return ",".join(texts)
 
 
 def collision_probability(states: int, transitions: int, combinations: int = 0) -> float:

@@ -126,7 +126,8 @@ class _Recovery(Races):
         self.lose_busy_workers(expected)
         if self.script.length > settled:
             yield from self._goals_after_settling()
-            self._repair()
+            while self._repair():
+                pass
 
     def _goals_after_settling(self) -> Iterator[Property]:
         self._recovery.begin(say("the cluster settles"))
