@@ -7,11 +7,10 @@
 A trial is a process of its own. Its time includes shrinking. The output is a Markdown table.
 """
 
-import resource
+import signal
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
-from concurrent.futures import ProcessPoolExecutor
-from concurrent.futures.process import BrokenProcessPool
-from contextlib import suppress
+from multiprocessing import Process
+from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import process_time
 
@@ -55,26 +54,23 @@ def fuzz(
     return None
 
 
-def _limited(topology: str, bug: str | None, number: int, directory: str, seconds: int) -> str:
-    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
-    failure = fuzz(topology, bug, number, directory)
-    return f"{failure} | {process_time():.1f}"
+def _limited(topology: str, bug: str | None, number: int, directory: str, seconds: int) -> None:
+    signal.setitimer(signal.ITIMER_PROF, seconds)  # the signal ends the process
+    failure = fuzz(topology, bug, number, directory if bug else str(TRACES))  # a false alarm's trace is kept
+    Path(directory, "cells").write_text(f"{failure} | {process_time():.1f}", encoding="utf-8")
 
 
 def trial(topology: str, bug: str | None, number: int, seconds: int) -> str | None:
     """Return the failure and its CPU seconds as two cells, or None if the time ran out."""
-    before = _cpu_of_children()
-    with TemporaryDirectory() as temporary, ProcessPoolExecutor(1) as pool, suppress(BrokenProcessPool):
-        directory = temporary if bug else str(TRACES)  # the trace of a false alarm is kept
-        return pool.submit(_limited, topology, bug, number, directory, seconds).result()
-    if _cpu_of_children() - before < seconds - 1:
-        raise SystemExit("a trial was killed before its time ran out, perhaps for lack of memory")
-    return None
-
-
-def _cpu_of_children() -> float:
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
+    with TemporaryDirectory() as directory:
+        process = Process(target=_limited, args=(topology, bug, number, directory, seconds))
+        process.start()
+        process.join()
+        if process.exitcode == -signal.SIGPROF:
+            return None
+        if process.exitcode:
+            raise SystemExit(f"a trial ended with the exit code {process.exitcode}")
+        return Path(directory, "cells").read_text(encoding="utf-8")
 
 
 def main() -> None:
