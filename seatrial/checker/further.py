@@ -97,7 +97,8 @@ def search_first(
         return run(given, limits)
     doubt = None
     for main in () if "in-flight" in given else scenario.reduced_searches(values):
-        if main.reduction and main.reduction.is_main and given.keys().isdisjoint(main.parameters):
+        agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
+        if main.reduction and main.reduction.is_main and agrees:
             reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
             report = _small_ones_first(reduced, searches, given, limits, MAX_REDUCED_STATES)
             doubt = report.result.doubt

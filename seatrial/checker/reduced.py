@@ -25,7 +25,7 @@ MAX_SUSPICIONS = 500
 """Of one property's suspicions, the 1st, 4th, 9th, … up to this number are tried."""
 
 STATES_AFTER_DOUBT = 5_000
-"""A search that can no longer show that the properties hold looks at this many more states for a violation."""
+"""A search that can no longer show that the properties hold seeks a violation in so many more states."""
 
 SAMPLE = Plan(runs=200, steps=200)
 """Random runs, which show that the expected things happen, and look for what a doubt may hide."""

@@ -98,15 +98,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     requested_seconds = None if isinstance(seconds, _Default) else seconds
     deadline = time_limit(TOTAL_SECONDS if isinstance(seconds, _Default) else seconds)
     resolved = _resolve(scenario, seconds)
-    for parameter in resolved.parameters:
-        if parameter.name in RESERVED_ARGUMENTS:
-            raise WrongUsage(
-                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
-            )
-    if "parameters" in parameters and "parameters" not in [
-        parameter.name for parameter in resolved.parameters
-    ]:
-        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
+    _check_names(resolved, parameters)
     if isinstance(properties, int):  # a scenario's parameter may have either name
         parameters["properties"], properties = properties, ()
     if isinstance(start_from, int):
@@ -174,6 +166,19 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
                 f"{target} is not violated. {format_report(report)}", spelled_as_asked(report, violates)
             )
     return spelled_as_asked(report, violates)
+
+
+def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
+    __tracebackhide__ = True
+    for parameter in resolved.parameters:
+        if parameter.name in RESERVED_ARGUMENTS:
+            raise WrongUsage(
+                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
+            )
+    if "parameters" in parameters and "parameters" not in [
+        parameter.name for parameter in resolved.parameters
+    ]:
+        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
 
 
 def _resolve(scenario: Any, seconds: float) -> Scenario:

@@ -4,18 +4,20 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import product
 
-from seatrial.core.process import Event, Message, Outcome, Receive, replace
+from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse, Payload, RequestVoteResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Server
-from seatrial.properties.raft.term_search.symmetry import renaming
 from seatrial.support.text import say
 
 MAX_LOCAL_STATES = 20_000
 """The most states in one node. A correct candidate among seven servers has about a thousand."""
+
+MAX_ROUNDS = 200
+"""The longest chain of silent steps. A correct server needs about one for each peer and each entry."""
 
 TERM_ORDER = say("terms do not advance only by elections and newer messages")
 UNBOUNDED = say("a server's state grows without a bound")
@@ -57,14 +59,12 @@ def broken_by_step(
     may_advance = event is None or isinstance(event, ElectionTimeout)
     if term - before.durable.current_term not in ({0, 1} if may_advance else {0}):  # A3
         yield TERM_ORDER
-    peers = sorted(set(rules.servers) - {after.id})
-    if any(message.destination not in peers for message in outcome.sends):  # A5
-        yield say("a server sends a message to itself or to no server")
     if after.volatile is None:
         return
     progress = after.volatile.progress
     is_elected = after.history.elected != before.history.elected
     if after.leads() and (is_elected or not before.leads()):  # A6
+        peers = sorted(set(rules.servers) - {after.id})
         was_leader = before.leads() and before.durable.current_term == term
         if was_leader or sorted(record.peer for record in progress) != peers:
             yield say("a new leader does not begin with one pair of indexes for each peer")
@@ -74,34 +74,29 @@ def broken_by_step(
     if sends_entries and after.durable.log != before.durable.log:  # A6
         yield say("a leader appends and sends in one step")
     indexes = [index for record in progress for index in (record.next_index, record.match_index)]
+    indexes.append(after.volatile.commit_index)
     if len(after.history.elected) > 2 or any(abs(index) > entries + 3 for index in indexes):  # A8
         yield UNBOUNDED
 
 
-def probe_of(rules: Raft, server: Server) -> Server:
-    """Return the state that stands for a running server in `has_effect`, whatever its name and its tallies.
+def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
+    """A7: return whether a message of an older term may do more than cause a refusal.
 
-    It has one vote, which shows if the tallies are reset.
+    Except for a vote request, the handler's first decision settles it. None of them reads the tallies.
     """
-    volatile = replace(server.running(), votes_granted=frozenset({server.id}), votes_refused=frozenset())
-    mentioned = (server.id, server.durable.voted_for, volatile.leader, *rules.servers)
-    order = dict.fromkeys(name for name in mentioned if name in rules.servers)
-    rename = renaming(dict(zip(order, rules.servers, strict=True)))
-    probe: Server = rename(replace(server, volatile=volatile))
-    return probe
-
-
-def has_effect(rules: Raft, probe: Server, payload: Payload) -> bool:
-    """A7: return whether a message of an older term may do more than cause a refusal."""
-    role = probe.running().role
-    term = probe.durable.current_term
-    if isinstance(payload, RequestVoteResponse) and rules.counts_vote(payload, role, term):
-        return True
-    if isinstance(payload, AppendEntriesResponse) and rules.counts_append(payload, role, term):
-        return True
-    for peer in (peer for peer in rules.servers if peer != probe.id):
-        outcome = handlers.react(rules, probe, Receive(Message(peer, probe.id, payload)))
+    volatile = server.running()
+    term = server.durable.current_term
+    if rules.ignores(payload, volatile.role, volatile.leader, term):
+        return False
+    if isinstance(payload, AppendEntries):
+        return rules.accepts_leader(payload.term, term) or not rules.rejects_stale_leader()
+    if isinstance(payload, AppendEntriesResponse):
+        return rules.counts_append(payload, volatile.role, term)
+    if isinstance(payload, RequestVoteResponse):
+        return rules.counts_vote(payload, volatile.role, term)
+    for peer in (peer for peer in rules.servers if peer != server.id):
+        outcome = handlers.react(rules, server, Receive(Message(peer, server.id, payload)))
         assert outcome is not None, "a running server handles every message"
-        if outcome.local != probe or any(sent.payload not in refusals(term) for sent in outcome.sends):
+        if outcome.local != server or any(sent.payload not in refusals(term) for sent in outcome.sends):
             return True
     return False

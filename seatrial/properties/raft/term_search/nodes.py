@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import cache
+from itertools import count
 from typing import Any, NamedTuple
 
 from seatrial.core.process import Message, Receive, replace
@@ -118,7 +119,7 @@ class Nodes:
     def _close(self, number: int) -> Move:
         """Take all silent steps, until they add nothing."""
         node = self._nodes.of[number]
-        while True:
+        for rounds in count():
             images = [self._image(node.states, *stimulus) for stimulus in self._stimuli(node)]
             effects = [image.silent for image in images]
             progress = self._facts_of(node.facts, Progress)
@@ -129,7 +130,7 @@ class Nodes:
             if effect.states <= node.states and effect.facts <= node.facts:
                 break
             node = Node(node.states | effect.states, node.inbox, node.facts | effect.facts)
-            if len(node.states) > assumptions.MAX_LOCAL_STATES:
+            if len(node.states) > assumptions.MAX_LOCAL_STATES or rounds > assumptions.MAX_ROUNDS:
                 raise UnboundedError
         for local in node.states:
             self._steps.check_stale_messages(local)
@@ -206,7 +207,7 @@ class Nodes:
                 pruned.append(step)
             else:
                 by_part.setdefault(self._visible(step.after), []).append(_effect(step))
-        effects = {part: _union(group) for part, group in by_part.items()}
+        effects = {part: _union(group) if len(group) > 1 else group[0] for part, group in by_part.items()}
         return Image(effects.pop(self._visible(min(states)), Effect()), effects, pruned)
 
     def _move(self, node: Node, effect: Effect) -> Move:

@@ -3,7 +3,7 @@
 A path has only the visible changes. Each attempt fills in silent steps at random, and delays other messages.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from random import Random
 from typing import NamedTuple
 
@@ -15,8 +15,8 @@ from seatrial.properties.raft.term_search.nodes import Visible
 MAX_ROUNDS = 12
 """The rounds of silent steps on the way to one waypoint. A leader needs up to three to go back one index."""
 
-UNNEEDED_KINDS = frozenset({"lose", "cut", "heal"})
-"""A message that is never delivered has the same effect."""
+UNNEEDED_KINDS = frozenset({"lose", "cut", "heal", "duplicate"})
+"""A message is lost by never delivering it, and duplicated only once it is needed again."""
 
 
 class Waypoint(NamedTuple):
@@ -53,7 +53,6 @@ class _Run:
         self._random = random
         self._state = system.initial()
         self._delay_rate = random.choice((0, 0.1, 0.3, 0.5))
-        self._duplicate_rate = random.choice((0, 0.1, 0.5))
         self._delays_refusals = random.choice((False, True))  # they may end a candidacy
         self._is_delayed: dict[Action, bool] = {}
         self._taken: set[tuple[Server, Action]] = set()
@@ -61,9 +60,9 @@ class _Run:
 
     def reach(self, waypoint: Waypoint) -> bool:
         """Take silent steps until a step to the waypoint is possible, and take that."""
-        for attempt in range(2 * MAX_ROUNDS):
+        for attempt in range(3 * MAX_ROUNDS):
             own = [action for action in self._candidates() if action.parts[-1][0] == waypoint.server]
-            own.sort(key=lambda action: action.kind in {"duplicate", "crash"})
+            own.sort(key=lambda action: action.kind == "crash")
             if any(self._try(action, lambda _, after: after == waypoint.part) for action in own):
                 return True
 
@@ -72,7 +71,14 @@ class _Run:
 
             if any(self._try(action, catches_up) for action in own) or any(map(self._try_silently, own)):
                 continue
-            if not self._round():
+            if self._round():
+                continue
+            remedy = self._random.choice(("release", "release", "duplicate", "crash"))
+            if remedy == "duplicate":
+                self._duplicate({waypoint.server})
+            elif remedy == "crash":
+                self.crash(waypoint.server)
+            else:
                 self._release(own if attempt < MAX_ROUNDS else self._candidates())
         return False
 
@@ -91,9 +97,36 @@ class _Run:
         self.take_silent_steps()
         self._release(self._candidates())
         self._delay_rate = 0
+        self._duplicate(self._system.processes)
         self.take_silent_steps()
         for action in self._candidates():
             self._try(action, lambda *_: True)
+
+    def _duplicate(self, receivers: Collection[str]) -> None:
+        """Rewrite an earlier delivery so that its message stays, if it would change its receiver now."""
+        duplicate = next((kind.for_message for kind in self._system.kinds if kind.name == "duplicate"), None)
+        if duplicate is None:
+            return
+        options = []
+        for index, action in enumerate(self.actions):
+            process, event = action.parts[-1]
+            if action.kind == "deliver" and process in receivers:
+                reaction = self._system.reaction(process, self._local(action), event)
+                if action.message and reaction and reaction[0].local != self._local(action):
+                    options.append((index, duplicate(action.message) or action))
+        if not options:
+            return
+        index, replacement = self._random.choice(options)
+        actions = self.actions.copy()
+        actions[index] = replacement
+        state = self._system.initial()
+        for action in actions:
+            result = self._system.step(state, action)
+            if result is None or result[1]:
+                return
+            state = result[0]
+        self._state = state
+        self.actions = actions
 
     def _release(self, actions: Sequence[Action]) -> None:
         """Stop delaying some deliveries, and allow steps to be repeated."""
@@ -111,7 +144,7 @@ class _Run:
 
     def _try_silently(self, action: Action) -> bool:
         chance = self._random.random()
-        is_skipped = action.kind == "crash" or (action.kind == "duplicate" and chance >= self._duplicate_rate)
+        is_skipped = action.kind == "crash"
         if action.kind == "deliver":
             assert action.message is not None
             payload = action.message.payload

@@ -1,7 +1,7 @@
 """The steps of one server, computed by the model's own handlers and memoized by number.
 
-A local state here lacks a leader's `Progress` and the history of `Committed` entries. Those are *facts*, which
-only accumulate, as messages do.
+A local state here lacks a leader's `Progress` and the history of `Committed` entries. Those are *facts*,
+which only accumulate, as messages do.
 """
 
 from collections.abc import Callable, Hashable, Iterable
@@ -92,7 +92,7 @@ class Steps:
         self._deferred = cast("Raft", _DeferredCommit(self._rules))
         self._properties = [prop for prop in exploration.properties if prop.shape is Shape.STEP]
         self._payloads: dict[Payload, None] = {}
-        self._probes: set[Server] = set()
+        self._checked: set[Hashable] = set()
         self.react = cache(self._react)
         self.adopt = cache(self._adopt)
         self.commits = cache(self._commits)
@@ -156,26 +156,32 @@ class Steps:
         if outcome is None:
             return None
         after = outcome.local
-        if after is before and not outcome.sends:
-            return Step(local)
+        if after is before:
+            return self._with_sends(Step(local), before, outcome)
         stripped, facts = self._split(after)
         if bounds := exceeded(self.exploration.system.bounds, after):
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
-        properties = () if after is before else self._properties
-        findings = frozenset([prop.name for prop in properties if prop.check(before, after)])
+        findings = frozenset([prop.name for prop in self._properties if prop.check(before, after)])
         entries = self.exploration.values["entries"]
         for reason in assumptions.broken_by_step(self._rules, before, event, outcome, entries):
             self.exploration.add_doubt(reason)
             return Step(local, findings=findings)
-        free = assumptions.refusals(after.durable.current_term)
-        sends = [message for message in outcome.sends if message.payload not in free]
-        self.note_payloads([cast("Payload", message.payload) for message in sends])
-        return Step(stripped, frozenset([self.numbers[Receive(sent)] for sent in sends]), facts, findings)
+        return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
+
+    def _with_sends(self, step: Step, sender: Server, outcome: Outcome) -> Step:
+        events = []
+        for message in outcome.sends:
+            if message.destination == sender.id or message.destination not in self.servers:  # A5
+                self.exploration.add_doubt(say("a server sends a message to itself or to no server"))
+            elif message.payload not in assumptions.refusals(sender.durable.current_term):
+                self.note_payloads([cast("Payload", message.payload)])
+                events.append(self.numbers[Receive(message)])
+        return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
 
     def _split(self, server: Server) -> tuple[int, Numbers]:
         """Return a state without its facts, and those."""
-        facts: list[Hashable] = list(server.history.committed)
+        facts: list[Any] = list(server.history.committed)
         if facts:
             server = replace(server, history=History(server.history.elected))
         if server.volatile is not None and server.volatile.progress:
@@ -190,18 +196,22 @@ class Steps:
                 self._payloads[payload] = None
                 if not assumptions.may_adopt_before(self._rules, payload):
                     self.exploration.add_doubt(
-                        say("a server ignores a message of its own term, or that term")
+                        say("a server ignores a current message, or misreads its term")
                     )
 
     def _check_stale_messages(self, local: int) -> None:
         """Raise StaleMessageError if a message that was dropped after its term would affect a state."""
         server = self.numbers.of[local]
-        if server.volatile is None or (probe := assumptions.probe_of(self._rules, server)) in self._probes:
+        volatile = server.volatile
+        if volatile is None:
             return
-        self._probes.add(probe)
+        read = (server.id, server.durable, volatile.role, volatile.leader, volatile.silent_leader_)
+        if read in self._checked:
+            return
+        self._checked.add(read)
         for payload in self._payloads:
             is_dropped = payload.term < server.durable.current_term and not isinstance(payload, self.kept)
-            if is_dropped and assumptions.has_effect(self._rules, probe, payload):
+            if is_dropped and assumptions.has_effect(self._rules, server, payload):
                 raise StaleMessageError(type(payload))
 
 

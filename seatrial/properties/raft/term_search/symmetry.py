@@ -87,35 +87,49 @@ def _checked(
     exploration: Exploration, plain: Raft, name: str, generators: Sequence[Renaming]
 ) -> Callable[..., Any]:
     results: dict[Any, Any] = {}
-    verified: dict[Any, Any] = {}
-
-    def evaluate(call: Any) -> Any:
-        arguments, keywords = call
-        try:
-            result = getattr(plain, name)(*arguments, **dict(keywords))
-        except Exception as error:  # noqa: BLE001  # it equals no result
-            return error
-        return frozenset(result) if name in _RECIPIENT_RULES else result
-
-    def is_symmetric(call: Any) -> bool:
-        verified[call] = evaluate(call)
-        orbit = [call]
-        for member in orbit:
-            for rename in generators:
-                image = rename(member)
-                if image not in verified:
-                    verified[image] = evaluate(image)
-                    orbit.append(image)
-                if verified[image] != rename(verified[member]):
-                    return False
-        return True
+    orbits = _Orbits(plain, name, generators)
 
     def method(rules: Raft, *arguments: Any, **keywords: Any) -> Any:
         call = (arguments, tuple(keywords.items()))
         if call not in results:
             results[call] = getattr(super(type(rules), rules), name)(*arguments, **keywords)
-            if exploration.doubt is None and call not in verified and not is_symmetric(call):
+            if exploration.doubt is None and not orbits.is_symmetric(call):
                 exploration.add_doubt(say("the rule {} depends on names or values", Identifier(name)))
         return results[call]
 
     return method
+
+
+class _Orbits:
+    """The results of one rule, for some calls and all their renamings."""
+
+    def __init__(self, rules: Raft, name: str, generators: Sequence[Renaming]) -> None:
+        self._rule = getattr(rules, name)
+        self._is_unordered = name in _RECIPIENT_RULES
+        self._generators = generators
+        self._results: dict[Any, Any] = {}
+
+    def is_symmetric(self, call: Any) -> bool:
+        """Return whether renaming a call only renames its result. A known call is not checked again."""
+        orbit = [call] if self._add(call) else []
+        for member in orbit:
+            for rename in self._generators:
+                image = rename(member)
+                if self._add(image):
+                    orbit.append(image)
+                if self._results[image] != rename(self._results[member]):
+                    return False
+        return True
+
+    def _add(self, call: Any) -> bool:
+        """Evaluate a call, and return whether it is new."""
+        if call in self._results:
+            return False
+        arguments, keywords = call
+        try:
+            result = self._rule(*arguments, **dict(keywords))
+        except Exception as error:  # noqa: BLE001  # it equals no result
+            self._results[call] = error
+        else:
+            self._results[call] = frozenset(result) if self._is_unordered else result
+        return True
