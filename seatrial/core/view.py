@@ -147,7 +147,7 @@ class Part:
     """The fields that tell it from others of its class, in any state."""
 
     _is_separate_key: ClassVar[bool] = False
-    """Whether a set keeps it beside a part of another kind with its name."""
+    """Whether it is `hashed_separately`."""
 
 
 def identity_of(part: Part) -> Hashable:
@@ -188,7 +188,7 @@ def as_member(cls: type[T]) -> type[T]:
                 return False
             raise WrongUsage(_not_a_string(self, other))
         if not isinstance(other, cls) and isinstance(other, Member):
-            return str(self.name) == str(other.name) and not are_colliding_keys(self, other)
+            return str(self.name) == str(other.name)
         return equals(self, other)
 
     def differs(self: Any, other: object) -> bool:
@@ -221,7 +221,8 @@ def are_colliding_keys(part: Part, other: object) -> bool:
     same calls for both, so neither can be refused, not even by an ``error`` filter for warnings.
     """
     if isinstance(other, Part):
-        may_collide = type(other) is not type(part) and (part._is_separate_key or other._is_separate_key)  # noqa: SLF001
+        are_members = isinstance(part, Member) and isinstance(other, Member)
+        may_collide = type(other) is not type(part) and not are_members
     else:
         may_collide = isinstance(other, str) and not (
             isinstance(part, Member) and other is _references.get(other)
@@ -230,15 +231,20 @@ def are_colliding_keys(part: Part, other: object) -> bool:
     if not may_collide or not were_hashed or hash(part) != hash(other):
         return False
     described = repr(other) if isinstance(other, str) else f"the {type(other).__name__} of that name"
+    _warn_of_key(part, described)
+    return True
+
+
+def _warn_of_key(part: Part, unmatched: str) -> None:
+    """Warn at the line that has called a special method of the part. An ``error`` filter only shows it."""
     warning = ModelWarning(
-        f"a {type(part).__name__} that is used with a set or a dict does not equal {described}; "
+        f"a {type(part).__name__} that is used with a set or a dict does not equal {unmatched}; "
         "to match them, use names on both sides"
     )
     try:
-        warnings.warn(warning, stacklevel=3)
+        warnings.warn(warning, stacklevel=4)
     except ModelWarning:
         warnings.showwarning(warning, ModelWarning, __file__, 0)
-    return True
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:
@@ -252,8 +258,29 @@ def hashed_by_name(cls: type[T]) -> type[T]:
     return cls
 
 
+def hashed_separately(cls: type[T]) -> type[T]:
+    """Hash a member unlike the host that it equals, because ``{host, host.node}`` must keep two items.
+
+    A set then never compares the two, so ``==`` need not guess who calls it. Nor does a set compare the member
+    with its name. No comparison could warn of those lookups, so hashing does.
+    """
+    member: Any = cls
+    member._is_separate_key = True  # noqa: SLF001  # hidden from users
+    member._hash_state = cls.__hash__  # noqa: SLF001
+    member.__hash__ = lambda self: hash_key(self)  # noqa: PLW0108  # the warning expects this frame
+    return cls
+
+
+def hash_key(part: Part) -> int:
+    """Return the hash of a part, with a warning if it is `hashed_separately`."""
+    if not part._is_separate_key:  # noqa: SLF001
+        return hash(part)
+    _warn_of_key(part, "its host or its name")
+    return hash_states([part])
+
+
 def hash_states(members: Iterable[Any]) -> int:
-    """Return a hash of all fields of some members that are `hashed_by_name`."""
+    """Return a hash of all fields of some members that are `hashed_by_name` or `hashed_separately`."""
     return hash(tuple([member._hash_state() for member in members]))  # noqa: SLF001
 
 

@@ -304,24 +304,48 @@ def test_a_host_equals_its_member_and_its_node():
         assert ["w1"] == [node.name for node in view.nodes if node == view["w1"]]
         with pytest.raises(WrongUsage, match="not a string"):
             assert view.etcd.leader == "cp1"
-    assert cluster.etcd.leader in set(cluster.hosts)
-    assert cluster.etcd.leader == cluster["cp1"]
-    with pytest.warns(ModelWarning, match="does not equal") as caught:
-        assert cluster["w1"].node not in set(cluster.hosts)
-    assert {__file__} == {warning.filename for warning in caught}
+
+
+def test_hashing_does_not_change_equality_between_kinds(kubernetes):
+    for view in (kubernetes, kubernetes.view):
+        host = view["cp1"]
+        worker = view["w1"]
+        with pytest.warns(ModelWarning, match="does not equal its host or its name") as caught:
+            assert 4 == len({host, host.member, worker, worker.node})
+        assert {__file__} == {warning.filename for warning in caught}
+        assert host == host.member == view.etcd.leader
+        assert worker.node == worker
+        with pytest.raises(WrongUsage, match="not a string"):
+            assert host.member == "cp1"
+
+
+@pytest.mark.parametrize(
+    "matches",
+    [
+        lambda view: view.etcd.leader in set(view.hosts),
+        lambda view: view["w1"] in set(view.nodes),
+        lambda view: view.etcd.leader in {"cp1"},
+        lambda view: set(view.hosts) & set(view.etcd.members),
+    ],
+)
+def test_a_lookup_among_another_kind_warns(kubernetes, matches):
+    for view in (kubernetes, kubernetes.view):
+        with pytest.warns(ModelWarning, match="use names on both sides"):
+            assert not matches(view)
 
 
 @pytest.mark.slow
-def test_a_search_does_not_change_comparisons():
+def test_a_search_does_not_change_comparisons(recwarn):
     def is_named(cluster):
         return cluster.etcd.members[0].is_up or cluster.etcd.members[0] == "db1"
 
     def no_host_is_a_member(cluster):
-        return set(cluster.hosts).isdisjoint(set(cluster.etcd.members))
+        return not any(host == member for host in set(cluster.hosts) for member in cluster.etcd.members)
 
     with pytest.raises(WrongUsage, match="not a string"):
         check("kubernetes-writes", properties=[is_named], members=1)
     assert check("kubernetes-writes", properties=[no_host_is_a_member], violates=no_host_is_a_member).trace
+    assert [] == [warning for warning in recwarn if warning.category is ModelWarning]
 
 
 @pytest.mark.filterwarnings("ignore:.*used with a set")

@@ -18,7 +18,7 @@ import attrs
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
 from seatrial.core.errors import ModelWarning, WrongUsage
-from seatrial.core.view import ClusterView, Items, Part, are_colliding_keys, identity_of
+from seatrial.core.view import ClusterView, Items, Part, are_colliding_keys, hash_key, identity_of
 
 
 class Watcher:
@@ -165,7 +165,7 @@ class _Proxy:
         return self._part != _unwrap(other) and not self.__eq__(other)  # the one may refuse, the other warn
 
     def __hash__(self) -> int:
-        return hash(self._part)
+        return hash_key(self._part)
 
     def __repr__(self) -> str:
         return repr(self._part)

@@ -14,6 +14,7 @@ from seatrial.core.view import (
     as_member,
     hash_as,
     hashed_by_name,
+    hashed_separately,
 )
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
@@ -100,7 +101,7 @@ class ComponentView(Part):
 
 
 @as_member
-@hashed_by_name
+@hashed_separately
 @frozen(repr=False, cache_hash=True)
 class MemberView(Part):
     """An etcd member.
@@ -134,7 +135,7 @@ class EtcdView(Part):
         members: Every member, up or down.
     """
 
-    members: tuple[MemberView, ...] = field(hash=False)  # hashing would mark them as keys; see `hash_as`
+    members: tuple[MemberView, ...] = field(hash=False)  # hashing them warns; see `hashed_separately`
     _connected: frozenset[str] | None = None
 
     _identified_by = ()
@@ -188,7 +189,7 @@ class EtcdView(Part):
 
 
 @as_member
-@hashed_by_name
+@hashed_separately
 @frozen(repr=False, cache_hash=True)
 class NodeView(Part):
     """A Node object.
@@ -202,8 +203,6 @@ class NodeView(Part):
     name: str
     capacity: int
     taints: tuple[str, ...]
-
-    _is_separate_key = True
 
     @property
     def is_ready(self) -> bool:
@@ -255,7 +254,6 @@ class SandboxView(Part):
     address: str
 
     _identified_by = ("pod", "host", "address")
-    _is_separate_key = True
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, SandboxView):

@@ -123,7 +123,7 @@ class _Texts(dict[tuple[type, Any], str]):
             self.classes.add((kind.__name__, *names))
             text = f"{kind.__name__}({self.of([getattr(value, name) for name in names])})"
         elif isinstance(value, frozenset):
-            text = f"{{{','.join(sorted([self[type(item), item] for item in value]))}}}"
+            text = f"{{{','.join(sorted([self.of([item]) for item in value]))}}}"
         elif isinstance(value, tuple):
             text = f"[{self.of(value)}]"
         else:
