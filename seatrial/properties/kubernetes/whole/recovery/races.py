@@ -114,7 +114,9 @@ class Races(Settling):
         for worker in random.sample(workers, min(len(workers), random.randint(1, 2))):
             faults: list[Action] = []
             if self._network.deaths < self.script.parameters["deaths"]:
-                faults += self.script.with_event(Die(worker))[:1]  # not its whole zone
+                faults += [  # the loss of a whole zone has a unit
+                    death for death in self.script.with_event(Die(worker)) if death.unit is None
+                ]
             if self._network.cuts < self.script.parameters["cuts"]:
                 faults += self.script.with_event(CutLinks(links_between([worker], self._hosts)))
             if faults:

@@ -26,7 +26,6 @@ class Settling(StagedVerbs):
         self._recovery = attempt
         self._rounds_left = 0
         self._is_restless = False
-        self._is_changing = False
         self._delayed: Collection[Message] = ()
 
     def pause(self) -> None:
@@ -38,21 +37,22 @@ class Settling(StagedVerbs):
         expected = Expectations(self.script.locals)
         pods = len(expected.pods) + sum(expected.replicas.values())
         self._rounds_left = BASE_ROUNDS + ROUNDS_PER_POD * pods
-        self._is_changing = True
         try:
-            # The routine stops at any repeated state, as when a leader has lost its lease and regained it.
-            while self._is_changing:
-                super().settle()
+            super().settle()
         except _OutOfRoundsError:  # a goal may say what is wrong
             self._is_restless = True
+
+    def _comes_to_rest(self, start: int) -> bool:
+        """Go on after a repeated state, until the cluster is at rest or has no rounds left."""
+        while not super()._comes_to_rest(start):
+            pass
+        return True
 
     def _round(self) -> None:
         if not self._rounds_left:
             raise _OutOfRoundsError
         self._rounds_left -= 1
-        before = self._progress()
         super()._round()
-        self._is_changing = self._progress() != before
 
     def _check_length(self, start: int) -> None:
         """The script and the rounds limit a recovery."""
