@@ -3,6 +3,7 @@
 from itertools import combinations
 
 import pytest
+from attrs import evolve
 
 from seatrial import CheckFailed, Cluster, check, replay
 from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature
@@ -11,7 +12,9 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft import safety
 from seatrial.properties.raft.combined.properties import properties_for
+from seatrial.properties.raft.parameters import membership_builder, validate_raft
 from seatrial.properties.raft.raft_scenario import RaftScenario
+from seatrial.properties.raft.scenarios import CHANGE
 from seatrial.registry.catalogue import scenarios
 
 
@@ -95,6 +98,20 @@ def test_a_commit_on_one_disk(scenario):
 def test_half_of_the_initial_voters_is_not_enough():
     with pytest.raises(CheckFailed, match=r"disks of \{n1\}, which is not a quorum of voters \{n1, n2\}"):
         led_by_n1("raft-joint", mutant=OneCopyIsEnough, members=2)
+
+
+def test_a_scenario_may_fix_its_initial_voters():
+    scenario = evolve(
+        CHANGE,
+        name="one-voter",
+        parameters=tuple(item for item in CHANGE.parameters if item.name != "members"),
+        build=membership_builder(CHANGE.protocol, members=1),
+        check_parameters=validate_raft,
+    )
+    assert ("v1",) == led_by_n1(scenario)["n1"].committed
+    two_voters = evolve(scenario, build=membership_builder(CHANGE.protocol, members=2))
+    with pytest.raises(CheckFailed, match="committed-on-majority"):
+        led_by_n1(two_voters, mutant=OneCopyIsEnough)
 
 
 def test_a_learners_disk_does_not_count():

@@ -13,6 +13,7 @@ from seatrial.core.rule import overridden, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
+from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
@@ -34,7 +35,9 @@ class RaftScenario(Scenario):
     def at(self, values: Mapping[str, Any]) -> Scenario:
         """Tell the view and the properties the initial voters, which no server's state records."""
         members = _members(values)
-        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
+        is_unstated = "members" not in values and commit_property(3) in self.properties
+        voters = _count_voters(self.build(values, None)) if is_unstated else members
+        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(voters))}
         listed = (*membership_properties(3), commit_property(3))
         properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
         description = self.description
@@ -75,6 +78,12 @@ class RaftScenario(Scenario):
 
 def _members(values: Mapping[str, Any]) -> int:
     return int(values.get("members", values.get("servers", 3)))
+
+
+def _count_voters(system: System) -> int:
+    """Return the initial voters of a scenario without ``members``: those that campaign with an empty log."""
+    servers = [type(local)(local.id) for local in system.initial_locals if isinstance(local, Server)]
+    return sum(system.react(server.id, server, ElectionTimeout()) is not None for server in servers)
 
 
 def _is_variant(cls: type) -> bool:
