@@ -261,8 +261,8 @@ def hashed_by_name(cls: type[T]) -> type[T]:
 def hashed_separately(cls: type[T]) -> type[T]:
     """Hash a member unlike the host that it equals, because ``{host, host.node}`` must keep two items.
 
-    A set then never compares the two, so ``==`` need not guess who calls it. Nor does a set compare the member
-    with its name. No comparison could warn of those lookups, so hashing does.
+    A set then never compares the two, so ``==`` need not guess who calls it. Nor does a set compare the
+    member with its name. No comparison could warn of those lookups, so hashing does.
     """
     member: Any = cls
     member._is_separate_key = True  # noqa: SLF001  # hidden from users

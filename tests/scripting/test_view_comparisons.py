@@ -324,7 +324,7 @@ def test_hashing_does_not_change_equality_between_kinds(kubernetes):
     [
         lambda view: view.etcd.leader in set(view.hosts),
         lambda view: view["w1"] in set(view.nodes),
-        lambda view: view.etcd.leader in {"cp1"},
+        lambda view: view.etcd.leader in {"cp1", "cp2"},
         lambda view: set(view.hosts) & set(view.etcd.members),
     ],
 )
