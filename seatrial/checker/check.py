@@ -1,6 +1,6 @@
 """Run an exhaustive check and build its report. Used by ``seatrial check`` and `seatrial.check`."""
 
-from collections.abc import Collection, Container, Iterable, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
 from typing import Any
@@ -60,6 +60,7 @@ def check(
     open_checkpoint: CheckpointOpener | None = None,
     properties: Iterable[AddedProperty] = (),
     start_from: Any = None,
+    search: Callable[[Case, Limits, ProgressCallback], Result] | None = None,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
 
@@ -78,6 +79,7 @@ def check(
         open_checkpoint: Opens the checkpoint directory, given the settings that identify this run.
         properties: Properties to add to the scenario's.
         start_from: A `Cluster` or a trace, at whose end the search begins.
+        search: Searches the case instead of the engine.
 
     Raises:
         WrongUsage: A name is unknown, or a value is invalid.
@@ -119,9 +121,11 @@ def check(
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
         with case.checking_determinism():
-            primary = search_case(
-                case.without_secondary(), limits, evolve(engine, checkpoint=checkpoint), on_progress
-            )
+            if search is None:
+                saving = evolve(engine, checkpoint=checkpoint)
+                primary = search_case(case.without_secondary(), limits, saving, on_progress)
+            else:
+                primary = search(case.without_secondary(), limits, on_progress)
             unexercised = _unexercised_in_search(case, primary, never)
             result = _add_secondary_violations(case, primary, engine, on_progress, budget.memory)
         result = _qualify(case, result, unexercised)

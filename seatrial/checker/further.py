@@ -1,34 +1,146 @@
-"""Run a scenario's further searches, which cover what its default bounds leave out.
+"""Run a scenario's searches in order: the first, and the further ones that cover what its bounds leave out.
 
-They look only for violations. Whether the expected things happened is judged on the first search alone.
+Further searches look only for violations. Whether the expected things happened is judged on the first alone.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Any
 
-from attrs import evolve
+from attrs import Factory, define, evolve
 
 from seatrial.checker.case import Case
+from seatrial.checker.further_plan import MAX_REDUCED_STATES, Job, plan_jobs
+from seatrial.checker.further_plan import MAX_REFERENCE_STATES as MAX_REFERENCE_STATES  # noqa: PLC0414  # released here
+from seatrial.checker.further_plan import MAX_STATES as MAX_STATES  # noqa: PLC0414
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search.budget import requested_limit
-from seatrial.checker.search.engines import REFERENCE
-from seatrial.checker.search.verdict import Limits, Verdict, not_started
+from seatrial.checker.search.budget import requested_limit, time_limit
+from seatrial.checker.search.verdict import Limits, Result, Verdict, not_started
 from seatrial.core.errors import WrongUsage
-from seatrial.core.scenario import FurtherSearch
+from seatrial.core.reduction import Reduction
+from seatrial.core.scenario import Scenario
 from seatrial.support.text import say
 
 Search = Callable[[Mapping[str, object], Limits], Report]
 
-MAX_STATES = 50_000
-"""The limit on a further search with parameters of the user's, since its size is then unknown."""
+LARGE_STATES = 500_000
+"""A first search that is larger than this waits for the further ones."""
 
-MAX_REFERENCE_STATES = 10_000
-"""The limit on a further search with the reference engine, which is about a hundred times slower."""
+EARLY_SHARE = 0.25
+"""The share of a time limit that they may then take. Those that are left follow the first search."""
+
+CITED_STATES = 10_000_000
+"""If another search finds a violation, the engine's first still gets so many states. Its trace takes
+precedence, because it is the shortest, and its id may have been cited."""
 
 FIRST_PURPOSE = say("the first search")
 
 
+@define
+class Searches:
+    """Runs the further searches of one check, each at most once.
+
+    Attributes:
+        run: Takes parameters, limits, and optionally the ``properties`` and ``search`` of `check`.
+        may_reduce: Whether the scenario's reductions may be used, and the order of the searches changed.
+    """
+
+    run: Callable[..., Report]
+    may_reduce: bool = True
+    _summaries: dict[str, SearchSummary] = Factory(dict)
+
+    def summary_of(self, job: Job, limits: Limits) -> SearchSummary | Report:
+        """Run a search. Return its whole report if it has found a violation."""
+        if repr(job) in self._summaries:
+            return self._summaries[repr(job)]
+        run = partial(self.run, job.given, properties=()) if job.omits_added else partial(self.run, job.given)
+        capped = evolve(limits, states=limits.states or job.max_states)
+        report = run(capped, **options_for(job.further.reduction))
+        if report.result.doubt and report.result.states:
+            report = _with_doubt(run(capped), report.result.doubt)
+        if report.result.violated:
+            return report
+        summary = _summary(job.purpose, report)
+        if _is_repeatable(report.result, capped):
+            self._summaries[repr(job)] = summary
+        return summary
+
+
+def options_for(reduction: Reduction | None) -> dict[str, Any]:
+    """Return the arguments with which `check` uses a reduction."""
+    if reduction is None:
+        return {}
+    from seatrial.checker.reduced import search_reduced  # noqa: PLC0415  # it loads the simulation, too
+
+    return {"search": partial(search_reduced, reduction)}
+
+
+def search_first(
+    run: Callable[..., Report],
+    searches: Searches,
+    scenario: Scenario,
+    mutant: object,
+    given: Mapping[str, object],
+    *,
+    limits: Limits,
+) -> Report:
+    """Run the first search: with the scenario's main reduction if that applies, and else with the engine.
+
+    If it turns out to be large, the further searches go first. The report may then be of their violation.
+    """
+    tests = (test for test in scenario.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))
+    try:
+        values = scenario.complete({**next((test.parameters for test in tests), {}), **given})
+    except WrongUsage:
+        return run(given, limits)  # which explains it
+    if not searches.may_reduce:
+        return run(given, limits)
+    doubt = None
+    for main in () if "in-flight" in given else scenario.reduced_searches(values):
+        agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
+        if main.reduction and main.reduction.is_main and agrees:
+            reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
+            report = _small_ones_first(reduced, searches, given, limits, MAX_REDUCED_STATES)
+            doubt = report.result.doubt
+            if doubt is None or report.result.violated:
+                return report
+    if not given or not scenario.further_searches(scenario):
+        return _with_doubt(run(given, limits), doubt)
+    return _with_doubt(_small_ones_first(partial(run, given), searches, given, limits, LARGE_STATES), doubt)
+
+
+def _small_ones_first(
+    run: Callable[[Limits], Report],
+    searches: Searches,
+    given: Mapping[str, object],
+    limits: Limits,
+    large: int,
+) -> Report:
+    capped = _at_most(limits, large)
+    probe = run(capped)
+    if capped == limits or probe.result.stopped_by != capped.reached(large, 0) or probe.result.doubt:
+        return probe
+    if probe.result.violated or _has_own_bounds(probe.case):
+        return run(limits)
+    with time_limit(limits.seconds and limits.seconds * EARLY_SHARE):
+        early = _run_jobs(probe, searches, given, limits)
+    if early.result.violated and probe.result.method is None:
+        return _with_cited_trace(early, run, limits)
+    if early.result.violated or early.result.interrupted:
+        return early
+    report = run(limits)
+    is_last = report.result.verdict is Verdict.INCOMPLETE
+    return evolve(report, other_searches=early.other_searches) if is_last else report
+
+
+def _with_cited_trace(found: Report, run: Callable[[Limits], Report], limits: Limits) -> Report:
+    """Return the report of the engine's search if that has a trace too; see `CITED_STATES`."""
+    report = found if found.result.interrupted else run(_at_most(limits, CITED_STATES))
+    return found if report.trace is None else report
+
+
 def search_further(
-    first: Report, search: Callable[..., Report], given: Mapping[str, object], limits: Limits
+    first: Report, search: Searches | Callable[..., Report], given: Mapping[str, object], limits: Limits
 ) -> Report:
     """Run the further searches of a scenario until one finds a violation.
 
@@ -43,38 +155,55 @@ def search_further(
     Returns:
         The report of the search that found a violation, or else `first`, with a summary of the others.
     """
-    case = first.case
-    if first.result.verdict not in {Verdict.HOLDS, Verdict.VACUOUS} or _has_own_bounds(case):
-        return first
-    declared = case.scenario.further_searches(case.scenario)
-    planned = [further for further in declared if _is_allowed(further, case, given)]
-    has_size_bound = any(item.name in given and item.wide != 0 for item in case.scenario.parameters)
-    is_partial = any(prop not in case.checked for prop in case.scenario.properties)
-    is_about_added = is_partial and bool(case.added)
-    if has_size_bound or is_about_added:
-        planned = [further for further in planned if not _changes_setting(further, case)]
-    skipped = tuple(further.purpose for further in declared if further not in planned)
-    first = evolve(first, skipped_searches=skipped)
-    is_plain = case.parameters == case.scenario.complete({})
-    shared_limits = _capped(limits, first, is_plain=is_plain)
-    while planned:
-        further = planned.pop(0)
-        limits = evolve(shared_limits, states=shared_limits.states or further.max_states)
-        purpose = further.purpose
-        # An added property may rightly assume the size of the cluster, and the faults that are off.
-        if case.added and _changes_setting(further, case):
-            purpose = say("{}, without your properties", purpose)
-            report = search({**further.parameters, **given}, limits, properties=())
-        else:
-            report = search({**further.parameters, **given}, limits)
-        result = report.result
-        if result.violated:
-            return evolve(report, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
-        first = evolve(first, other_searches=(*first.other_searches, _summary(purpose, report)))
+    searches = search if isinstance(search, Searches) else Searches(search, may_reduce=False)
+    report = first
+    if first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not _has_own_bounds(first.case):
+        report = _run_jobs(first, searches, given, limits)
+    if not report.result.violated or not is_reduced(report):
+        return report
+
+    def without_reductions(capped: Limits) -> Report:
+        return search_further(searches.run(given, capped), searches.run, given, limits)
+
+    return _with_cited_trace(report, without_reductions, limits)
+
+
+def is_reduced(report: Report) -> bool:
+    """Return whether the first search of a check has used a reduction."""
+    firsts = (search.result for search in report.other_searches if search.purpose == FIRST_PURPOSE)
+    return next(firsts, report.result).method is not None
+
+
+def _run_jobs(first: Report, searches: Searches, given: Mapping[str, object], limits: Limits) -> Report:
+    jobs, skipped = plan_jobs(first, given, may_reduce=searches.may_reduce)
+    first = evolve(first, skipped_searches=tuple(skipped))
+    done: list[tuple[Job, SearchSummary]] = []
+    while jobs:
+        job = jobs.pop(0)
+        outcome = searches.summary_of(job, limits)
+        if isinstance(outcome, Report):
+            return evolve(outcome, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
+        result = outcome.result
+        if result.method and result.doubt:  # it does not apply with any bounds
+            first = _with_doubt(first, result.doubt)
+            jobs = [other for other in jobs if other.further.reduction is None]
+            continue
+        if result.stopped_by is None:
+            jobs = [other for other in jobs if not (other.is_optional and job.covers(other, first.case))]
+        done = [
+            (other, summary)
+            for other, summary in done
+            if summary.result.stopped_by is None
+            or not (
+                other.further == job.further or (result.stopped_by is None and job.covers(other, first.case))
+            )
+        ]
+        done.append((job, outcome))
+        first = evolve(first, other_searches=tuple(summary for _, summary in done))
         if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
-            return _cut_short(first, limit, planned, given)
-        # By default, a pass must not depend on the machine. Limits on states and depth do not.
-        if result.stopped_by and not limits.reached(result.states, result.depth):
+            return _cut_short(first, limit, jobs)
+        # By default, a pass must not depend on the machine.
+        if not _is_repeatable(result, evolve(limits, states=limits.states or job.max_states)):
             stopped = evolve(
                 first.result,
                 verdict=Verdict.INCOMPLETE,
@@ -85,56 +214,33 @@ def search_further(
     return first
 
 
-def _cut_short(
-    report: Report, limit: str, remaining: Sequence[FurtherSearch], given: Mapping[str, object]
-) -> Report:
+def _is_repeatable(result: Result, limits: Limits) -> bool:
+    """Return whether a search has finished, or stopped at a limit on states or depth."""
+    return result.stopped_by is None or limits.reached(result.states, result.depth) is not None
+
+
+def _at_most(limits: Limits, states: int) -> Limits:
+    return evolve(limits, states=min(limits.states or states, states))
+
+
+def _with_doubt(report: Report, doubt: str | None) -> Report:
+    return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))
+
+
+def _cut_short(report: Report, limit: str, remaining: Sequence[Job]) -> Report:
     """Record the limit that ended the further searches, and list the remaining ones as unfinished."""
     scenario = report.case.scenario
     result = not_started(limit, report.result.engine)
-    searches = list(report.other_searches)
-    for further in remaining:
-        parameters = scenario.display_values(scenario.complete({**further.parameters, **given}))
-        searches.append(SearchSummary(further.purpose, parameters, result, None, ()))
-    return evolve(report, other_searches=tuple(searches), cut_short_by=limit)
+    searches = [
+        SearchSummary(job.purpose, scenario.display_values(job.values), result, None, ()) for job in remaining
+    ]
+    return evolve(report, other_searches=(*report.other_searches, *searches), cut_short_by=limit)
 
 
 def _has_own_bounds(case: Case) -> bool:
     """Return whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
     is_built_in = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
     return is_built_in or case.start is not None or case.witness is not None
-
-
-def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:
-    """Return whether a search agrees with the parameters that the user has set."""
-    scenario = case.scenario
-    values = scenario.with_defaults(case.parameters)
-    essential = further.parameters.keys() - further.flexible
-    if any(further.parameters[name] != values[name] for name in given if name in essential):
-        return False
-    try:
-        return scenario.complete({**further.parameters, **given}) != case.parameters
-    except WrongUsage:
-        return False
-
-
-def _changes_setting(further: FurtherSearch, case: Case) -> bool:
-    """Return whether a search adds a fault or changes the cluster, and not only its size bounds."""
-    values = case.scenario.with_defaults(case.parameters)
-    for parameter in case.scenario.parameters:
-        value = further.parameters.get(parameter.name, values[parameter.name])
-        removes_fault = parameter.is_fault and value == 0
-        if value != values[parameter.name] and parameter.wide == 0 and not removes_fault:
-            return True
-    return False
-
-
-def _capped(limits: Limits, first: Report, *, is_plain: bool) -> Limits:
-    """Add a limit on states where the cost of a further search was not measured, unless the user set one."""
-    if limits.states is not None:
-        return limits
-    if first.result.engine == REFERENCE:
-        return evolve(limits, states=MAX_REFERENCE_STATES)
-    return limits if is_plain else evolve(limits, states=MAX_STATES)
 
 
 def _summary(purpose: str, report: Report) -> SearchSummary:

@@ -59,7 +59,12 @@ class SearchSummary:
             "depth": self.result.depth,
             "seconds": round(self.result.seconds, 3),
             "stopped_by": self.result.stopped_by,
+            **_reduction_keys(self.result),
         }
+
+
+def _reduction_keys(result: Result) -> dict[str, Json]:
+    return {key: value for key, value in {"method": result.method, "doubt": result.doubt}.items() if value}
 
 
 @former_fields(tally="rule_calls", idle="unexercised", at_first="primary_verdict")
@@ -256,6 +261,7 @@ class Report:
             "witnesses": sorted(reached.union(result.witnesses)),
             "deepened": self.deepened and asdict(self.deepened),
             "trace": self.trace.as_json() if self.trace else None,
+            **_reduction_keys(result),
         }
         if self.survival:
             report["survival"] = self.survival.as_json()

@@ -3,13 +3,14 @@
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import click
 from attrs import evolve
 
+from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as check_states
-from seatrial.checker.further import search_further
+from seatrial.checker.further import Searches, search_first, search_further
 from seatrial.checker.report import Report
 from seatrial.checker.search import budget
 from seatrial.checker.search.checkpoint import CheckpointOpener
@@ -161,6 +162,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         _check_event_options(engine, should_deepen=bool(should_deepen))
         should_deepen = False
     is_single_search = should_deepen is False
+    may_reduce = not (_is_given("engine") or open_checkpoint or cluster or start_from)
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
@@ -171,6 +173,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             *,
             is_further: bool = False,
             properties: tuple[str, ...] = properties,
+            **options: Any,
         ) -> Report:
             return run_check(
                 scenario,
@@ -186,14 +189,18 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 open_checkpoint=None if is_further else open_checkpoint,
                 properties=properties,
                 start_from=start_from,
+                **options,
             )
 
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
             with budget.time_limit(limits.seconds):
-                first = search(parameters, limits)
+                searches = Searches(partial(search, is_further=True), may_reduce)
+                first = search_first(
+                    search, searches, resolve_scenario(scenario), mutant, parameters, limits=limits
+                )
                 if open_checkpoint is not None:  # --max-memory then only sizes the checkpoint's store
                     limits = evolve(limits, memory=None)
-                return search_further(first, partial(search, is_further=True), parameters, limits)
+                return search_further(first, searches, parameters, limits)
 
         if should_deepen:
             from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
@@ -217,6 +224,8 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         )
     if warning := cut_short_warning(report):
         print_error(f"{warning}, or pass --no-deepen")
+    if workers > 1 and report.result.method:
+        print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
     if can_resume:
         print_error(
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
@@ -225,14 +234,17 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     return report.exit_code
 
 
+def _is_given(option: str) -> bool:
+    return click.get_current_context().get_parameter_source(option) is not click.core.ParameterSource.DEFAULT
+
+
 def _check_event_options(engine: str, *, should_deepen: bool) -> None:
     """Refuse the options that ``--events`` would ignore, even if they are given with their default."""
-    source_of = click.get_current_context().get_parameter_source
-    if source_of("workers") is not click.core.ParameterSource.DEFAULT:
+    if _is_given("workers"):
         raise WrongUsage(
             "--workers counts CPUs, and --events uses one; for the cluster's size, use --worker-nodes"
         )
-    if engine != "reference" and source_of("engine") is not click.core.ParameterSource.DEFAULT:
+    if engine != "reference" and _is_given("engine"):
         raise WrongUsage("--events always uses the reference engine; remove --engine")
     if should_deepen:
         raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")

@@ -19,6 +19,7 @@ from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.recovery import Recovery
+from seatrial.core.reduction import Reduction
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 from seatrial.core.verbs import Verbs
@@ -307,6 +308,7 @@ class FurtherSearch:
         max_states: A limit for a search that may be too large to finish, but finds shallow bugs.
         flexible: The parameters that only keep the search small. A user's value replaces one of these, and
             rules the search out if it contradicts any other.
+        reduction: The scenario's own way to search, instead of an engine.
 
     Example:
         >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
@@ -316,6 +318,7 @@ class FurtherSearch:
     parameters: Mapping[str, int | None]
     max_states: int | None = None
     flexible: frozenset[str] = frozenset()
+    reduction: Reduction | None = field(default=None, kw_only=True)
 
 
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
@@ -420,6 +423,10 @@ class Scenario:
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
         return None
+
+    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+        """Return the searches with a `reduction` that suit these parameter values."""
+        return ()
 
     def settled_goals(self) -> Sequence[Property]:
         """Return the goals that a trace can leave unmet in its last state. A goal may have several forms."""

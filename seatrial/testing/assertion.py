@@ -11,7 +11,7 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as check_states
 from seatrial.checker.construction import while_building
-from seatrial.checker.further import search_further
+from seatrial.checker.further import Searches, search_first, search_further
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
@@ -81,7 +81,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
 
     Raises:
         CheckFailed: If the verdict is not the expected one, as when time runs out in the first search. The
-            message includes the shortest counterexample, if any.
+            message includes the counterexample, if any.
         WrongUsage: If a name or parameter is invalid, or the model is unsupported.
 
     Example:
@@ -98,15 +98,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     requested_seconds = None if isinstance(seconds, _Default) else seconds
     deadline = time_limit(TOTAL_SECONDS if isinstance(seconds, _Default) else seconds)
     resolved = _resolve(scenario, seconds)
-    for parameter in resolved.parameters:
-        if parameter.name in RESERVED_ARGUMENTS:
-            raise WrongUsage(
-                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
-            )
-    if "parameters" in parameters and "parameters" not in [
-        parameter.name for parameter in resolved.parameters
-    ]:
-        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
+    _check_names(resolved, parameters)
     if isinstance(properties, int):  # a scenario's parameter may have either name
         parameters["properties"], properties = properties, ()
     if isinstance(start_from, int):
@@ -127,6 +119,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         limits: Limits,
         never: Collection[str] = (),
         properties: Any = properties,
+        **options: Any,
     ) -> Report:
         return search(
             scenario,
@@ -138,13 +131,20 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             never=never,
             properties=properties,
             start_from=start_from,
+            **options,
         )
 
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            report = run(values, Limits(seconds=seconds), never)
-            if events is None and (deepen is None or deepen):
-                report = search_further(report, run, values, Limits(seconds=requested_seconds))
+            if events is None and start_from is None and (deepen is None or deepen):
+                searches = Searches(run)
+                first = partial(run, never=never)
+                report = search_first(
+                    first, searches, resolved, mutant, values, limits=Limits(seconds=seconds)
+                )
+                report = search_further(report, searches, values, Limits(seconds=requested_seconds))
+            else:
+                report = run(values, Limits(seconds=seconds), never)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if report.case.start is not None:
@@ -166,6 +166,19 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
                 f"{target} is not violated. {format_report(report)}", spelled_as_asked(report, violates)
             )
     return spelled_as_asked(report, violates)
+
+
+def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
+    __tracebackhide__ = True
+    for parameter in resolved.parameters:
+        if parameter.name in RESERVED_ARGUMENTS:
+            raise WrongUsage(
+                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
+            )
+    if "parameters" in parameters and "parameters" not in [
+        parameter.name for parameter in resolved.parameters
+    ]:
+        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
 
 
 def _resolve(scenario: Any, seconds: float) -> Scenario:

@@ -67,7 +67,7 @@ def test_a_default_limit_in_a_further_search_is_no_pass(is_interrupted, exit_cod
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
 def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     text = run_in_process(capsys, "check", "raft-election", *limit).out
-    assert "HOLDS" in text
+    assert "HOLDS. Some further searches are unfinished." in text.splitlines()[0]
     assert "UNFINISHED" in text
 
 
@@ -111,6 +111,29 @@ def test_a_given_bound_leaves_the_others_free():
         3
         == check("raft", mutant=VotesForAll, violates="one-vote-per-term", terms=3).trace.parameters["terms"]
     )
+
+
+@pytest.mark.slow
+def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):
+    searches = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
+    assert ["holds"] * len(RAFT.further_searches(RAFT)) == [search["verdict"] for search in searches]
+    assert (693_358, 0) == (searches[-1]["states"], searches[-1]["parameters"]["crashes"])
+
+
+@pytest.mark.slow
+def test_small_searches_run_before_a_large_first_one(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
+    report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
+    (first,) = report.other_searches
+    assert "the limit of 100 states" == first.result.stopped_by
+
+
+@pytest.mark.slow
+def test_a_large_first_search_keeps_its_trace(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 2)
+    arguments = {"mutant": ForgetsItsVote, "violates": "one-vote-per-term", "crashes": 1}
+    assert check("raft", **arguments, deepen=False).trace.id == check("raft", **arguments).trace.id
 
 
 def no_term_is_contested(cluster):
@@ -238,7 +261,9 @@ def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
 def test_searches_that_never_began_are_listed():
     with pytest.warns(ModelWarning, match="cut short"):
         report = check("raft", seconds=9)
-    assert len(RAFT.further_searches(RAFT)) == str(report).count("UNFINISHED")
+    assert len(RAFT.further_searches(RAFT) + RAFT.reduced_searches(RAFT.complete({}))) == str(report).count(
+        "UNFINISHED"
+    )
     assert "they also" not in str(report)
 
 

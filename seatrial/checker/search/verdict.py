@@ -124,6 +124,8 @@ class Result:
         untriggered: The leads-to properties that hold vacuously, because they were never triggered.
         taken: The number of transitions, by action kind.
         evaluated: The names of the properties that were evaluated.
+        method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
+        doubt: Why a reduction could not decide, if one was tried.
     """
 
     verdict: Verdict
@@ -145,6 +147,8 @@ class Result:
     untriggered: tuple[str, ...] = field(default=(), converter=name_tuple)
     taken: Mapping[str, int] = Factory(dict)
     evaluated: frozenset[str] = field(default=frozenset(), converter=name_set)
+    method: str | None = field(default=None, kw_only=True)
+    doubt: str | None = field(default=None, kw_only=True)
 
     @property
     def exit_code(self) -> int:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from seatrial.core.parameter import MAX_SIZE, Parameter
 from seatrial.core.process import exceeded
@@ -99,13 +99,20 @@ def make_membership_bounds(parameters: Mapping[str, Any], **fixed: Any) -> Membe
     return MembershipBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
 
 
+@frozen(eq=False)
+class PlainBuilder:
+    """The build function of a group that has no setup and no further processes or actions."""
+
+    correct: type[Raft]
+    fixed: Mapping[str, Any]
+
+    def __call__(self, parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+        return raft_group(make_bounds(parameters, **self.fixed), protocol or self.correct)
+
+
 def raft_builder(correct: type[Raft], **fixed: Any) -> Build:
     """Return a scenario's build function. It uses the `correct` protocol unless it is given a mutant."""
-
-    def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        return raft_group(make_bounds(parameters, **fixed), protocol or correct)
-
-    return build
+    return PlainBuilder(correct, fixed)
 
 
 build_raft = raft_builder(Raft)

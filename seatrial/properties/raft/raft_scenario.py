@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 from seatrial._compat.removed_leaders import with_removed_leaders
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import overridden, rules_of
-from seatrial.core.scenario import Scenario
+from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
 from seatrial.model.raft.events import ElectionTimeout
@@ -70,6 +70,11 @@ class RaftScenario(Scenario):
         return recovery_of(
             system, self.protocol or Raft, _members(values), forwards=values.get("forwarding") != 0
         )
+
+    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+        from seatrial.properties.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it
+
+        return term_searches(self, values)
 
     def earlier_model(self) -> Scenario | None:
         has_membership = self.protocol is not None and issubclass(self.protocol, Membership)

@@ -25,6 +25,17 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
         yield from paragraph(line, "  ", language=language)
 
 
+def method_lines(report: Report) -> Iterator[str]:
+    """Say that a reduction was used, or why it was not."""
+    result = report.result
+    if result.method:
+        yield say("searched {}", result.method)
+        if report.trace is not None:
+            yield say("the trace was shrunk, but a shorter one may exist")
+    if result.doubt:
+        yield say("{}; the ordinary search was used", result.doubt)
+
+
 def cut_short_warning(report: Report) -> str | None:
     """Return the warning for a check that holds although a limit ended its further searches."""
     if report.cut_short_by is None or report.result.verdict is not Verdict.HOLDS:
@@ -46,6 +57,8 @@ def _search_line(report: Report, search: SearchSummary) -> str:
     outcome = say("holds in {} states", states)
     if search.result.verdict is Verdict.INCOMPLETE:
         outcome = say("UNFINISHED after {} states; pass these bounds to search them all", states)
+    if detail := search.result.doubt or search.result.method:
+        outcome = say("{} ({})", outcome, detail)
     return say("{} ({}): {}", search.purpose, format_pairs(changed), outcome)
 
 

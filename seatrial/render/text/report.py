@@ -15,7 +15,7 @@ from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
-from seatrial.render.text.further import further_lines
+from seatrial.render.text.further import further_lines, method_lines
 from seatrial.render.text.survival import relevant_parameters, survival_lines
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
@@ -70,7 +70,7 @@ def _report_lines(
     yield from wrap(say("{}: {}", subject, _verdict(report)), "", "  ")
     answers = [say("{} {}", QUESTIONS.get(key, key), answer) for key, answer in report.answers().items()]
     remarks = case.remarks()
-    for line in (*filter(None, [joined("  ", answers)]), *remarks):
+    for line in (*filter(None, [joined("  ", answers)]), *remarks, *method_lines(report)):
         yield from wrap(line, "  ")
     if report.survival is None:
         yield from scope_lines(case, language, has_trace=report.trace is not None)
@@ -162,7 +162,7 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
         remedy = suggest_never(report.unexercised)
         # For a mutant, rule_lines suggests bounds.
         yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
-    if result.taken and verbose:
+    if result.taken and verbose and not result.method:
         yield say("actions taken: {}", _names(f"{kind} {count:,}" for kind, count in result.taken.items()))
     exempt = [kind for kind, count in result.taken.items() if not count and kind not in report.unexercised]
     if exempt and result.verdict is Verdict.HOLDS:
@@ -221,6 +221,8 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
     exhausted = say("Every reachable state within the bounds was visited.")
     if report.survival is not None:
         exhausted = say("Every sequence of events up to length {} was searched.", report.survival.events)
+    if result.method:
+        exhausted = say("Every run within the bounds was covered.")
     stop = _limit(result.stopped_by or "")
     violated = listed(map(Glossed, result.violated))
     if witness is not None and report.is_reached is not None:
@@ -259,9 +261,10 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
 
 def _holds(report: Report, exhausted: str) -> str:
     survived = say("The mutant survived: it violates no checked property within these bounds.")
-    holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
+    detail = survived if report.case.mutant else exhausted
+    holds = say("HOLDS. {}", detail)
     if any(search.result.stopped_by for search in report.other_searches):
-        holds = say("{} Some further searches, with other bounds, are unfinished.", holds)
+        holds = say("HOLDS. Some further searches are unfinished. {}", detail)
     return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
 

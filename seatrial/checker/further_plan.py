@@ -1,0 +1,159 @@
+"""Choose the further searches that agree with the user's settings, and their limits."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from math import inf
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial.checker.case import Case
+from seatrial.checker.report import Report
+from seatrial.checker.search.engines import REFERENCE
+from seatrial.core.errors import WrongUsage
+from seatrial.core.scenario import FurtherSearch
+from seatrial.support.text import say
+
+MAX_STATES = 50_000
+"""The limit on a further search with parameters of the user's, since its size is then unknown."""
+
+MAX_REFERENCE_STATES = 10_000
+"""The limit on a further search with the reference engine, which is about a hundred times slower."""
+
+MAX_REDUCED_STATES = 30_000
+"""The limit on a further search with a reduction, whose states each take about a millisecond."""
+
+
+@frozen
+class Job:
+    """A further search with the user's parameters.
+
+    Attributes:
+        given: The parameters to pass.
+        values: All parameters.
+        omits_added: Whether the user's properties are left out.
+        is_optional: Whether it is skipped if an earlier search `covers` it.
+    """
+
+    further: FurtherSearch
+    given: Mapping[str, object]
+    values: Mapping[str, Any]
+    max_states: int | None
+    omits_added: bool
+    is_optional: bool
+
+    @property
+    def purpose(self) -> str:
+        purpose = self.further.purpose
+        return say("{}, without your properties", purpose) if self.omits_added else purpose
+
+    def covers(self, other: "Job", case: Case) -> bool:
+        """Return whether finishing this search makes another needless."""
+        if self.omits_added and not other.omits_added:
+            return False
+        reduction = self.further.reduction
+        if reduction is None:
+            return self.values == other.values or self.further == other.further  # with fewer faults
+        if reduction.is_restricted and reduction != other.further.reduction:
+            return False
+        return _includes(case, self.values, other.values)
+
+
+def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -> tuple[list[Job], list[str]]:
+    """Return the further searches in order, and the purposes of those that the settings rule out.
+
+    Those of the engine come first, so that their traces keep their ids.
+    """
+    case = first.case
+    scenario = case.scenario
+    reduced = scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
+    reduced = tuple(further for further in reduced if further.reduction and not further.reduction.is_main)
+    if first.result.method is not None:
+        declared = tuple(
+            further for further in reduced if not _includes(case, case.parameters, further.parameters)
+        )
+        jobs = list(_jobs(first, declared, given))
+    else:
+        declared = scenario.further_searches(scenario)
+        jobs = [*_jobs(first, (*declared, *reduced), given), *_with_fewer_faults(first, declared, given)]
+    return jobs, [further.purpose for further in declared if all(job.further != further for job in jobs)]
+
+
+def _includes(case: Case, larger: Mapping[str, Any], smaller: Mapping[str, Any]) -> bool:
+    """Return whether some parameter values differ from others only by higher bounds."""
+    bounds = {"in-flight", *(bound.name for bound in case.system.bounds)}
+    for name, value in smaller.items():
+        limit = inf if larger[name] is None else larger[name]
+        if larger[name] != value and (name not in bounds or value is None or limit < value):
+            return False
+    return True
+
+
+def _with_fewer_faults(
+    first: Report, declared: Sequence[FurtherSearch], given: Mapping[str, object]
+) -> Iterator[Job]:
+    """A larger fault budget includes the smaller ones, with which the searches can be finished."""
+    scenario = first.case.scenario
+    values = scenario.with_defaults(first.case.parameters)
+    faults = [item.name for item in scenario.parameters if item.is_fault and item.name in given]
+    for further in declared if faults else ():
+        own = scenario.with_defaults(further.parameters)
+        included = {
+            name
+            for name in faults
+            if own[name] is not None and (values[name] is None or own[name] <= values[name])
+        }
+        rest = {name: value for name, value in given.items() if name not in included}
+        yield from (evolve(job, is_optional=True) for job in _jobs(first, [further], rest) if included)
+
+
+def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, object]) -> Iterator[Job]:
+    case = first.case
+    scenario = case.scenario
+    has_size_bound = any(item.name in given and item.wide != 0 for item in scenario.parameters)
+    is_about_added = bool(case.added) and any(prop not in case.checked for prop in scenario.properties)
+    for further in searches:
+        changes_setting = _changes_setting(further, case)
+        # An added property may rightly assume the size of the cluster, and the faults that are off.
+        omits_added = bool(case.added) and (changes_setting or further.reduction is not None)
+        is_ruled_out = (has_size_bound and changes_setting) or (is_about_added and omits_added)
+        if not is_ruled_out and _is_allowed(further, case, given):
+            passed = {**further.parameters, **given}
+            limit = _max_states(first, further, given)
+            is_optional = further.reduction is not None
+            yield Job(further, passed, scenario.complete(passed), limit, omits_added, is_optional)
+
+
+def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
+    """Return a limit on states, unless the cost of the search was measured."""
+    if further.reduction is not None:
+        return MAX_REDUCED_STATES
+    if first.result.engine == REFERENCE:
+        return MAX_REFERENCE_STATES
+    scenario = first.case.scenario
+    values = scenario.with_defaults(first.case.parameters)
+    defaults = scenario.with_defaults(scenario.complete({}))
+    return further.max_states if all(values[name] == defaults[name] for name in given) else MAX_STATES
+
+
+def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:
+    """Return whether a search agrees with the parameters that the user has set."""
+    scenario = case.scenario
+    values = scenario.with_defaults(case.parameters)
+    essential = further.parameters.keys() - further.flexible
+    if any(further.parameters[name] != values[name] for name in given if name in essential):
+        return False
+    try:
+        return scenario.complete({**further.parameters, **given}) != case.parameters
+    except WrongUsage:
+        return False
+
+
+def _changes_setting(further: FurtherSearch, case: Case) -> bool:
+    """Return whether a search adds a fault or changes the cluster, and not only its size bounds."""
+    values = case.scenario.with_defaults(case.parameters)
+    for parameter in case.scenario.parameters:
+        value = further.parameters.get(parameter.name, values[parameter.name])
+        removes_fault = parameter.is_fault and value == 0
+        if value != values[parameter.name] and parameter.wide == 0 and not removes_fault:
+            return True
+    return False

@@ -1,0 +1,179 @@
+"""Run a scenario's `Reduction` within limits, and believe only what runs of the plain system confirm."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from random import Random
+from time import monotonic
+
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.shrink import replayed, shrink
+from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
+from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Violation, verdict_of
+from seatrial.core.guard import describe_exception
+from seatrial.core.reduction import Exploration, Reduction, Suspicion
+from seatrial.core.system import Action
+from seatrial.support.collector import collecting_rarely
+from seatrial.support.text import Identifier, say
+
+ATTEMPTS = 20
+"""The runs that try to confirm one suspicion. No effort here is a time, so that every machine agrees."""
+
+MAX_SUSPICIONS = 500
+"""Of one property's suspicions, the 1st, 4th, 9th, … up to this number are tried."""
+
+STATES_AFTER_DOUBT = 5_000
+"""A search that can no longer show that the properties hold seeks a violation in so many more states."""
+
+SAMPLE = Plan(runs=200, steps=200)
+"""Random runs, which show that the expected things happen, and look for what a doubt may hide."""
+
+POLL_INTERVAL = 64
+
+
+def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
+    """Search a case. If the reduction cannot decide it, the result is incomplete and has a `doubt`."""
+    search = _Search(reduction, case, limits, on_progress)
+    stopped_by = None
+    is_interrupted = False
+    try:
+        with collecting_rarely():
+            search.run()
+    except STOPPED as error:
+        stopped_by = stop_reason(error)
+    except KeyboardInterrupt:
+        stopped_by = "the search was interrupted"
+        is_interrupted = True
+    exploration = search.exploration
+    violation = search.violation
+    doubt = None
+    if exploration.doubt and violation is None and not is_interrupted:
+        doubt = say("the {} search does not apply: {}", Identifier(reduction.engine), exploration.doubt)
+    return Result(
+        verdict_of(violation, stopped_by or doubt),
+        reduction.engine,
+        exploration.states,
+        exploration.transitions,
+        exploration.depth,
+        monotonic() - search.started,
+        violation=violation,
+        violated=() if violation is None else (violation.property,),
+        bounds_reached=tuple(sorted(exploration.bounds_reached)),
+        witnesses=search.witnesses,
+        stopped_by=stopped_by or doubt,
+        interrupted=is_interrupted,
+        taken={kind.name: search.taken[kind.name] for kind in case.system.kinds},
+        evaluated=frozenset(search.inspector.evaluated),
+        method=reduction.description,
+        doubt=doubt,
+    )
+
+
+class _Search:
+    def __init__(
+        self, reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback
+    ) -> None:
+        self._reduction = reduction
+        self._case = case
+        self._limits = limits
+        self._budget = Budget(limits)
+        self._on_progress = on_progress
+        self._random = Random(0)  # noqa: S311  # not for secrets
+        self._suspected = Counter[str]()
+        self._properties = {prop.name: prop for prop in case.checked}
+        monitor = case.rule_monitor or case.coverage
+        monitored = object if monitor is None else monitor.protocol
+        protocol = monitored.__base__ or object
+        self.exploration = Exploration(case.parameters, case.system, case.checked, protocol, monitored)
+        if monitor is None:
+            self.exploration.add_doubt(say("the protocol changes more than the rules of its class"))
+        if limits.deadlock or limits.depth is not None or case.liveness:
+            self.exploration.add_doubt(say("it covers no liveness, deadlock or limit on depth"))
+        self.started = monotonic()
+        self.inspector = Inspector(case.checked)
+        self.witnesses: dict[str, str] = {}
+        self.taken = Counter[str]()
+        self.violation: Violation | None = None
+
+    def run(self) -> None:
+        exploration = self.exploration
+        if exploration.doubt is None:
+            self._budget.call(self._explore)
+        if (
+            self.violation is None
+            and exploration.transitions
+            and (self._reduction.is_main or exploration.doubt)
+        ):
+            self._sample()
+        if self.violation is not None:
+            self.violation = shrink(
+                self._case.system, self._properties[self.violation.property], self.violation
+            )
+
+    def _explore(self) -> None:
+        exploration = self.exploration
+        trusted_states = 0
+        for count, suspicion in enumerate(self._suspicions()):
+            if suspicion is not None:
+                self._confirm(suspicion)
+            if exploration.doubt is None:
+                trusted_states = exploration.states
+            if self.violation is not None or exploration.states > trusted_states + STATES_AFTER_DOUBT:
+                return
+            limit = self._limits.reached(exploration.states, 0)
+            if count % POLL_INTERVAL == 0:
+                limit = limit or self._budget.reached()
+                counts = (
+                    exploration.states,
+                    exploration.transitions,
+                    exploration.depth,
+                    exploration.frontier,
+                )
+                self._on_progress(Progress(*counts, monotonic() - self.started))
+            if limit:
+                raise LimitReached(limit)
+
+    def _suspicions(self) -> Iterator[Suspicion | None]:
+        try:
+            yield from self._reduction.explore(self.exploration)
+        except Exception as error:  # noqa: BLE001  # a mutant may fail in states that no run reaches
+            self.exploration.add_doubt(say("the model raised {}", Identifier(describe_exception(error))))
+
+    def _confirm(self, suspicion: Suspicion) -> None:
+        for name in sorted(suspicion.names.difference(self.witnesses)):
+            if not self._properties[name].is_witness:
+                reason = say(
+                    "it suspects {}, but found no such run within the fault budgets", Identifier(name)
+                )
+                self.exploration.add_doubt(reason)
+            self._suspected[name] += 1
+            count = self._suspected[name]
+            is_due = count <= MAX_SUSPICIONS and (count**0.5).is_integer()
+            for _ in range(ATTEMPTS if is_due else 0):
+                if self.violation is None and name not in self.witnesses:
+                    self._inspect(suspicion.attempt(self._random))
+
+    def _inspect(self, run: Sequence[Action]) -> None:
+        system = self._case.system
+        self.taken.update(action.kind for action in run)
+        observations = self.inspector.of_run(system, run)
+        for observation in observations:
+            if not observation.is_violation:
+                self.witnesses.setdefault(observation.prop.name, observation.message)
+        if any(observation.is_violation for observation in observations):
+            self.violation = replayed(system, self.inspector, run)
+
+    def _sample(self) -> None:
+        simulation = walk(self._case.system, self._case.checked, SAMPLE, memory=self._limits.memory)
+        if simulation.interrupted:
+            raise KeyboardInterrupt
+        if simulation.stopped_by:
+            raise LimitReached(simulation.stopped_by)
+        self.violation = simulation.violation
+        self.taken.update(simulation.kinds)
+        self.inspector.evaluated.update(simulation.evaluated)
+        for name, runs in simulation.witnesses.items():
+            if runs:
+                self.witnesses.setdefault(name, self._properties[name].description)

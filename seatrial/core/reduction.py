@@ -1,0 +1,69 @@
+"""The interface of a scenario's own exhaustive search, which over-approximates its runs in fewer states."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from random import Random
+from typing import Any
+
+from attrs import Factory, define, frozen
+
+from seatrial.core.property import Property
+from seatrial.core.system import Action, System
+
+
+@frozen
+class Suspicion:
+    """Properties that may be violated, or witnesses that may be reached.
+
+    Attributes:
+        attempt: Returns a run of the plain system that tries to show them. It may fail to.
+    """
+
+    names: frozenset[str]
+    attempt: Callable[[Random], Sequence[Action]]
+
+
+@define
+class Exploration:
+    """The model of a reduced search, and the counts that the search keeps up to date.
+
+    Attributes:
+        protocol: The class with the rules, which may be a mutant.
+        monitored: Its subclass that records calls for the report.
+        doubt: Why the search cannot show that the properties hold. It may still find violations.
+    """
+
+    values: Mapping[str, Any]
+    system: System
+    properties: Sequence[Property]
+    protocol: type
+    monitored: type
+    states: int = 0
+    transitions: int = 0
+    depth: int = 0
+    frontier: int = 0
+    bounds_reached: set[str] = Factory(set)
+    doubt: str | None = None
+
+    def add_doubt(self, reason: str) -> None:
+        """Record a doubt, unless there is an earlier one."""
+        self.doubt = self.doubt or reason
+
+
+@frozen
+class Reduction:
+    """A way to search a scenario.
+
+    Attributes:
+        engine: Its name in reports.
+        description: What it covers, as a phrase.
+        explore: Searches, and yields None after each small unit of work. If it ends without a doubt, every
+            violation of the plain system was among its suspicions.
+        is_main: Whether it takes the place of the first search.
+        is_restricted: Whether it has a bound that is no parameter, which the description names.
+    """
+
+    engine: str
+    description: str
+    explore: Callable[[Exploration], Iterator[Suspicion | None]]
+    is_main: bool = False
+    is_restricted: bool = False

@@ -1,0 +1,102 @@
+"""Check the assumptions of the soundness argument on the states and messages that a search meets."""
+
+from collections.abc import Iterator
+from functools import cache
+from itertools import product
+
+from seatrial.core.process import Event, Message, Outcome, Receive
+from seatrial.model.raft import handlers
+from seatrial.model.raft.elections import adopt_newer_term
+from seatrial.model.raft.events import ElectionTimeout
+from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse, Payload, RequestVoteResponse
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Role, Server
+from seatrial.support.text import say
+
+MAX_LOCAL_STATES = 20_000
+"""The most states in one node. A correct candidate among seven servers has about a thousand."""
+
+MAX_ROUNDS = 200
+"""The longest chain of silent steps. A correct server needs about one for each peer and each entry."""
+
+TERM_ORDER = say("terms do not advance only by elections and newer messages")
+UNBOUNDED = say("a server's state grows without a bound")
+
+
+@cache
+def refusals(term: int) -> tuple[Payload, ...]:
+    """Return the responses that the search treats as always in flight."""
+    return RequestVoteResponse(term, vote_granted=False), AppendEntriesResponse(term, success=False)
+
+
+def adopts_newer_terms(rules: Raft, terms: int) -> bool:
+    """A3: a server adopts exactly the newer terms."""
+    pairs = product(range(terms + 1), repeat=2)
+    return all(rules.is_newer_term(term, current) == (term > current) for term, current in pairs)
+
+
+def may_adopt_before(rules: Raft, payload: Payload) -> bool:
+    """A4: a message carries its own term, and is not ignored by a server that has just adopted that."""
+    for role, leader, term in product(Role, (None, *rules.servers), range(payload.term)):
+        rules.ignores(payload, role, leader, term)  # it may do so in an older term, but must not raise
+    is_ignored = any(rules.ignores(payload, role, None, payload.term) for role in Role)
+    return rules.message_term(payload) == payload.term and not is_ignored
+
+
+def may_skip_term(rules: Raft, server: Server) -> bool:
+    """A4: adopting two terms in turn equals adopting only the second."""
+    term = server.durable.current_term
+    in_turn = adopt_newer_term(rules, adopt_newer_term(rules, server, term + 1), term + 2)
+    return in_turn == adopt_newer_term(rules, server, term + 2)
+
+
+def broken_by_step(
+    rules: Raft, before: Server, event: Event, outcome: Outcome, entries: int
+) -> Iterator[str]:
+    """Yield the assumptions that a step breaks. Without an `event`, it is an adoption or a commit."""
+    after: Server = outcome.local
+    term = after.durable.current_term
+    may_advance = event is None or isinstance(event, ElectionTimeout)
+    if term - before.durable.current_term not in ({0, 1} if may_advance else {0}):  # A3
+        yield TERM_ORDER
+    if after.volatile is None:
+        return
+    progress = after.volatile.progress
+    is_elected = after.history.elected != before.history.elected
+    if after.leads() and (is_elected or not before.leads()):  # A6
+        peers = sorted(set(rules.servers) - {after.id})
+        was_leader = before.leads() and before.durable.current_term == term
+        if was_leader or sorted(record.peer for record in progress) != peers:
+            yield say("a new leader does not begin with one pair of indexes for each peer")
+    elif progress and not after.leads():
+        yield say("a server that does not lead has indexes for its peers")
+    sends_entries = any(isinstance(message.payload, AppendEntries) for message in outcome.sends)
+    if sends_entries and after.durable.log != before.durable.log:  # A6
+        yield say("a leader appends and sends in one step")
+    indexes = [index for record in progress for index in (record.next_index, record.match_index)]
+    indexes.append(after.volatile.commit_index)
+    if len(after.history.elected) > 2 or any(abs(index) > entries + 3 for index in indexes):  # A8
+        yield UNBOUNDED
+
+
+def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
+    """A7: return whether a message of an older term may do more than cause a refusal.
+
+    Except for a vote request, the handler's first decision settles it. None of them reads the tallies.
+    """
+    volatile = server.running()
+    term = server.durable.current_term
+    if rules.ignores(payload, volatile.role, volatile.leader, term):
+        return False
+    if isinstance(payload, AppendEntries):
+        return rules.accepts_leader(payload.term, term) or not rules.rejects_stale_leader()
+    if isinstance(payload, AppendEntriesResponse):
+        return rules.counts_append(payload, volatile.role, term)
+    if isinstance(payload, RequestVoteResponse):
+        return rules.counts_vote(payload, volatile.role, term)
+    for peer in (peer for peer in rules.servers if peer != server.id):
+        outcome = handlers.react(rules, server, Receive(Message(peer, server.id, payload)))
+        assert outcome is not None, "a running server handles every message"
+        if outcome.local != server or any(sent.payload not in refusals(term) for sent in outcome.sends):
+            return True
+    return False

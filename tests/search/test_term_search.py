@@ -1,0 +1,212 @@
+"""``check`` searches Raft term by term, confirms what it suspects, and says when it cannot."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+from attrs import evolve
+from console import run_in_process
+
+from seatrial import CheckFailed, check, replay
+from seatrial.checker.check import check as search_once
+from seatrial.checker.further import options_for
+from seatrial.checker.search.verdict import Limits
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Role, Volatile
+from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.properties.raft.term_search.plan import CONTESTED
+
+
+@pytest.fixture(autouse=True)
+def short_search_for_a_cited_trace(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 50_000)
+
+
+def by_terms(mutant=None, name="raft", given=(), **options):
+    return search_once(
+        name, {"in-flight": None, **dict(given)}, mutant=mutant, **options, **options_for(CONTESTED)
+    )
+
+
+def mutant(base=Raft, **rules):
+    return type("Changed", (base,), {"__module__": __name__, **rules})
+
+
+class VotesTwice(Raft):
+    def vote_is_free(self, voted_for, candidate):
+        return True
+
+
+class CountsOldEntries(Raft):
+    def is_committed_by_counting(self, entry, current_term):
+        return True
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("servers", [4, 5, pytest.param(7, marks=pytest.mark.deep)])
+def test_larger_groups_hold_through_four_terms(servers):
+    report = check("raft", servers=servers)
+    searches = report.other_searches
+    assert not any(search.result.stopped_by for search in searches)
+    assert any((search.parameters["terms"], search.parameters["requests"]) == (4, 2) for search in searches)
+    assert {"split-vote", "entry-overwritten"} <= {
+        name for item in (report, *searches) for name in item.result.witnesses
+    }
+
+
+@pytest.mark.slow
+def test_five_servers_find_a_double_vote():
+    report = check("raft", mutant=VotesTwice, violates="one-vote-per-term", servers=5)
+    assert 3 == len(report.trace.actions)
+    assert "a shorter one may exist" in str(report)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("given", [{"crashes": 1}, {"servers": 4}, {"servers": 5}, {"entries": 2}], ids=str)
+def test_a_larger_check_finds_figure_8(given):
+    trace = check("raft", mutant=CountsOldEntries, violates="leader-completeness", **given).trace
+    assert given.items() <= trace.parameters.items()
+    assert "leads term 4 without" in replay(trace).finding
+
+
+@pytest.mark.slow
+def test_a_trace_of_the_ordinary_search_keeps_its_id():
+    arguments = {
+        "mutant": "commit-quorum-half",
+        "violates": "committed-on-majority",
+        "servers": 5,
+        "terms": 1,
+    }
+    assert check("raft", **arguments, deepen=False).trace.id == check("raft", **arguments).trace.id
+
+
+@pytest.mark.slow
+def test_a_trace_does_not_depend_on_the_hash_seed():
+    command = "check raft --mutant no-log-check-in-vote --servers 5 --max-states 2000 --format mermaid"
+    outputs = {
+        subprocess.run(
+            [sys.executable, "-m", "seatrial", *command.split()],
+            env=os.environ | {"PYTHONHASHSEED": seed},
+            capture_output=True,
+            check=False,
+        ).stdout
+        for seed in ("1", "2")
+    }
+    assert [True] == [b"sequenceDiagram" in output for output in outputs]
+
+
+BROKEN_ASSUMPTIONS = {
+    "A1": (mutant(with_active_configuration=lambda self, *_: self), "changes the membership"),
+    "A2 names": (mutant(may_vote=lambda _, server: server != "n3"), "may_vote depends on names"),
+    "A2 order": (
+        mutant(vote_is_free=lambda _, vote, name: vote == name or (vote is None and name < "n3")),
+        "vote_is_free depends on names",
+    ),
+    "A2 values": (
+        mutant(is_committed_by_counting=lambda _, entry, term: entry.term == term and entry.value != "v2"),
+        "depends on names or values",
+    ),
+    "A3 timeout": (mutant(campaign_term=lambda _, term: term + 2), "terms do not advance"),
+    "A3 adoption": (mutant(is_newer_term=lambda _, term, own: term == own + 1), "terms do not advance"),
+    "A4 ignored": (mutant(ignores=lambda *_: True), "ignores a current message"),
+    "A4 skipped": (
+        mutant(
+            role_after_term_update=lambda _, role: Role.CANDIDATE if role is Role.FOLLOWER else Role.FOLLOWER
+        ),
+        "terms do not advance",
+    ),
+    "A5": (mutant(vote_request_targets=lambda self, _: self.servers), "to itself"),
+    "A6 indexes": (mutant(after_restart=lambda _: Volatile(Role.LEADER)), "one pair of indexes"),
+    "A6 sends": (mutant(NoOp, initial_heartbeat_targets=Raft.replication_targets), "appends and sends"),
+    "A8": (mutant(leader_commit_index=lambda _, _durable, index, *_rest: index + 1), "grows without a bound"),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("assumption", BROKEN_ASSUMPTIONS)
+def test_a_broken_assumption_is_never_a_pass(assumption):
+    bug, reason = BROKEN_ASSUMPTIONS[assumption]
+    name = "raft-no-op" if issubclass(bug, NoOp) else "raft"
+    report = by_terms(bug, name, {"crashes": 1}, property="term-never-goes-back")
+    assert "incomplete" == report.verdict
+    assert reason in report.result.doubt
+
+
+@pytest.mark.slow
+def test_messages_of_older_terms_are_kept_if_they_matter():
+    assert "election-safety" == by_terms("stale-term-vote-counted").trace.property
+
+
+@pytest.mark.slow
+def test_a_violation_needs_a_run_within_the_fault_budgets():
+    bug = mutant(after_restart=lambda _: Volatile(Role.CANDIDATE))
+    given = {"terms": 1, "requests": 0, "crashes": 1}
+    assert "incomplete" == by_terms(bug, given=given).verdict
+    assert "twice elected" in by_terms(bug, given=given | {"duplicates": 1}).trace.finding
+
+
+def test_an_exception_is_a_violation_even_in_a_step_that_exceeds_a_bound():
+    bug = mutant(leader_commit_index=lambda _, durable, index, *_rest: index // (2 - len(durable.log)))
+    assert "ZeroDivisionError" in by_terms(bug, given={"terms": 1}).trace.finding
+
+
+def is_ever_up(cluster):
+    return any(server.is_up for server in cluster.servers)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("arguments", "reason"),
+    [
+        ("raft --no-deepen", None),
+        ("raft --engine compiled", None),
+        ("raft --in-flight 4", None),
+        ("raft --checkpoint {directory}", None),
+        ("raft --deadlock", "deadlock"),
+        ("raft-prevote", "only plain Raft"),
+        ("raft+snapshots", "only plain Raft"),
+        ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),
+    ],
+)
+def test_the_ordinary_search_is_used(capsys, tmp_path, arguments, reason):
+    command = f"check {arguments} --servers 5 --max-states 300 --format json".format(
+        directory=tmp_path / "run"
+    )
+    report = run_in_process(capsys, *command.split()).json
+    assert ("incomplete", "compiled") == (report["verdict"], report["engine"])
+    assert "doubt" not in report if reason is None else reason in report["doubt"]
+
+
+@pytest.mark.slow
+def test_a_property_of_the_users_gets_the_ordinary_search():
+    report = check(
+        "raft", servers=5, terms=1, requests=0, entries=0, properties=[is_ever_up], never=["leader-replaced"]
+    )
+    assert "compiled" == report.result.engine
+    assert "does not cover the property is-ever-up" in report.result.doubt
+
+
+@pytest.mark.slow
+def test_what_cannot_happen_is_vacuous():
+    with pytest.raises(CheckFailed, match=r"VACUOUS(.|\n)*leader-elected"):
+        check("raft", servers=5, down=3, terms=1)
+
+
+def test_a_limit_on_states_and_progress():
+    progress = []
+    result = by_terms(limits=Limits(states=5), on_progress=progress.append).result
+    assert (20, 5, "the limit of 5 states") == (result.exit_code, result.states, result.stopped_by)
+    assert [1] == [item.states for item in progress]
+
+
+def test_an_interruption():
+    def interrupt(_):
+        raise KeyboardInterrupt
+
+    assert 130 == by_terms(on_progress=interrupt).exit_code
+
+
+def test_an_error_in_a_reduction_is_a_doubt():
+    reduction = evolve(CONTESTED, explore=lambda _: 1 / 0)
+    assert "ZeroDivisionError" in search_once("raft", **options_for(reduction)).result.doubt

@@ -1,0 +1,273 @@
+"""The term-by-term search contains all that the plain model reaches, or else it has a doubt."""
+
+import sys
+from collections import defaultdict
+from enum import Enum
+from importlib import import_module
+from itertools import islice, permutations
+from pathlib import Path
+from random import Random
+from typing import get_type_hints
+from unittest.mock import patch
+
+import pytest
+from attrs import evolve
+
+from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.reachable import reachable_steps
+from seatrial.core.guard import guarded, no_failure
+from seatrial.core.reduction import Exploration
+from seatrial.core.rule import rules_of
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Durable, Server, Volatile
+from seatrial.properties.raft.mutation_tests import HEARTBEAT_TESTS, RAFT_TESTS
+from seatrial.properties.raft.term_search import assumptions, search, steps, symmetry
+from seatrial.registry.catalogue import find_scenario
+
+with patch.object(sys, "path", [str(Path(__file__).parents[2] / "benchmarks"), *sys.path]):
+    MISTAKES = [
+        bug for bug in vars(import_module("mistakes")).values() if getattr(bug, "__base__", None) is Raft
+    ]
+
+MAX_STATES = 20_000
+
+
+class Comparison:
+    """A finished term-by-term search, in which to look up the steps of the plain model."""
+
+    def __init__(self, protocol=None, name="raft", **given):
+        self.scenario = find_scenario(name)
+        self.protocol = protocol or self.scenario.protocol
+        self.values = self.scenario.complete({**given, "in-flight": None})
+        self.properties = [prop for prop in (*self.scenario.properties, no_failure) if not prop.is_witness]
+        self.commits = defaultdict(list)
+        self.suspected = set()
+        comparison = self
+
+        class Recording(search.Search):
+            def _expand(self, path):
+                for has_votes in (False, True):
+                    key, commits = describe(self.summaries(path.state), {}, has_votes=has_votes)
+                    comparison.commits[key].append(commits)
+                return super()._expand(path)
+
+        exploration = Exploration(self.values, self.system(), self.properties, self.protocol, self.protocol)
+        with patch.object(search, "Search", Recording):
+            for suspicion in search.explore(exploration, is_contested=True):
+                self.suspected.update(suspicion.names if suspicion else ())
+                assert exploration.states < MAX_STATES
+                if exploration.doubt:
+                    break
+        self.doubt = exploration.doubt
+
+    def system(self, **changes):
+        return guarded(self.scenario.build(self.values | changes, self.protocol))
+
+    def searched(self, limit=None):
+        return islice(reachable_steps(self.system(**{"in-flight": self.values["servers"] - 1})), limit)
+
+    def random(self, runs, length=120):
+        """Yield the steps of runs in which timeouts are rare, and some servers and messages are slow."""
+        system = self.system(duplicates=20, losses=20)
+        random = Random(0)  # noqa: S311
+        rates = {"time-out": 0.03, "crash": 0.01, "duplicate": 0.1, "lose": 0.05, "request": 0.3}
+        for _ in range(runs):
+            state = system.initial()
+            speeds = defaultdict(lambda: random.choice((0.02, 1, 1)))
+            for _ in range(length):
+                actions = sorted(
+                    system.candidates(state),
+                    key=lambda action: random.expovariate(rates.get(action.kind, 1) * speeds[action.message]),
+                )
+                results = ((action, system.step(state, action)) for action in actions)
+                action, result = next((pair for pair in results if pair[1] and not pair[1][1]), (None, None))
+                if action is None:
+                    break
+                yield state, action, result[0]
+                state = result[0]
+
+    def missing(self, transitions):
+        """Return the first violation or state that the search lacks."""
+        inspector = Inspector(self.properties)
+        values = [f"v{number + 1}" for number in range(self.values["requests"])]
+        renamings = [dict(zip(values, order, strict=True)) for order in permutations(values)]
+        seen = set()
+        for before, _, after in transitions:
+            if not all(isinstance(local, Server) for local in before.locals[:-1]):
+                continue
+            servers = after.locals[:-1]
+            has_failed = not all(isinstance(local, Server) for local in servers)
+            found = {
+                item.prop.name for item in (*inspector.of_step(before, after), *inspector.of_state(after))
+            }
+            if unsuspected := ({no_failure.name} if has_failed else found) - self.suspected:
+                return unsuspected
+            if has_failed or servers in seen:
+                continue
+            seen.add(servers)
+            has_votes = len({server.durable.current_term for server in servers}) == 1
+            forms = (describe(servers, names, has_votes=has_votes) for names in renamings)
+            if not any(commits <= known for key, commits in forms for known in self.commits[key]):
+                return servers
+        return None
+
+
+def describe(servers, values, *, has_votes):
+    """Return the term with the logs, elections and votes, and the commits. Neither has a server's name."""
+    term = max(server.durable.current_term for server in servers)
+
+    def entry(item):
+        return item.term, values.get(item.value, item.value)
+
+    own = {
+        server.id: (tuple(map(entry, server.durable.log)), server.history.elected.count(term))
+        for server in servers
+    }
+    rows = []
+    commits = set()
+    for server in servers:
+        vote = server.durable.voted_for if has_votes else None
+        rows.append((own[server.id], vote == server.id, own.get(vote, ())))
+        commits |= {(own[server.id], item.index, entry(item.entry)) for item in server.history.committed}
+    return (term, has_votes, *sorted(rows)), commits
+
+
+def test_one_term():
+    comparison = Comparison(terms=1, requests=1)
+    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert comparison.missing(comparison.searched()) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "given"),
+    [
+        ("raft", {}),
+        ("raft", {"down": 1, "terms": 3}),
+        ("raft", {"down": 1, "crashes": 1, "requests": 1}),
+        ("raft", {"servers": 2, "terms": 3, "entries": 2, "batch": 2, "crashes": 1}),
+        ("raft-heartbeats", {}),
+        ("raft-no-op", {}),
+        ("raft-etcd", {"entries": 1}),
+    ],
+)
+def test_correct_protocols(name, given):
+    comparison = Comparison(name=name, **given)
+    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert comparison.missing(comparison.searched()) is None
+    assert comparison.missing(comparison.random(30)) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("given", [{"terms": 3, "crashes": 1}, {"entries": 2}])
+def test_random_runs_of_five_servers(given):
+    comparison = Comparison(servers=5, **given)
+    transitions = list(comparison.random(100, 200))
+    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert comparison.missing(transitions) is None
+    commits = (item for *_, state in transitions for item in state.locals[0].history.committed)
+    assert any(item.entry.term > 1 for item in commits)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["raft", "raft-no-op", "raft-etcd"])
+def test_the_built_in_rules_are_symmetric_and_commit_by_match_indexes(name, monkeypatch):
+    trusted = Comparison(name=name, entries=2, requests=2, crashes=1)
+    rules = [rule for rule in symmetry.METHODS if rule != "with_active_configuration"]
+    monkeypatch.setattr(symmetry, "changed_methods", lambda _: rules)
+    monkeypatch.setattr(steps, "changed_methods", lambda _: ["replicas"])
+    checked = Comparison(name=name, entries=2, requests=2, crashes=1)
+    assert (None, set(), trusted.commits.keys()) == (checked.doubt, checked.suspected, checked.commits.keys())
+
+
+@pytest.mark.slow
+def test_the_comparison_notices_dropped_messages(monkeypatch):
+    (bug,) = (test.mutant.protocol for test in RAFT_TESTS if test.mutant.name == "stale-term-append-accepted")
+    monkeypatch.setattr(assumptions, "has_effect", lambda *_: False)
+    comparison = Comparison(bug)
+    assert comparison.missing(comparison.searched()) is not None
+
+
+def changes_of(kind):
+    """Return functions that change a rule's result, by name."""
+    if kind is bool:
+        return {"true": lambda _: True, "false": lambda _: False, "not": lambda result: not result}
+    if kind is int:
+        return {"more": lambda result: result + 1, "less": lambda result: result - 1, "zero": lambda _: 0}
+    if isinstance(kind, type) and issubclass(kind, Enum):
+        return {member.name: lambda _, member=member: member for member in kind}
+    if kind == tuple[int, int]:
+        return {"swap": lambda pair: (pair[1], pair[0]), "zero": lambda _: (0, 0)}
+    by_name = {
+        "tuple": {"shorter": lambda items: items[:-1], "twice": lambda items: items * 2},
+        "frozenset": {"empty": lambda _: frozenset()},
+        Durable.__name__: {"blank": lambda durable: Durable(durable.current_term)},
+        Volatile.__name__: {"committed": lambda volatile: evolve(volatile, commit_index=1)},
+    }
+    return by_name.get(getattr(kind, "__name__", ""), {"none": lambda _: None})
+
+
+def generated_mutations():
+    for rule in rules_of(Raft):
+        correct = getattr(Raft, rule)
+        for name, change in changes_of(get_type_hints(correct)["return"]).items():
+            if rule == "campaign_role" and "CANDIDATE" not in name:
+                continue  # no system can be built
+
+            def method(self, *arguments, correct=correct, change=change):
+                return change(correct(self, *arguments))
+
+            yield type(f"{rule}-{name}", (Raft,), {rule: method})
+
+
+BUGS = [
+    *(test.mutant.protocol for test in (*RAFT_TESTS, *HEARTBEAT_TESTS)),
+    *MISTAKES,
+    *generated_mutations(),
+]
+
+BREAK_AN_ASSUMPTION = {
+    "leader_commit_index-more",
+    "role_after_leader_contact-LEADER",
+    "follower_commit_index-more",
+    "TermNotPersisted",
+    "StandsInTheSameTerm",
+    "SameTermTakenForNewer",
+    "AnyOtherTermAdopted",
+    "AcknowledgementsCounted",
+    "NoLowerLimit",
+    "TermReadFromLog",
+    "RestartsAsCandidate",
+    "with_active_configuration-none",
+    "vote_request_targets-shorter",
+    "replication_targets-shorter",
+    "campaign_role-PRE_CANDIDATE",
+    "campaign_role-CANDIDATE",
+    "campaign_term-more",
+    "campaign_term-less",
+    "campaign_term-zero",
+    "ignores-true",
+    "ignores-not",
+    "message_term-more",
+    "message_term-less",
+    "message_term-zero",
+    "is_newer_term-true",
+    "is_newer_term-false",
+    "is_newer_term-not",
+    "role_after_term_update-LEADER",
+    "match_index_after_ack-more",
+}
+
+
+@pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.__name__)
+@pytest.mark.parametrize(
+    "effort", [pytest.param(1, marks=pytest.mark.slow), pytest.param(30, marks=pytest.mark.deep)]
+)
+def test_changed_protocols(bug, effort):
+    is_about_crashes = any(name.startswith(("persisted", "after_restart")) for name in vars(bug))
+    requests = 0 if "grants_vote" in vars(bug) else 2  # with any vote granted, there are too many states
+    comparison = Comparison(bug, crashes=int(is_about_crashes), requests=requests)
+    assert (bug.__name__ in BREAK_AN_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
+    if not comparison.doubt:
+        assert comparison.missing(comparison.searched(4_000 * effort)) is None
+        assert comparison.missing(comparison.random(10 * effort)) is None
