@@ -1,6 +1,6 @@
 """A node is all that one server may be and know, between two changes of its visible part."""
 
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import count
 from typing import Any, NamedTuple
@@ -90,11 +90,13 @@ class Nodes:
         self._renamed = cache(self._rename_value)
         self._renaming = cache(self._make_renaming)
         self._image = cache(self._compute_image)
+        self._commits = cache(self._compute_commits)
+        self._closed: dict[int, Move] = {}
+        self._facts_of = cache(self._select_facts)
         self._spontaneous = cache(self._list_spontaneous)
         self._peer_of = cache(self._find_peer)
         self._mail = cache(self._address)
         self.post = cache(self._post)
-        self.close = cache(self._close)
         self.moves = cache(self._moves)
         self.request = cache(self._request)
         self.begin_term = cache(self._begin_term)
@@ -116,17 +118,15 @@ class Nodes:
         states, inbox, facts = self._nodes.of[node]
         return self._nodes[Node(states, inbox | messages, facts)]
 
-    def _close(self, number: int) -> Move:
+    def close(self, number: int) -> Move:
         """Take all silent steps, until they add nothing."""
+        if number in self._closed:
+            return self._closed[number]
         node = self._nodes.of[number]
         for rounds in count():
-            images = [self._image(node.states, *stimulus) for stimulus in self._stimuli(node)]
-            effects = [image.silent for image in images]
-            progress = self._facts_of(node.facts, Progress)
-            effects += [
-                _effect(step) for local in node.states for step in self._steps.commits(local, progress)
-            ]
-            effect = _union(effects)
+            images = [self._image(node.states, event, progress) for event, progress in self._stimuli(node)]
+            commits = self._commits(node.states, self._facts_of(node.facts, Progress))
+            effect = _union([commits, *[image.silent for image in images]])
             if effect.states <= node.states and effect.facts <= node.facts:
                 break
             node = Node(node.states | effect.states, node.inbox, node.facts | effect.facts)
@@ -135,7 +135,13 @@ class Nodes:
         for local in node.states:
             self._steps.check_stale_messages(local)
         findings = effect.findings.union(*(self._failures(node, image) for image in images if image.pruned))
-        return Move(self._nodes[node], self._mail(effect.sends), findings)
+        closed = Move(self._nodes[node], self._mail(effect.sends), findings)
+        self._closed[number] = closed
+        self._closed[closed.node] = closed
+        return closed
+
+    def _compute_commits(self, states: Numbers, progress: Numbers) -> Effect:
+        return _effect([step for local in states for step in self._steps.commits(local, progress)])
 
     def _moves(self, number: int) -> list[tuple[Move, bool]]:
         """Return the visible steps that stay in the term, and whether each is a crash."""
@@ -200,14 +206,14 @@ class Nodes:
         return self._image_of(states, [self._steps.react(local, event, progress) for local in states])
 
     def _image_of(self, states: Numbers, steps: Iterable[Step | None]) -> Image:
-        by_part: dict[int, list[Effect]] = {}
+        by_part: dict[int, list[Step]] = {}
         pruned = []
         for step in filter(None, steps):
             if step.is_pruned:
                 pruned.append(step)
             else:
-                by_part.setdefault(self._visible(step.after), []).append(_effect(step))
-        effects = {part: _union(group) if len(group) > 1 else group[0] for part, group in by_part.items()}
+                by_part.setdefault(self._visible(step.after), []).append(step)
+        effects = {part: _effect(group) for part, group in by_part.items()}
         return Image(effects.pop(self._visible(min(states)), Effect()), effects, pruned)
 
     def _move(self, node: Node, effect: Effect) -> Move:
@@ -225,7 +231,7 @@ class Nodes:
             by_position.setdefault(position, []).append(event)
         return tuple((position, frozenset(events)) for position, events in sorted(by_position.items()))
 
-    def _facts_of(self, facts: Numbers, kind: type) -> Numbers:
+    def _select_facts(self, facts: Numbers, kind: type) -> Numbers:
         return frozenset([fact for fact in facts if type(self._values[fact]) is kind])
 
     # Between terms
@@ -293,8 +299,13 @@ class Nodes:
         ]
 
 
-def _effect(step: Step) -> Effect:
-    return Effect(frozenset({step.after}), step.sends, step.facts, step.findings)
+def _effect(steps: Sequence[Step]) -> Effect:
+    return Effect(
+        frozenset([step.after for step in steps]),
+        NOTHING.union(*[step.sends for step in steps]),
+        NOTHING.union(*[step.facts for step in steps]),
+        NOTHING.union(*[step.findings for step in steps]),
+    )
 
 
 def _union(effects: Iterable[Effect]) -> Effect:
