@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import resource
 import subprocess
 import sys
 from pathlib import Path
@@ -44,15 +45,23 @@ Runs = dict[str, dict[str, list[Run]]]
 """Runs by state space and tool."""
 
 
-def run(command: list[str], checkout: Path = ROOT) -> Run:
+class OutOfTimeError(Exception):
+    """A search has used all its CPU time."""
+
+
+def run(command: list[str], checkout: Path = ROOT, *, cpu_seconds: int | None = None) -> Run:
     """Run a search; raise SystemExit if a property is violated, or anything goes wrong."""
     start = perf_counter()
     with subprocess.Popen(command, cwd=checkout, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
+        if cpu_seconds is not None:
+            resource.prlimit(process.pid, resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds))
         output = process.stdout.read()
         _, status, usage = os.wait4(process.pid, 0)
     seconds = perf_counter() - start
     code = os.waitstatus_to_exitcode(status)
+    if cpu_seconds is not None and code < 0 and usage.ru_utime + usage.ru_stime > cpu_seconds - 1:
+        raise OutOfTimeError
     if code != (INCOMPLETE if STOP_AT_ONCE[0] in command else 0):
         raise SystemExit(f"{' '.join(command)}\n{output}\nended with code {code}")
     search = 0.0

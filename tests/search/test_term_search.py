@@ -15,7 +15,11 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.properties.raft.parameters import raft_builder
+from seatrial.properties.raft.scenarios import RAFT
+from seatrial.properties.raft.term_search.assumptions import is_plain_group
 from seatrial.properties.raft.term_search.plan import CONTESTED
+from seatrial.registry.catalogue import find_scenario
 
 
 @pytest.fixture(autouse=True)
@@ -131,6 +135,33 @@ def test_a_broken_assumption_is_never_a_pass(assumption):
     report = by_terms(bug, name, {"crashes": 1}, property="term-never-goes-back")
     assert "incomplete" == report.verdict
     assert reason in report.result.doubt
+
+
+def scenario_of(protocol):
+    return evolve(RAFT, name="mine", protocol=protocol, build=raft_builder(protocol), mutation_tests=())
+
+
+@pytest.mark.slow
+def test_a_protocol_may_generate_its_recipients():
+    protocol = mutant(vote_request_targets=lambda self, own: (peer for peer in self.servers if peer != own))
+    bug = mutant(protocol, log_is_up_to_date=lambda *_: True)
+    assert "leader-completeness" == by_terms(bug, scenario_of(protocol)).trace.property
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [set, iter])
+def test_a_mutable_result_is_a_doubt(kind):
+    protocol = mutant(
+        replicas=lambda *arguments: kind(Raft.replicas(*arguments)),
+        is_replicated=lambda _, holders: len([*holders]) > 1,
+    )
+    assert "replicas returns a mutable value" in by_terms(None, scenario_of(protocol)).result.doubt
+
+
+@pytest.mark.parametrize("name", ["raft-single-change", "raft-return"])
+def test_a_setup_or_an_unknown_action_breaks_the_first_assumption(name):
+    scenario = find_scenario(name)
+    assert not is_plain_group(scenario.build(scenario.complete({}), None))
 
 
 @pytest.mark.slow

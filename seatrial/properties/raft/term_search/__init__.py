@@ -1,6 +1,6 @@
 """Search Raft term by term, with any delay, loss and duplication of messages.
 
-docs/development/term-search.md has the soundness argument. Comments cite its assumptions as A1 to A8.
+docs/development/term-search.md has the soundness argument. Comments cite its assumptions as A1 to A9.
 
 - `plan` says which searches ``check`` runs.
 - `search` explores rows of `nodes`, which are closed under the silent `steps` of one server.

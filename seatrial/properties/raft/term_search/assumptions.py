@@ -5,6 +5,7 @@ from functools import cache
 from itertools import product
 
 from seatrial.core.process import Event, Message, Outcome, Receive
+from seatrial.core.system import System
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import ElectionTimeout
@@ -19,6 +20,9 @@ MAX_LOCAL_STATES = 20_000
 MAX_ROUNDS = 200
 """The longest chain of silent steps. A correct server needs about one for each peer and each entry."""
 
+SPONTANEOUS_KINDS = frozenset({"send", "heartbeat", "time-out", "crash", "restart"})
+KNOWN_KINDS = SPONTANEOUS_KINDS | {"request", "deliver", "duplicate", "lose", "cut", "heal"}
+
 TERM_ORDER = say("terms do not advance only by elections and newer messages")
 UNBOUNDED = say("a server's state grows without a bound")
 
@@ -27,6 +31,14 @@ UNBOUNDED = say("a server's state grows without a bound")
 def refusals(term: int) -> tuple[Payload, ...]:
     """Return the responses that the search treats as always in flight."""
     return RequestVoteResponse(term, vote_granted=False), AppendEntriesResponse(term, success=False)
+
+
+def is_plain_group(system: System) -> bool:
+    """A1: the servers start afresh, and the search knows every kind of action."""
+    servers = [local for local in system.initial_locals if isinstance(local, Server)]
+    are_fresh = all(server in {Server(server.id), Server(server.id, volatile=None)} for server in servers)
+    are_known = all(kind.name in KNOWN_KINDS for kind in system.kinds)
+    return are_fresh and are_known and not system.initial_messages
 
 
 def adopts_newer_terms(rules: Raft, terms: int) -> bool:

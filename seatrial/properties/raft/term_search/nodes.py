@@ -13,8 +13,6 @@ from seatrial.properties.raft.term_search import assumptions
 from seatrial.properties.raft.term_search.steps import NOTHING, Numbering, Numbers, Step, Steps
 from seatrial.properties.raft.term_search.symmetry import Renaming, renaming
 
-SPONTANEOUS_KINDS = frozenset({"send", "heartbeat", "time-out", "crash", "restart"})
-
 Order = tuple[int, ...]
 """A permutation: for each position, the earlier position of its server."""
 
@@ -183,7 +181,8 @@ class Nodes:
                 yield event, progress
 
     def _list_spontaneous(self, server: ServerId, term: int) -> list[int]:
-        kinds = (kind for kind in self._steps.exploration.system.kinds if kind.name in SPONTANEOUS_KINDS)
+        system = self._steps.exploration.system
+        kinds = (kind for kind in system.kinds if kind.name in assumptions.SPONTANEOUS_KINDS)
         parts = (part for kind in kinds for action in kind.static for part in action.parts)
         events = [self._numbers[event] for process, event in parts if process == server]
         return [*events, *self._refusals(server, term)]

@@ -99,6 +99,8 @@ class Steps:
         self.check_stale_messages = cache(self._check_stale_messages)
         if self._changed & {"with_active_configuration", "must_step_down", "campaign_role"}:  # A1
             exploration.add_doubt(say("the protocol changes the membership or the kind of election"))
+        if not assumptions.is_plain_group(exploration.system):
+            exploration.add_doubt(say("the scenario has a setup, or actions of its own"))
         if not assumptions.adopts_newer_terms(self._rules, exploration.values["terms"]):
             exploration.add_doubt(assumptions.TERM_ORDER)
 
@@ -159,13 +161,15 @@ class Steps:
         if after is before:
             return self._with_sends(Step(local), before, outcome)
         stripped, facts = self._split(after)
+        entries = self.exploration.values["entries"]
+        broken = next(assumptions.broken_by_step(self._rules, before, event, outcome, entries), None)
+        if broken is not None:
+            self.exploration.add_doubt(broken)
         if bounds := exceeded(self.exploration.system.bounds, after):
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
         findings = frozenset([prop.name for prop in self._properties if prop.check(before, after)])
-        entries = self.exploration.values["entries"]
-        for reason in assumptions.broken_by_step(self._rules, before, event, outcome, entries):
-            self.exploration.add_doubt(reason)
+        if broken is not None:
             return Step(local, findings=findings)
         return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
 

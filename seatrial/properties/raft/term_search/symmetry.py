@@ -1,6 +1,6 @@
 """Rename servers, and check that a mutant's rules do not depend on names or on client values (A2)."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cache
 from typing import Any
@@ -92,7 +92,12 @@ def _checked(
     def method(rules: Raft, *arguments: Any, **keywords: Any) -> Any:
         call = (arguments, tuple(keywords.items()))
         if call not in results:
-            results[call] = getattr(super(type(rules), rules), name)(*arguments, **keywords)
+            result = getattr(super(type(rules), rules), name)(*arguments, **keywords)
+            if name in _RECIPIENT_RULES:
+                result = tuple(result)  # the handlers only iterate over it
+            if isinstance(result, Iterator) or not isinstance(result, Hashable):  # A9
+                exploration.add_doubt(say("the rule {} returns a mutable value", Identifier(name)))
+            results[call] = result
             if exploration.doubt is None and not orbits.is_symmetric(call):
                 exploration.add_doubt(say("the rule {} depends on names or values", Identifier(name)))
         return results[call]
