@@ -1,7 +1,7 @@
 """Measure what a plain ``seatrial check`` costs and finds.
 
     python benchmarks/plain_check.py cost            its CPU time, beside that of fewer searches
-    python benchmarks/plain_check.py bugs [BUG…]     the bugs of mistakes.py, also with a crash or more servers
+    python benchmarks/plain_check.py bugs [BUG…]     the bugs of mistakes.py, also in larger checks
     python benchmarks/plain_check.py sizes           time and memory for four, five and seven servers
 
 The bugs get only the searches that the correct model gets. The exit code is 1 if a target is missed.

@@ -5,6 +5,7 @@ from abc import ABC
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
+from functools import cache
 from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
 
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
@@ -244,7 +245,12 @@ def _warn_of_key(part: Part, unmatched: str) -> None:
     try:
         warnings.warn(warning, stacklevel=4)
     except ModelWarning:
-        warnings.showwarning(warning, ModelWarning, __file__, 0)
+        _show_once(str(warning))
+
+
+@cache
+def _show_once(message: str) -> None:
+    warnings.showwarning(ModelWarning(message), ModelWarning, __file__, 0)
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:

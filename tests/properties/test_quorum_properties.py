@@ -100,18 +100,37 @@ def test_half_of_the_initial_voters_is_not_enough():
         led_by_n1("raft-joint", mutant=OneCopyIsEnough, members=2)
 
 
-def test_a_scenario_may_fix_its_initial_voters():
-    scenario = evolve(
+def without_members(protocol, members):
+    return evolve(
         CHANGE,
-        name="one-voter",
+        name="mine",
+        protocol=protocol,
         parameters=tuple(item for item in CHANGE.parameters if item.name != "members"),
-        build=membership_builder(CHANGE.protocol, members=1),
+        build=membership_builder(protocol, members=members),
         check_parameters=validate_raft,
     )
-    assert ("v1",) == led_by_n1(scenario)["n1"].committed
-    two_voters = evolve(scenario, build=membership_builder(CHANGE.protocol, members=2))
+
+
+def test_a_scenario_may_fix_its_initial_voters():
+    cluster = led_by_n1(without_members(CHANGE.protocol, 1))
+    assert (["v1"], ["n1"]) == (cluster["n1"].committed, cluster.voters)
     with pytest.raises(CheckFailed, match="committed-on-majority"):
-        led_by_n1(two_voters, mutant=OneCopyIsEnough)
+        led_by_n1(without_members(CHANGE.protocol, 2), mutant=OneCopyIsEnough)
+
+
+def test_a_voter_that_never_campaigns_counts():
+    class OnlyN1(CHANGE.protocol):
+        def may_campaign(self, server, role):
+            return server == "n1" and super().may_campaign(server, role)
+
+    class OneCopy(OnlyN1):
+        def is_replicated(self, holders):
+            return True
+
+    scenario = without_members(OnlyN1, 3)
+    assert ["n1", "n2", "n3"] == led_by_n1(scenario).voters
+    with pytest.raises(CheckFailed, match="committed-on-majority"):
+        led_by_n1(scenario, mutant=OneCopy)
 
 
 def test_a_learners_disk_does_not_count():

@@ -16,7 +16,7 @@ from seatrial.core.transplant import transplant
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Server
+from seatrial.model.raft.state import Role, Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
@@ -34,10 +34,8 @@ class RaftScenario(Scenario):
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
         """Tell the view and the properties the initial voters, which no server's state records."""
-        members = _members(values)
-        is_unstated = "members" not in values and commit_property(3) in self.properties
-        voters = _count_voters(self.build(values, None)) if is_unstated else members
-        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(voters))}
+        members = self._count_voters(values)
+        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
         listed = (*membership_properties(3), commit_property(3))
         properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
         description = self.description
@@ -68,7 +66,7 @@ class RaftScenario(Scenario):
         if has_own_goals or not has_servers or self.description.cuts(system.initial_locals):
             return None  # links that are cut from the start never heal
         return recovery_of(
-            system, self.protocol or Raft, _members(values), forwards=values.get("forwarding") != 0
+            system, self.protocol or Raft, self._count_voters(values), forwards=values.get("forwarding") != 0
         )
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
@@ -80,15 +78,18 @@ class RaftScenario(Scenario):
         has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
         return with_removed_leaders(self) if has_membership else None
 
+    def _count_voters(self, values: Mapping[str, Any]) -> int:
+        """Return the number of initial voters. Without a parameter for it, only the built system knows."""
+        protocol = self.protocol
+        if "members" in values or protocol is None or not issubclass(protocol, Membership):
+            return int(values.get("members", values.get("servers", 3)))
+        system = self.build(values, type(protocol.__name__, (protocol,), {"may_campaign": _is_voter}))
+        servers = [type(local)(local.id) for local in system.initial_locals if isinstance(local, Server)]
+        return sum(system.react(server.id, server, ElectionTimeout()) is not None for server in servers)
 
-def _members(values: Mapping[str, Any]) -> int:
-    return int(values.get("members", values.get("servers", 3)))
 
-
-def _count_voters(system: System) -> int:
-    """Return the initial voters of a scenario without ``members``: those that campaign with an empty log."""
-    servers = [type(local)(local.id) for local in system.initial_locals if isinstance(local, Server)]
-    return sum(system.react(server.id, server, ElectionTimeout()) is not None for server in servers)
+def _is_voter(rules: Membership, server: ServerId, _role: Role) -> bool:
+    return server in rules.initial.voters
 
 
 def _is_variant(cls: type) -> bool:
