@@ -13,7 +13,7 @@ from operator import le
 from attrs import evolve
 
 from seatrial.checker.case import Case, case_of
-from seatrial.checker.further import Search, is_reduced, options_for
+from seatrial.checker.further import Search
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
@@ -64,7 +64,7 @@ def deepen_after(all_searches: Search, search: Search, given: Mapping[str, objec
     """
     with time_limit(limits.seconds):
         report = deepen(search, given, limits, first_search=all_searches)
-        if report.trace is None or not report.other_searches or report.deepened or is_reduced(report):
+        if report.trace is None or not report.other_searches or report.deepened:
             return report
         seconds = limits.seconds if report.result.method else REFINING_SECONDS
         deepened = deepen(search, given, evolve(limits, seconds=seconds))
@@ -86,9 +86,6 @@ def deepen(
     runs = 0
     if best.result.verdict not in EXHAUSTED or (frontier := Frontier(best)).smallest() is None:
         return best
-    if is_reduced(first):
-        main, *_ = first.case.scenario.reduced_searches(first.case.parameters)
-        search = partial(search, **options_for(main.reduction))
     with deadline, suppress(KeyboardInterrupt, LimitReached):
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None

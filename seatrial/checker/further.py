@@ -43,10 +43,14 @@ class Searches:
     Attributes:
         run: Takes parameters, limits, and optionally the ``properties`` and ``search`` of `check`.
         may_reduce: Whether the scenario's reductions may be used, and the order of the searches changed.
+        may_reduce_first: Whether a reduction may also replace the first search. Deepening needs the engine's.
+        on_found: Called when a violation is certain, but the search for its trace goes on.
     """
 
     run: Callable[..., Report]
     may_reduce: bool = True
+    may_reduce_first: bool = True
+    on_found: Callable[[], None] = lambda: None
     _summaries: dict[str, SearchSummary] = Factory(dict)
 
     def summary_of(self, job: Job, limits: Limits) -> SearchSummary | Report:
@@ -56,7 +60,7 @@ class Searches:
         run = partial(self.run, job.given, properties=()) if job.omits_added else partial(self.run, job.given)
         capped = evolve(limits, states=limits.states or job.max_states)
         report = run(capped, **options_for(job.further.reduction))
-        if report.result.doubt and report.result.states:
+        if report.result.doubt and (report.result.states or job.is_only_cover):
             report = _with_doubt(run(capped), report.result.doubt)
         if report.result.violated:
             return report
@@ -96,7 +100,8 @@ def search_first(
     if not searches.may_reduce:
         return run(given, limits)
     doubt = None
-    for main in () if "in-flight" in given else scenario.reduced_searches(values):
+    may_replace = searches.may_reduce_first and "in-flight" not in given
+    for main in scenario.reduced_searches(values) if may_replace else ():
         agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
         if main.reduction and main.reduction.is_main and agrees:
             reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
@@ -125,7 +130,7 @@ def _small_ones_first(
     with time_limit(limits.seconds and limits.seconds * EARLY_SHARE):
         early = _run_jobs(probe, searches, given, limits)
     if early.result.violated and probe.result.method is None:
-        return _with_cited_trace(early, run, limits)
+        return _with_cited_trace(early, searches, run, limits)
     if early.result.violated or early.result.interrupted:
         return early
     report = run(limits)
@@ -133,9 +138,14 @@ def _small_ones_first(
     return evolve(report, other_searches=early.other_searches) if is_last else report
 
 
-def _with_cited_trace(found: Report, run: Callable[[Limits], Report], limits: Limits) -> Report:
+def _with_cited_trace(
+    found: Report, searches: Searches, run: Callable[[Limits], Report], limits: Limits
+) -> Report:
     """Return the report of the engine's search if that has a trace too; see `CITED_STATES`."""
-    report = found if found.result.interrupted else run(_at_most(limits, CITED_STATES))
+    if found.result.interrupted:
+        return found
+    searches.on_found()
+    report = run(_at_most(limits, CITED_STATES))
     return found if report.trace is None else report
 
 
@@ -159,16 +169,16 @@ def search_further(
     report = first
     if first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not _has_own_bounds(first.case):
         report = _run_jobs(first, searches, given, limits)
-    if not report.result.violated or not is_reduced(report):
+    if not report.result.violated or not _is_reduced(report):
         return report
 
     def without_reductions(capped: Limits) -> Report:
         return search_further(searches.run(given, capped), searches.run, given, limits)
 
-    return _with_cited_trace(report, without_reductions, limits)
+    return _with_cited_trace(report, searches, without_reductions, limits)
 
 
-def is_reduced(report: Report) -> bool:
+def _is_reduced(report: Report) -> bool:
     """Return whether the first search of a check has used a reduction."""
     firsts = (search.result for search in report.other_searches if search.purpose == FIRST_PURPOSE)
     return next(firsts, report.result).method is not None
@@ -184,20 +194,17 @@ def _run_jobs(first: Report, searches: Searches, given: Mapping[str, object], li
         if isinstance(outcome, Report):
             return evolve(outcome, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
         result = outcome.result
-        if result.method and result.doubt:  # it does not apply with any bounds
+        if result.method and result.doubt:  # it could not begin, and the engine has its own searches
             first = _with_doubt(first, result.doubt)
             jobs = [other for other in jobs if other.further.reduction is None]
             continue
         if result.stopped_by is None:
             jobs = [other for other in jobs if not (other.is_optional and job.covers(other, first.case))]
-        done = [
-            (other, summary)
-            for other, summary in done
-            if summary.result.stopped_by is None
-            or not (
-                other.further == job.further or (result.stopped_by is None and job.covers(other, first.case))
-            )
-        ]
+            done = [
+                (other, summary)
+                for other, summary in done
+                if not (summary.result.stopped_by and job.covers(other, first.case))
+            ]
         done.append((job, outcome))
         first = evolve(first, other_searches=tuple(summary for _, summary in done))
         if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):

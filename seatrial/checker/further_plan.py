@@ -32,6 +32,8 @@ class Job:
         values: All parameters.
         omits_added: Whether the user's properties are left out.
         is_optional: Whether it is skipped if an earlier search `covers` it.
+        is_only_cover: Whether the engine's own further searches do not run, so that it must do this one if
+            the reduction cannot.
     """
 
     further: FurtherSearch
@@ -40,6 +42,7 @@ class Job:
     max_states: int | None
     omits_added: bool
     is_optional: bool
+    is_only_cover: bool
 
     @property
     def purpose(self) -> str:
@@ -51,9 +54,8 @@ class Job:
         if self.omits_added and not other.omits_added:
             return False
         reduction = self.further.reduction
-        if reduction is None:
-            return self.values == other.values or self.further == other.further  # with fewer faults
-        if reduction.is_restricted and reduction != other.further.reduction:
+        is_narrower = reduction is None or reduction.is_restricted
+        if is_narrower and reduction != other.further.reduction:
             return False
         return _includes(case, self.values, other.values)
 
@@ -71,10 +73,11 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
         declared = tuple(
             further for further in reduced if not _includes(case, case.parameters, further.parameters)
         )
-        jobs = list(_jobs(first, declared, given))
+        searches = declared
     else:
         declared = scenario.further_searches(scenario)
-        jobs = [*_jobs(first, (*declared, *reduced), given), *_with_fewer_faults(first, declared, given)]
+        searches = (*declared, *reduced)
+    jobs = [*_jobs(first, searches, given), *_with_fewer_faults(first, searches, given)]
     return jobs, [further.purpose for further in declared if all(job.further != further for job in jobs)]
 
 
@@ -120,13 +123,15 @@ def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, 
             passed = {**further.parameters, **given}
             limit = _max_states(first, further, given)
             is_optional = further.reduction is not None
-            yield Job(further, passed, scenario.complete(passed), limit, omits_added, is_optional)
+            is_only_cover = first.result.method is not None
+            values = scenario.complete(passed)
+            yield Job(further, passed, values, limit, omits_added, is_optional, is_only_cover)
 
 
 def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
     """Return a limit on states, unless the cost of the search was measured."""
     if further.reduction is not None:
-        return MAX_REDUCED_STATES
+        return further.max_states or MAX_REDUCED_STATES
     if first.result.engine == REFERENCE:
         return MAX_REFERENCE_STATES
     scenario = first.case.scenario

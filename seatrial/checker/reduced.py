@@ -21,8 +21,9 @@ from seatrial.support.text import Identifier, say
 ATTEMPTS = 20
 """The runs that try to confirm one suspicion. No effort here is a time, so that every machine agrees."""
 
+FIRST_SUSPICIONS = 8
 MAX_SUSPICIONS = 500
-"""Of one property's suspicions, the 1st, 4th, 9th, … up to this number are tried."""
+"""Of one property's suspicions, the first ones are all tried, and then the 9th, 16th, … up to this number."""
 
 STATES_AFTER_DOUBT = 5_000
 """A search that can no longer show that the properties hold seeks a violation in so many more states."""
@@ -150,7 +151,7 @@ class _Search:
                 self.exploration.add_doubt(reason)
             self._suspected[name] += 1
             count = self._suspected[name]
-            is_due = count <= MAX_SUSPICIONS and (count**0.5).is_integer()
+            is_due = count <= FIRST_SUSPICIONS or (count <= MAX_SUSPICIONS and (count**0.5).is_integer())
             for _ in range(ATTEMPTS if is_due else 0):
                 if self.violation is None and name not in self.witnesses:
                     self._inspect(suspicion.attempt(self._random))

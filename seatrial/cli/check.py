@@ -194,7 +194,9 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
 
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
             with budget.time_limit(limits.seconds):
-                searches = Searches(partial(search, is_further=True), may_reduce)
+                searches = Searches(
+                    partial(search, is_further=True), may_reduce, not should_deepen, _announce_violation
+                )
                 first = search_first(
                     search, searches, resolve_scenario(scenario), mutant, parameters, limits=limits
                 )
@@ -232,6 +234,10 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             "a --time-limit must also cover re-verifying the checkpoint"
         )
     return report.exit_code
+
+
+def _announce_violation() -> None:
+    print_error("a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand")
 
 
 def _is_given(option: str) -> bool:

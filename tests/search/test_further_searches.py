@@ -116,8 +116,12 @@ def test_a_given_bound_leaves_the_others_free():
 @pytest.mark.slow
 def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):
     searches = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
-    assert ["holds"] * len(RAFT.further_searches(RAFT)) == [search["verdict"] for search in searches]
-    assert (693_358, 0) == (searches[-1]["states"], searches[-1]["parameters"]["crashes"])
+    figure_8 = [
+        (search["parameters"]["crashes"], search["verdict"])
+        for search in searches
+        if "Figure 8" in search["purpose"]
+    ]
+    assert [(2, "incomplete"), (0, "holds")] == figure_8
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ from seatrial import CheckFailed, check, replay
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import options_for
 from seatrial.checker.search.verdict import Limits
+from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.variants.new_leader import NoOp
@@ -182,6 +183,20 @@ def test_an_exception_is_a_violation_even_in_a_step_that_exceeds_a_bound():
     assert "ZeroDivisionError" in by_terms(bug, given={"terms": 1}).trace.finding
 
 
+@pytest.mark.slow
+def test_a_further_search_that_cannot_begin_is_left_to_the_engine():
+    bug = mutant(is_newer_term=lambda _, term, own: (0, 1, 2)[term] > own)
+    assert "IndexError" in check("raft", mutant=bug, servers=5, violates="no-failure").trace.finding
+
+
+@pytest.mark.slow
+def test_a_scenario_keeps_its_own_further_searches():
+    declared = (FurtherSearch("two crashes", {"crashes": 2, "terms": 1}),)
+    scenario = evolve(RAFT, name="mine", further_searches=lambda _: declared)
+    report = check(scenario, servers=5, down=2, never=["entry-overwritten"])
+    assert ["two crashes"] == [search.purpose for search in report.other_searches]
+
+
 def is_ever_up(cluster):
     return any(server.is_up for server in cluster.servers)
 
@@ -192,6 +207,7 @@ def is_ever_up(cluster):
     [
         ("raft --no-deepen", None),
         ("raft --engine compiled", None),
+        ("raft --deepen", None),
         ("raft --in-flight 4", None),
         ("raft --checkpoint {directory}", None),
         ("raft --deadlock", "deadlock"),

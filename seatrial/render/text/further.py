@@ -55,7 +55,9 @@ def _search_line(report: Report, search: SearchSummary) -> str:
     }
     states = f"{search.result.states:,}"
     outcome = say("holds in {} states", states)
-    if search.result.verdict is Verdict.INCOMPLETE:
+    if search.result.verdict is Verdict.INCOMPLETE and search.result.method:
+        outcome = say("UNFINISHED after {} states; raise --max-states or the time limit", states)
+    elif search.result.verdict is Verdict.INCOMPLETE:
         outcome = say("UNFINISHED after {} states; pass these bounds to search them all", states)
     if detail := search.result.doubt or search.result.method:
         outcome = say("{} ({})", outcome, detail)

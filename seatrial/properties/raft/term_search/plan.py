@@ -8,6 +8,7 @@ from attrs import evolve
 
 from seatrial.core.reduction import Exploration, Reduction, Suspicion
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.parameters import RAFT_PARAMETERS, PlainBuilder
 from seatrial.properties.raft.term_search.search import explore
 from seatrial.properties.raft.term_search.symmetry import COVERED_PROTOCOLS
@@ -39,6 +40,15 @@ def _search(purpose: str, reduction: Reduction, **values: int | None) -> Further
 
 OWN_BOUNDS = _search(say("any number of messages in flight"), CONTESTED)
 CRASH = _search(say("a crash"), CONTESTED, crashes=1)
+REPEATED_VOTES = _search(
+    say("a crash and duplicates during an election"),
+    CONTESTED,
+    terms=1,
+    entries=0,
+    requests=0,
+    crashes=1,
+    duplicates=2,
+)
 FOUR_SERVERS = _search(say("two elections among four servers"), CONTESTED, servers=4, entries=0, requests=0)
 TWO_ENTRIES = _search(say("logs that differ"), CONTESTED, entries=2)
 FIGURE_8 = _search(say("four leaders in turn, as in Figure 8"), CONTESTED, terms=4)
@@ -51,10 +61,10 @@ LONGER_LOGS = (
 )
 
 BY_SIZE = {
-    3: (FOUR_SERVERS, *LONGER_LOGS),
-    4: (OWN_BOUNDS, CRASH, TWO_ENTRIES, FIGURE_8, *LONGER_LOGS),
-    5: (CRASH, *LONGER_LOGS, FIGURE_8),
-    6: (CRASH, evolve(FIGURE_8, reduction=UNCONTESTED), *LONGER_LOGS),
+    3: (REPEATED_VOTES, FOUR_SERVERS, *LONGER_LOGS),
+    4: (OWN_BOUNDS, REPEATED_VOTES, CRASH, TWO_ENTRIES, FIGURE_8, *LONGER_LOGS),
+    5: (REPEATED_VOTES, CRASH, *LONGER_LOGS, FIGURE_8),
+    6: (REPEATED_VOTES, CRASH, evolve(FIGURE_8, reduction=UNCONTESTED), *LONGER_LOGS),
     7: tuple(evolve(search, reduction=UNCONTESTED) for search in (CRASH, TWO_ENTRIES, FIGURE_8)),
 }
 """The further searches of ``raft``, by the number of servers."""
@@ -67,9 +77,10 @@ def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[Furthe
     if not _is_covered(scenario):
         refusal = FurtherSearch("", {}, reduction=evolve(CONTESTED, explore=_refuse, is_main=True))
         return (refusal,) if servers >= MAIN_FROM > defaults["servers"] else ()
-    if scenario.parameters != RAFT_PARAMETERS:
-        declared = scenario.further_searches(scenario) if servers > 3 else ()
-        searches = (OWN_BOUNDS, *(_search(item.purpose, CONTESTED, **item.parameters) for item in declared))
+    if scenario.parameters != RAFT_PARAMETERS or scenario.further_searches is not further_searches:
+        declared = scenario.further_searches(scenario)
+        converted = [_by_terms(search) for search in declared if servers > 3]
+        searches = (OWN_BOUNDS, *converted) if declared else ()
     elif servers == 3 and values != defaults:  # the engine's further searches may then be cut short
         searches = (*BY_SIZE[4], FOUR_SERVERS)
     else:
@@ -78,12 +89,15 @@ def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[Furthe
     return *main, *(_growing_with(search, values) for search in searches)
 
 
+def _by_terms(search: FurtherSearch) -> FurtherSearch:
+    return evolve(search, parameters={**search.parameters, **ANY_NETWORK}, reduction=CONTESTED)
+
+
 def _growing_with(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch:
     """Let the user's bounds replace those of a search if they are larger, so that they find no less."""
-    sizes = {"terms", "entries", "requests", "crashes"}.intersection(search.parameters)
-    return evolve(
-        search, flexible=frozenset(name for name in sizes if values[name] >= search.parameters[name])
-    )
+    sizes = {"terms", "entries", "requests", "crashes", "duplicates"}.intersection(search.parameters)
+    larger = {name for name in sizes if values[name] >= search.parameters[name]}
+    return evolve(search, flexible=search.flexible | larger)
 
 
 def _is_covered(scenario: Scenario) -> bool:
