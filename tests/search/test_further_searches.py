@@ -174,7 +174,7 @@ def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
 NEED_MORE_SERVERS = {"duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted"}
 NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
 SURVIVORS = {
-    "raft": NEED_MORE_SERVERS,
+    "raft": NEED_MORE_SERVERS - {"duplicate-votes-counted"},
     "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
     "raft-partition": {*NEED_MORE_SERVERS, *NEED_A_CRASH, "commit-old-term-by-count"},
 }
