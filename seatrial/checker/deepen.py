@@ -66,6 +66,8 @@ def deepen_after(all_searches: Search, search: Search, given: Mapping[str, objec
         report = deepen(search, given, limits, first_search=all_searches)
         if report.trace is None or not report.other_searches or report.deepened:
             return report
+        if report.other_searches[0].result.stopped_by:  # the first search, which deepening cannot pass
+            return report
         seconds = limits.seconds if report.result.method else REFINING_SECONDS
         deepened = deepen(search, given, evolve(limits, seconds=seconds))
     return deepened if deepened.result.verdict is report.result.verdict else report

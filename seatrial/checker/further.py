@@ -103,7 +103,12 @@ def search_first(
     may_replace = searches.may_reduce_first and "in-flight" not in given
     for main in scenario.reduced_searches(values) if may_replace else ():
         agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
-        if main.reduction and main.reduction.is_main and agrees:
+        if (
+            main.reduction
+            and main.reduction.is_main
+            and agrees
+            and _is_valid(scenario, values, main.parameters)
+        ):
             reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
             report = _small_ones_first(reduced, searches, given, limits, MAX_REDUCED_STATES)
             doubt = report.result.doubt
@@ -112,6 +117,14 @@ def search_first(
     if not given or not scenario.further_searches(scenario):
         return _with_doubt(run(given, limits), doubt)
     return _with_doubt(_small_ones_first(partial(run, given), searches, given, limits, LARGE_STATES), doubt)
+
+
+def _is_valid(scenario: Scenario, values: Mapping[str, object], changes: Mapping[str, object]) -> bool:
+    try:
+        scenario.complete({**values, **changes})
+    except WrongUsage:
+        return False
+    return True
 
 
 def _small_ones_first(
@@ -196,7 +209,6 @@ def _run_jobs(first: Report, searches: Searches, given: Mapping[str, object], li
         result = outcome.result
         if result.method and result.doubt:  # it could not begin, and the engine has its own searches
             first = _with_doubt(first, result.doubt)
-            jobs = [other for other in jobs if other.further.reduction is None]
             continue
         if result.stopped_by is None:
             jobs = [other for other in jobs if not (other.is_optional and job.covers(other, first.case))]

@@ -57,7 +57,7 @@ class Job:
         is_narrower = reduction is None or reduction.is_restricted
         if is_narrower and reduction != other.further.reduction:
             return False
-        return _includes(case, self.values, other.values)
+        return _includes(case, self.values, case.scenario.with_defaults(other.values))
 
 
 def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -> tuple[list[Job], list[str]]:
@@ -84,6 +84,7 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
 def _includes(case: Case, larger: Mapping[str, Any], smaller: Mapping[str, Any]) -> bool:
     """Return whether some parameter values differ from others only by higher bounds."""
     bounds = {"in-flight", *(bound.name for bound in case.system.bounds)}
+    larger = case.scenario.with_defaults(larger)
     for name, value in smaller.items():
         limit = inf if larger[name] is None else larger[name]
         if larger[name] != value and (name not in bounds or value is None or limit < value):
@@ -131,7 +132,7 @@ def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, 
 def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
     """Return a limit on states, unless the cost of the search was measured."""
     if further.reduction is not None:
-        return further.max_states or MAX_REDUCED_STATES
+        return min(further.max_states or MAX_REDUCED_STATES, MAX_REDUCED_STATES)
     if first.result.engine == REFERENCE:
         return MAX_REFERENCE_STATES
     scenario = first.case.scenario

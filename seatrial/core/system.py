@@ -4,7 +4,7 @@ An `Action` is an event at one process or, in a joint action, events at several 
 atomically. `System.actions` and `System.step` define the semantics for search, fuzzing and replay.
 """
 
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from typing import Any, TypeAlias
 
@@ -214,6 +214,7 @@ class System:
         may_branch: Whether `react` may return a `Branching`.
         reorder: Maps the parts of an action to others with the same effect, which need fewer calls of
             `react`. An engine may use it if no local state exceeds a bound.
+        constants: Settings that no state records, by name, for the scenario that has built the system.
 
     Raises:
         WrongUsage: If the processes, initial states or actions are malformed.
@@ -239,6 +240,7 @@ class System:
     initial_messages: Messages = ()
     may_branch: bool = False
     reorder: Callable[[Parts], Parts] | None = field(default=None, eq=False, repr=False)
+    constants: Mapping[str, int] = field(factory=dict, eq=False, repr=False, kw_only=True)
 
     interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""

@@ -1,16 +1,20 @@
 """A plain check goes beyond the default bounds, obeys those that the user gives, and finds the known bugs."""
 
 import json
+from itertools import permutations
 
 import pytest
 from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, ModelWarning, check
+from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import search_further
+from seatrial.checker.further_plan import plan_jobs
 from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
+from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.properties.raft.further_searches import CONTESTED
@@ -122,6 +126,23 @@ def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(caps
         if "Figure 8" in search["purpose"]
     ]
     assert [(2, "incomplete"), (0, "holds")] == figure_8
+
+
+@pytest.mark.slow
+def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
+    declared = (FurtherSearch("small", {"heartbeats": 1}, 10), FurtherSearch("a loss", {"losses": 1}, 20))
+    scenario = evolve(find_scenario("raft-reads"), further_searches=lambda _: declared)
+    jobs, _ = plan_jobs(search_once(scenario, limits=Limits(states=1)), {}, may_reduce=True)
+    case = make_case(scenario, {})
+    assert [False, False] == [one.covers(other, case) for one, other in permutations(jobs)]
+
+
+@pytest.mark.slow
+def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
+    bug = "seatrial.model.raft.mutants.votes:VoteTwice"
+    assert "violated" == run_json(capsys, "raft", "--mutant", bug, "--servers", "5", "--deepen")["verdict"]
 
 
 @pytest.mark.slow

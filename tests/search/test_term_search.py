@@ -143,10 +143,24 @@ def scenario_of(protocol):
 
 
 @pytest.mark.slow
-def test_a_protocol_may_generate_its_recipients():
+def test_a_protocol_that_generates_its_recipients_does_not_pass():
     protocol = mutant(vote_request_targets=lambda self, own: (peer for peer in self.servers if peer != own))
     bug = mutant(protocol, log_is_up_to_date=lambda *_: True)
-    assert "leader-completeness" == by_terms(bug, scenario_of(protocol)).trace.property
+    assert by_terms(bug, scenario_of(protocol)).verdict in {"incomplete", "violated"}
+
+
+@pytest.mark.slow
+def test_one_rule_gets_the_unchanged_result_of_another():
+    protocol = mutant(replication_targets=lambda self, leader: frozenset(self.servers) - {leader})
+    bug = mutant(protocol, is_replicated=lambda self, _: self.replication_targets("n1") != ("n2", "n3"))
+    assert "committed-on-majority" == by_terms(bug, scenario_of(protocol)).trace.property
+
+
+@pytest.mark.slow
+def test_a_scenario_that_needs_a_limit_on_messages_gets_the_ordinary_search():
+    scenario = evolve(RAFT, check_parameters=lambda values: None if values["in-flight"] else "give a limit")
+    report = check(scenario, servers=5, down=2, terms=1, never=["leader-replaced", "entry-overwritten"])
+    assert report.result.method is None
 
 
 @pytest.mark.slow

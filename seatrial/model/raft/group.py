@@ -107,6 +107,7 @@ def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
         kinds=tuple(_kinds(servers, bounds, timeouts, cuttable)),
         symmetries=() if severed or bounds.cuttable else (servers,),
         trusts_symmetry=True,
+        constants={"voters": len(rules.servers)},
         network=Network(bag=bounds.copies != 1, capacity=bounds.in_flight, copies=bounds.copies),
         bounds=(
             Bound("terms", bounds.terms, Server, lambda server: int(server.durable.current_term)),

@@ -13,10 +13,9 @@ from seatrial.core.rule import overridden, rules_of
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
-from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role, Server, ServerId
+from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
@@ -80,16 +79,11 @@ class RaftScenario(Scenario):
 
     def _count_voters(self, values: Mapping[str, Any]) -> int:
         """Return the number of initial voters. Without a parameter for it, only the built system knows."""
-        protocol = self.protocol
-        if "members" in values or protocol is None or not issubclass(protocol, Membership):
-            return int(values.get("members", values.get("servers", 3)))
-        system = self.build(values, type(protocol.__name__, (protocol,), {"may_campaign": _is_voter}))
-        servers = [type(local)(local.id) for local in system.initial_locals if isinstance(local, Server)]
-        return sum(system.react(server.id, server, ElectionTimeout()) is not None for server in servers)
-
-
-def _is_voter(rules: Membership, server: ServerId, _role: Role) -> bool:
-    return server in rules.initial.voters
+        stated = int(values.get("members", values.get("servers", 3)))
+        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
+        if "members" in values or not (has_membership or commit_property(3) in self.properties):
+            return stated
+        return self.build(values, None).constants.get("voters", stated)
 
 
 def _is_variant(cls: type) -> bool:

@@ -93,8 +93,6 @@ def _checked(
         call = (arguments, tuple(keywords.items()))
         if call not in results:
             result = getattr(super(type(rules), rules), name)(*arguments, **keywords)
-            if name in _RECIPIENT_RULES:
-                result = tuple(result)  # the handlers only iterate over it
             if isinstance(result, Iterator) or not isinstance(result, Hashable):  # A9
                 exploration.add_doubt(say("the rule {} returns a mutable value", Identifier(name)))
             results[call] = result
