@@ -103,12 +103,8 @@ def search_first(
     may_replace = searches.may_reduce_first and "in-flight" not in given
     for main in scenario.reduced_searches(values) if may_replace else ():
         agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
-        if (
-            main.reduction
-            and main.reduction.is_main
-            and agrees
-            and _is_valid(scenario, values, main.parameters)
-        ):
+        is_usable = agrees and _is_valid(scenario, values, main.parameters)
+        if main.reduction and main.reduction.is_main and is_usable:
             reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
             report = _small_ones_first(reduced, searches, given, limits, MAX_REDUCED_STATES)
             doubt = report.result.doubt
