@@ -10,7 +10,7 @@ from typing import Any
 from attrs import Factory, define, evolve
 
 from seatrial.checker.case import Case
-from seatrial.checker.further_plan import MAX_REDUCED_STATES, Job, plan_jobs
+from seatrial.checker.further_plan import Job, plan_jobs
 from seatrial.checker.further_plan import MAX_REFERENCE_STATES as MAX_REFERENCE_STATES  # noqa: PLC0414  # released here
 from seatrial.checker.further_plan import MAX_STATES as MAX_STATES  # noqa: PLC0414
 from seatrial.checker.report import Report, SearchSummary
@@ -24,7 +24,8 @@ from seatrial.support.text import say
 Search = Callable[[Mapping[str, object], Limits], Report]
 
 LARGE_STATES = 500_000
-"""A first search that is larger than this waits for the further ones."""
+LARGE_REDUCED_STATES = 5_000
+"""A first search that is larger than this starts again after the further ones."""
 
 EARLY_SHARE = 0.25
 """The share of a time limit that they may then take. Those that are left follow the first search."""
@@ -106,7 +107,7 @@ def search_first(
         is_usable = agrees and _is_valid(scenario, values, main.parameters)
         if main.reduction and main.reduction.is_main and is_usable:
             reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
-            report = _small_ones_first(reduced, searches, given, limits, MAX_REDUCED_STATES)
+            report = _small_ones_first(reduced, searches, given, limits, LARGE_REDUCED_STATES)
             doubt = report.result.doubt
             if doubt is None or report.result.violated:
                 return report

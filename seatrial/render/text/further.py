@@ -12,6 +12,8 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
     """Yield a line for each search besides the one that the report describes, and for those left out."""
     if report.other_searches:
         heading = say("further searches, where they differ from the above (--no-deepen skips them):")
+        if report.result.method:  # --no-deepen would also change the first search
+            heading = say("further searches, where they differ from the above:")
         if report.result.violated:
             heading = say("earlier searches, where they differ from the above:")
         yield from paragraph(heading, "  ", language=language)
@@ -55,7 +57,11 @@ def _search_line(report: Report, search: SearchSummary) -> str:
     }
     states = f"{search.result.states:,}"
     outcome = say("holds in {} states", states)
-    if search.result.verdict is Verdict.INCOMPLETE and search.result.method:
+    if search.result.verdict is Verdict.INCOMPLETE and not search.result.states:
+        outcome = say("UNFINISHED, and not started")
+    elif search.result.interrupted:
+        outcome = say("UNFINISHED after {} states", states)
+    elif search.result.verdict is Verdict.INCOMPLETE and search.result.method:
         outcome = say("UNFINISHED after {} states; raise --max-states or the time limit", states)
     elif search.result.verdict is Verdict.INCOMPLETE:
         outcome = say("UNFINISHED after {} states; pass these bounds to search them all", states)

@@ -264,6 +264,7 @@ def _holds(report: Report, exhausted: str) -> str:
     detail = survived if report.case.mutant else exhausted
     holds = say("HOLDS. {}", detail)
     if any(search.result.stopped_by for search in report.other_searches):
+        detail = survived if report.case.mutant else say("The first search is complete.")
         holds = say("HOLDS. Some further searches are unfinished. {}", detail)
     return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
@@ -321,7 +322,9 @@ def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
         return
     wrap = partial(paragraph, language=language)
     yield from wrap(clauses(_describe_calls(calls), _conclusion(report, calls)), "  ")
-    if calls.first is not None:
+    searches = (report, *report.other_searches)
+    is_reduced = any(search.result.method and search.rule_calls is calls for search in searches)
+    if calls.first is not None and not is_reduced:  # a reduction also makes calls that no run does
         from seatrial.render import phrases  # noqa: PLC0415  # slow to import
 
         yield from wrap(say("first difference: {}", phrases.describe_deviation(calls.first)), "    ")
