@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
-from seatrial.checker.report import Report
+from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
@@ -322,7 +322,7 @@ def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
         return
     wrap = partial(paragraph, language=language)
     yield from wrap(clauses(_describe_calls(calls), _conclusion(report, calls)), "  ")
-    searches = (report, *report.other_searches)
+    searches: tuple[Report | SearchSummary, ...] = (report, *report.other_searches)
     is_reduced = any(search.result.method and search.rule_calls is calls for search in searches)
     if calls.first is not None and not is_reduced:  # a reduction also makes calls that no run does
         from seatrial.render import phrases  # noqa: PLC0415  # slow to import
