@@ -388,6 +388,12 @@ class KubernetesCluster(Cluster):
     @property
     def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
     @property
+    def is_balancer_up(self) -> bool: ...
+    @property
+    def api_endpoint(self) -> str: ...
+    @property
+    def _entrances(self) -> tuple[str, ...] | None: ...
+    @property
     def control_planes(self) -> tuple[HostView, ...]:
         """The hosts that have an API server.
         """
@@ -400,7 +406,7 @@ class KubernetesCluster(Cluster):
         """
     @property
     def outage(self) -> str | Any:
-        """Why no API server is `serving` and linked to the load balancer, or None if one is.
+        """Why a user reaches no API server that is `serving`, or None if one is reached.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -496,6 +502,12 @@ class WholeCluster(KubernetesCluster):
     @property
     def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
     @property
+    def is_balancer_up(self) -> bool: ...
+    @property
+    def api_endpoint(self) -> str: ...
+    @property
+    def _entrances(self) -> tuple[str, ...] | None: ...
+    @property
     def control_planes(self) -> tuple[HostView, ...]:
         """The hosts that have an API server.
         """
@@ -508,7 +520,7 @@ class WholeCluster(KubernetesCluster):
         """
     @property
     def outage(self) -> str | Any:
-        """Why no API server is `serving` and linked to the load balancer, or None if one is.
+        """Why a user reaches no API server that is `serving`, or None if one is reached.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -538,7 +550,7 @@ class WholeCluster(KubernetesCluster):
         """Save a snapshot of a running member: by default, of one with the latest data.
         """
     def crash(self, *names: str | Named) -> None:
-        """Make hosts fail, with all that runs on them.
+        """Make hosts fail, with all that runs on them. ``"balancer"`` needs ``api_endpoint="balancer"``.
         """
     def crash_zone(self, zone: str) -> None:
         """Make all hosts of a zone fail.
@@ -548,6 +560,9 @@ class WholeCluster(KubernetesCluster):
         """
     def cut(self, first: str | Named, second: str | Named) -> None:
         """Cut one link, in both directions.
+        """
+    def cut_zones(self, first: str | Named, second: str | Named) -> None:
+        """Cut the links between the hosts of two zones. Both keep those to any other zone.
         """
     def delete(self, name: str | Named, *, force: bool=False) -> None:
         """Delete a pod, an object, or the Node of a host that is down. A Node's pods are deleted by force.

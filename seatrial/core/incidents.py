@@ -11,13 +11,17 @@ from seatrial.core.verbs import Script
 
 @frozen
 class Incident:
-    """A failure or a repair, as the call of a story's verb. `category` is host, zone or partition."""
+    """A failure or a repair, as the call of a story's verb. `category` is host, zone or partition.
+
+    A failure that `is_counted` is one of those in "survives any 2 hosts", or the like.
+    """
 
     verb: str
     arguments: tuple[Any, ...]
     text: str
     category: str
     is_repair: bool = False
+    is_counted: bool = True
 
 
 class FailureModel(Protocol):

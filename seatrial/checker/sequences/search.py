@@ -204,7 +204,7 @@ def _report(
 
 def _tolerated(graph: Graph, events: int) -> dict[str, int]:
     """Follow the failures of each category alone, until one leads to an outage."""
-    failures = [edge for edge in graph.edges if not edge.incident.is_repair]
+    failures = [edge for edge in graph.edges if edge.incident.is_counted and not edge.incident.is_repair]
     tolerated = dict.fromkeys((edge.incident.category for edge in failures), 0)
     for category in tolerated if graph.states[0].unmet is None else ():
         own = [edge for edge in failures if edge.incident.category == category]

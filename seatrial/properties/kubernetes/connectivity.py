@@ -4,8 +4,10 @@ from collections.abc import Sequence
 
 from attrs import frozen
 
+from seatrial.core.process import replace
 from seatrial.model.kubernetes.spec import kubelet_on, proxy_on
-from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.kubernetes.whole.survey import Status, Survey
 from seatrial.model.raft.state import Configuration
@@ -62,10 +64,10 @@ class Connectivity:
             return not any(self._network.are_linked(host, other) for other in control_hosts)
         if host in control_hosts or host in self._group.hosts:
             return self.is_member_cut_off(host)
+        pool = [control_hosts[0]] if self._network.endpoint is Endpoint.FIXED else control_hosts
+        network = replace(self._network, dead=frozenset())  # a dead load balancer cuts no link
         clients = (kubelet_on(host), proxy_on(host))
-        return any(
-            not any(self._network.carries(client, other) for other in control_hosts) for client in clients
-        )
+        return not all(reachable_hosts(network, client, control_hosts, pool) for client in clients)
 
     def api_on(self, host: str) -> ApiLabel:
         """Return how the requests through a running API server fare."""

@@ -16,10 +16,11 @@ from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
-from seatrial.model.kubernetes.spec import BALANCER, host_of
+from seatrial.model.kubernetes.spec import BALANCER, USER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
-from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group, last_configuration
 from seatrial.model.raft.state import Server, term_at
 from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart
@@ -28,6 +29,7 @@ from seatrial.properties.kubernetes.view_parts import (
     ApiLabel,
     ComponentLabel,
     ComponentView,
+    EndpointLabel,
     EtcdView,
     HostView,
     MemberView,
@@ -58,6 +60,9 @@ class KubernetesView(ClusterView):
         objects: The names of other objects, such as ConfigMaps.
         balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
         cut_links: In a whole cluster, the links that are cut, each as its two ends in order.
+        is_balancer_up: False while a load balancer on one host is down.
+        api_endpoint: ``"reliable"``, ``"balancer"``, ``"vip"`` or ``"fixed"``. With the last two, `balancer`
+            has the one host that clients use, if any.
     """
 
     hosts: tuple[HostView, ...]
@@ -68,6 +73,10 @@ class KubernetesView(ClusterView):
     objects: tuple[str, ...]
     balancer: tuple[str, ...] | None
     cut_links: tuple[tuple[str, ...], ...] = Links()
+    is_balancer_up: bool = True
+    api_endpoint: str = Endpoint.RELIABLE.value
+    _entrances: tuple[str, ...] | None = None
+    """In a whole cluster, the hosts that a user can reach, or will after the next health checks."""
 
     @property
     def control_planes(self) -> tuple[HostView, ...]:
@@ -105,16 +114,27 @@ class KubernetesView(ClusterView):
 
     @property
     def outage(self) -> str | None:
-        """Why no API server is `serving` and linked to the load balancer, or None if one is."""
-        if any((BALANCER, host) not in self.cut_links for host in self.serving):
+        """Why a user reaches no API server that is `serving`, or None if one is reached."""
+        if not self.is_balancer_up:
+            return say("the load balancer is down")
+        if any(self._entrances is None or host in self._entrances for host in self.serving):
             return None
         if self.serving:
-            return say("the load balancer reaches no API server that works")
+            return self._why_unreached()
         if not any(host.runs("apiserver") for host in self.control_planes):
             return say("no API server is up")
         if not self.etcd.has_quorum:
             return say("etcd has no quorum: {}", self.etcd.health)
         return say("no API server that is up reaches a quorum of etcd")
+
+    def _why_unreached(self) -> str:
+        if not Endpoint(self.api_endpoint).is_direct:
+            if any((BALANCER, host) not in self.cut_links for host in self.serving):
+                return say("every API server has failed its health check")
+            return say("the load balancer reaches no API server that works")
+        if not self.balancer:
+            return say("no host holds the virtual IP")
+        return say("clients use only {}, whose API server they cannot use", self.balancer[0])
 
     @staticmethod
     def project(local: Any) -> Hashable:  # noqa: C901, PLR0911  # one return per case
@@ -133,7 +153,13 @@ class KubernetesView(ClusterView):
             case Balancer():
                 return _Pool(Items(map(host_of, local.pool)))
             case Network():
-                return Network(dead=local.dead, cut=local.cut, links=local.links, zones=local.zones)
+                return Network(
+                    dead=local.dead,
+                    cut=local.cut,
+                    links=local.links,
+                    zones=local.zones,
+                    endpoint=local.endpoint,
+                )
             case Faults():
                 return _Faults(local.dead, frozenset(map(host_of, local.cut)))
             case Server():
@@ -203,8 +229,14 @@ class KubernetesView(ClusterView):
             )
             for host in self.hosts
         )
+        pool = list(self.balancer or ())
+        if not network.endpoint.is_direct:  # the others pass their next check
+            pool += [host for host, api in apis.items() if api == "serving"]
         return evolve(
             self,
+            is_balancer_up=BALANCER not in network.dead,
+            api_endpoint=EndpointLabel(network.endpoint.value),
+            entrances=tuple(reachable_hosts(network, USER, apis, pool)),
             hosts=Items(hosts),
             etcd=EtcdView(Items(members.values()), frozenset(connectivity.connected)),
             cut_links=Links(sorted(Items(sorted(map(str, link))) for link in network.links)),

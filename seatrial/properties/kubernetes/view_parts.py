@@ -16,6 +16,7 @@ from seatrial.core.view import (
     hashed_by_name,
     hashed_separately,
 )
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
 
@@ -62,6 +63,14 @@ class ApiLabel(Label):
     __slots__ = ()
     noun = "state of an API server"
     values = ("serving", "degraded", "failing", "down")
+
+
+class EndpointLabel(Label):
+    """A kind of API endpoint."""
+
+    __slots__ = ()
+    noun = "API endpoint"
+    values = tuple(endpoint.value for endpoint in Endpoint)
 
 
 class Addresses(Items[str]):

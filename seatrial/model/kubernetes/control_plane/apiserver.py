@@ -3,8 +3,9 @@
 It holds no per-request state, so a crash during a request is equivalent to a lost message.
 """
 
-from attrs import frozen
+from attrs import field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Message, Outcome, Receive, replace
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.objects import ProcessState
@@ -29,12 +30,16 @@ from seatrial.model.kubernetes.store.state import Events
 
 @frozen(cache_hash=True)
 class Apiserver(ProcessState):
-    """An API server's state. `watches` is true while watch events are in flight to it."""
+    """An API server's state. `watches` is true while watch events are in flight to it.
+
+    In a whole cluster, it `is_booting` from its start until it first fills its cache.
+    """
 
     is_up: bool = True
     is_hung: bool = False
     cache: Data | None = None
     watches: bool = False
+    is_booting: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
     @property
     def answers(self) -> bool:

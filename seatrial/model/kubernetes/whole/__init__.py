@@ -6,4 +6,7 @@ answers it once it has applied it: see `seatrial.model.kubernetes.store.replicat
 
 Steps that depend on several hosts, such as a timeout or a health check, pass a `survey.Survey` through the
 network and the Raft servers. `health` and `maintenance` answer it. Start with `system.whole_cluster`.
+
+The model only says which steps are possible. The order in which a cluster settles, and with it each verdict
+of ``--events``, is in `seatrial.properties.kubernetes.whole.scripting`.
 """

@@ -4,7 +4,7 @@ from seatrial.core.process import Outcome, replace
 from seatrial.model.kubernetes.control_plane import apiserver, balancer
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
-from seatrial.model.kubernetes.events import Probe
+from seatrial.model.kubernetes.events import Crash, Probe, Restart
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of
 from seatrial.model.kubernetes.whole.events import CheckHealth, HasCache, IsDown, SetCache, StoreHealth
@@ -30,7 +30,13 @@ def on_set_cache(rules: Kubernetes, server: Apiserver, event: SetCache) -> Outco
         return None
     if server.cache is not None and event.data is not None and event.data.revision < server.cache.revision:
         return None
-    return Outcome(replace(server, cache=event.data))
+    return Outcome(replace(server, cache=event.data, is_booting=False))
+
+
+def on_restart(rules: Kubernetes, server: Apiserver, event: Restart) -> Outcome | None:
+    """An API server opens its port at once, but serves nothing until it has read from etcd."""
+    outcome = apiserver.on_restart(rules, server, event)
+    return outcome and Outcome(replace(outcome.local, is_booting=True))
 
 
 def on_has_cache(rules: Kubernetes, server: Apiserver, event: HasCache) -> Outcome | None:
@@ -58,8 +64,20 @@ def on_is_empty(rules: Kubernetes, local: Balancer, event: IsDown) -> Outcome | 
     return None if local.pool else Outcome(local)
 
 
+def on_balancer_crash(rules: Kubernetes, local: Balancer, event: Crash) -> Outcome:
+    """When it returns, it forwards to the servers that pass a check."""
+    return Outcome(replace(local, pool=()))
+
+
+def on_probe_of_holder(rules: Kubernetes, local: Balancer, event: Probe) -> Outcome | None:
+    """The pool has only the holder of a virtual IP. A healthy server takes it once the holder has failed."""
+    is_taken = bool(local.pool) and event.apiserver not in local.pool
+    return None if is_taken else balancer.on_probe(rules, local, event)
+
+
 APISERVER_HANDLERS: Handlers = {
     **apiserver.HANDLERS,
+    Restart: on_restart,
     CheckHealth: on_check_health,
     StoreHealth: on_store_health,
     SetCache: on_set_cache,
@@ -72,4 +90,7 @@ BALANCER_HANDLERS: Handlers = {
     Survey: on_forward,
     Connect: on_connect,
     IsDown: on_is_empty,
+    Crash: on_balancer_crash,
 }
+
+VIRTUAL_IP_HANDLERS: Handlers = {**BALANCER_HANDLERS, Probe: on_probe_of_holder}

@@ -7,6 +7,7 @@ from attrs import frozen
 from seatrial.core.process import ProcessId
 from seatrial.model.kubernetes.api.objects import Identity, Node, Role
 from seatrial.model.kubernetes.spec import Spec
+from seatrial.model.kubernetes.whole.network import Endpoint
 
 OPERATOR = Identity(ProcessId("operator"), Role.USER)
 """A third user, who scales and deletes."""
@@ -23,6 +24,7 @@ class Layout:
         largest_scale: The most replicas that an operator asks for.
         uses_readyz: Whether the load balancer checks ``/readyz``, or only that the port is open.
         limits: The limit of each bound that is not among the budgets of `spec`, by its name.
+        endpoint: How clients reach the API. A load balancer that can fail has a zone too.
     """
 
     spec: Spec
@@ -32,6 +34,7 @@ class Layout:
     largest_scale: int
     uses_readyz: bool
     limits: Mapping[str, int]
+    endpoint: Endpoint = Endpoint.RELIABLE
 
     @property
     def control_hosts(self) -> tuple[str, ...]:
@@ -49,6 +52,11 @@ class Layout:
     @property
     def workers(self) -> tuple[str, ...]:
         return tuple(str(node) for node in self.spec.nodes if node not in self.control_hosts)
+
+    @property
+    def pod_hosts(self) -> tuple[str, ...]:
+        """The workers or, in a cluster without any, the control-plane nodes."""
+        return tuple(str(worker.name) for worker in self.spec.workers if worker.capacity)
 
     @property
     def hosts(self) -> tuple[str, ...]:

@@ -1,14 +1,33 @@
 """The links between hosts, and the server that each client has chosen."""
 
-from attrs import frozen
+from attrs import field, frozen
 
-from seatrial.core.process import Event, Outcome, ProcessId, replace
+from seatrial.core.encoding import OMIT_DEFAULT
+from seatrial.core.process import Event, Outcome, ProcessId, TextEnum, replace
 from seatrial.model.kubernetes import faults
 from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of, proxy_on
 
 Link = frozenset[str]
 """Two hosts. The load balancer counts as one."""
+
+
+class Endpoint(TextEnum):
+    """The address at which users, workers and kube-proxies reach the API. `BALANCER` stands for each."""
+
+    RELIABLE = "reliable"
+    """A load balancer that never fails."""
+    BALANCER = "balancer"
+    """A load balancer on one host."""
+    VIP = "vip"
+    """A virtual IP, which one control-plane node holds until it fails its health check."""
+    FIXED = "fixed"
+    """The address of the first control-plane node."""
+
+    @property
+    def is_direct(self) -> bool:
+        """Whether it is an address of one API server. `BALANCER` then links only users to the hosts."""
+        return self in {Endpoint.VIP, Endpoint.FIXED}
 
 
 @frozen(cache_hash=True)
@@ -20,6 +39,7 @@ class Network(Faults):
         choices: Pairs of a chooser and the host that it prefers. The load balancer, the user and a worker
             choose an API server, and an API server chooses an etcd member.
         zones: Pairs of a host and its zone. They never change.
+        endpoint: The kind of API endpoint. It never changes.
     """
 
     links: frozenset[Link] = frozenset()
@@ -31,8 +51,11 @@ class Network(Faults):
     member_changes: int = 0
     halts: int = 0
     restores: int = 0
+    endpoint: Endpoint = field(default=Endpoint.RELIABLE, repr=False, metadata={OMIT_DEFAULT: True})
 
     def are_linked(self, first: str, second: str) -> bool:
+        if BALANCER in self.dead and BALANCER in {first, second}:
+            return False
         return not self.links or frozenset((first, second)) not in self.links
 
     def choice_of(self, chooser: str) -> str | None:
@@ -44,9 +67,11 @@ class Network(Faults):
             return False
         if is_local(client, host) or (client == USER and self.choice_of(USER) is not None):
             return True
+        origin = host_of(client)
+        if origin and self.endpoint.is_direct:
+            return self.are_linked(origin, host)
         if not self.are_linked(BALANCER, host):
             return False
-        origin = host_of(client)
         return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
 
 

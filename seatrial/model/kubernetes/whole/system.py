@@ -30,7 +30,7 @@ from seatrial.model.kubernetes.whole import (
 from seatrial.model.kubernetes.whole.actions.kinds import kinds_of
 from seatrial.model.kubernetes.whole.clients import ClusterProxy, ClusterUser
 from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
-from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.kubernetes.whole.survey import Query, Survey
@@ -84,7 +84,7 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
         processes=(*(state.id for state in states), FAULTS, *(server.id for server in raft_servers)),
         initial_locals=(
             *states,
-            Network(dead=layout.spec.dead, zones=tuple(layout.zones.items())),
+            Network(dead=layout.spec.dead, zones=tuple(layout.zones.items()), endpoint=layout.endpoint),
             *raft_servers,
         ),
         react=_reactions(layout, rules, group),
@@ -99,6 +99,9 @@ def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
         **QUESTIONS,
         events.ApplyLog: partial(writes.on_apply, layout.nodes),
     }
+    handlers = HANDLERS
+    if layout.endpoint is Endpoint.VIP:
+        handlers = {**HANDLERS, Balancer: frontends.VIRTUAL_IP_HANDLERS}
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
         if event is None:  # an `IfPossible` had nothing to pass on
@@ -113,7 +116,7 @@ def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
             return network.react(local, event)
         if process == ETCD and isinstance(event, Survey):
             return questions[type(event.question)](rules, local, event.question, event)
-        return HANDLERS[type(local)][type(event)](rules, local, event)
+        return handlers[type(local)][type(event)](rules, local, event)
 
     return react
 
@@ -130,6 +133,8 @@ def _initial_states(layout: Layout) -> Iterator[ProcessState]:
                     founders=frozenset(layout.founders),
                     vacant=frozenset((host, 0) for host in spares),
                 )
+            case Balancer(pool=(first, *_)) if layout.endpoint.is_direct:
+                yield replace(state, pool=(first,))
             case Balancer(pool=pool):
                 yield replace(
                     state, pool=tuple(backend for backend in pool if host_of(backend) not in spares)

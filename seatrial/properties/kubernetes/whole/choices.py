@@ -7,12 +7,14 @@ from seatrial.model.kubernetes.api.objects import Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ask, Bind
 from seatrial.model.kubernetes.control_plane.decision import Preferred
 from seatrial.model.kubernetes.spec import component_on, host_of
-from seatrial.model.kubernetes.whole.events import MissLeader
+from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
 from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 
-STAGES = frozenset({"elect", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place"})
+STAGES = frozenset({"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place"})
 """The parts of a choice that say what is being decided. The others name hosts."""
 
 RECONCILE = (("reconcile",),)
@@ -35,6 +37,9 @@ class StagedVerbs(WholeClusterVerbs):
                 return self._elections() or self._after_election()
             case ("elect", host):
                 self._campaign(host)
+                return self._after_election()
+            case ("hold", host):
+                self._check(host, passed=True)
                 return self._after_election()
             case ("lease", role, host):
                 self._reconcile(component_on(host, role))
@@ -72,7 +77,27 @@ class StagedVerbs(WholeClusterVerbs):
             self._flush()
         return self._server(host).leads()
 
+    def _holders(self) -> Sequence[Hashable]:
+        """Return the hosts that can take a virtual IP, if its holder fails a check."""
+        self._commit()
+        self._steer()
+        for host in self._pool:
+            self._check(host, passed=False)
+        start = self.script.length
+        holders = []
+        for host in () if self._pool else self._control_hosts:
+            if self._check(host, passed=True):
+                holders.append(("hold", host))
+            self.script.rewind(start)
+        return holders
+
+    def _check(self, host: str, *, passed: bool) -> bool:
+        uses_readyz = HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
+        return self._try(Query(CheckHealth(host, passed, uses_readyz)))
+
     def _after_election(self) -> Sequence[Hashable]:
+        if self._network.endpoint is Endpoint.VIP and (holders := self._holders()):
+            return holders
         self._prepare()
         self._take_all("exit")
         return self._leases(Role.SCHEDULER) or self._leases(Role.REPLICA_SET) or RECONCILE

@@ -1,22 +1,20 @@
 """The failures and repairs of a whole cluster that a search tries, and the goals of its settled states."""
 
-from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
-from itertools import combinations
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.spec import BALANCER
-from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.properties.kubernetes.parameters import LABELS
 from seatrial.properties.kubernetes.whole.choices import STAGES, StagedVerbs
+from seatrial.properties.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, incidents_in
 from seatrial.properties.kubernetes.whole.goals import GOALS, new_pod_runs, replicas_restored, writes_succeed
 from seatrial.properties.kubernetes.whole.settled_key import coarse_key, detailed_key
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import say
 
-SWITCHES = ("deaths", "returns", "cuts")
+SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
 """The budgets with which 0 leaves out some incidents."""
 
 
@@ -27,14 +25,15 @@ class ClusterFailures(StagedVerbs):
     limitations: ClassVar[tuple[str, ...]] = (
         say("before the first event, leaders and pods are where settle() puts them"),
         say(
-            "not checked: failures during a recovery, and partitions other than cutting off a host, a zone "
-            "or up to half of etcd. Use Fuzz for those."
+            "not checked: {}. Use Fuzz for those.",
+            [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)],
         ),
     )
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
-        *("terms", "batches", "failures", "user-pods", "writes", "pods", "placements", "stops"),
-        *("operations", "forced-deletions", "member-changes", "restores"),
+        *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
+        *("terms", "batches", "user-pods", "writes", "pods", "placements"),
+        *("operations", "forced-deletions", "member-changes"),
     )
 
     def __init__(self, script: Script, memo: set[Hashable]) -> None:
@@ -73,47 +72,7 @@ class ClusterFailures(StagedVerbs):
     # Incidents
 
     def incidents(self) -> Sequence[Incident]:
-        kinds = {"crash": "die", "restart": "return"}
-        found = (*self._of_hosts(), *self._of_zones(), *self._of_links())
-        return [
-            item
-            for item in found
-            if self.script.candidates(kinds.get(item.verb.removesuffix("_zone"), "cut"))
-        ]
-
-    def _of_hosts(self) -> Iterator[Incident]:
-        for host in self._view.hosts:
-            if host.is_up:
-                yield Incident("crash", (host.name,), say("{} dies", host.name), "host")
-            elif not self._store.is_vacant(host.name):
-                yield Incident("restart", (host.name,), say("{} returns", host.name), "host", is_repair=True)
-
-    def _of_zones(self) -> Iterator[Incident]:
-        for zone in sorted({zone for _, zone in self._network.zones}):
-            name = Identifier(zone)
-            hosts = self._zone(zone)
-            if self._network.dead.issuperset(hosts):
-                if not any(map(self._store.is_vacant, hosts)):
-                    yield Incident(
-                        "restart_zone", (zone,), say("the zone {} returns", name), "zone", is_repair=True
-                    )
-                continue
-            yield Incident("crash_zone", (zone,), say("the zone {} is lost", name), "zone")
-            if not links_between(hosts, [*self._hosts, BALANCER]) <= self._network.links:
-                # "Survives any zone" must not rest on isolation alone.
-                category = "zone" if self.script.candidates("die") else "partition"
-                yield Incident("isolate_zone", (zone,), say("the zone {} is cut off", name), category)
-
-    def _of_links(self) -> Iterator[Incident]:
-        for host in self._view.hosts:
-            if host.is_up and not self._isolation(host.name) <= self._network.links:
-                yield Incident("isolate", (host.name,), say("{} is cut off", host.name), "partition")
-        members = [member.name for member in self._view.etcd.members]
-        for size in range(2, len(members) // 2 + 1):
-            for side in combinations(members, size):
-                yield Incident("partition", (side,), say("{} are cut off", side), "partition")
-        if self._network.links or self._network.cut:
-            yield Incident("heal", (), say("all links are restored"), "partition", is_repair=True)
+        return list(incidents_in(self._faults, lambda kind: bool(self.script.candidates(kind))))
 
     # Goals
 

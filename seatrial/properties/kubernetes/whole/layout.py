@@ -18,12 +18,13 @@ from seatrial.model.kubernetes.api.objects import (
 )
 from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
-from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
+from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.kubernetes.whole.layout import Layout
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET, stateful_name
 from seatrial.properties.kubernetes.clusters import address, lease
-from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS, ZONES, zones_in
+from seatrial.properties.kubernetes.whole.parameters import ENDPOINTS, HEALTH_CHECKS, ZONES, zones_in
 
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
@@ -46,6 +47,9 @@ def layout_of(values: Values) -> Layout:
     spares = frozenset(topology.hosts) - {*_topology(values, 0).hosts}
     workers = [NodeName(f"w{number}") for number in range(1, values["workers"] + 1)]
     zones = _zones(values, topology, workers)
+    endpoint = ENDPOINTS[values["api-endpoint"]]
+    if zones and endpoint is Endpoint.BALANCER:
+        zones[BALANCER] = zones[topology.control_hosts[0]]
     # A control-plane node has no capacity, which stands for its taint.
     capacities = dict.fromkeys(map(NodeName, topology.control_hosts), 0)
     capacities |= dict.fromkeys(workers, int(values["capacity"]))
@@ -105,6 +109,7 @@ def layout_of(values: Values) -> Layout:
         largest_scale=largest_scale,
         uses_readyz=HEALTH_CHECKS[values["health-check"]] == "readyz",
         limits={name.replace("-", "_"): values[name] for name in LIMITS},
+        endpoint=endpoint,
     )
 
 

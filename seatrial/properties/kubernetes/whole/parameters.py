@@ -2,11 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Any
+from typing import Any, ClassVar
 
 from attrs import field, frozen
 
 from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter, Values
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS, LABELS
 
 MAX_HOSTS = 7
@@ -22,6 +23,7 @@ SPARE_POD_NAMES = 4
 
 ZONES = ("a", "b", "c", "d", "e", "f", "g")
 HEALTH_CHECKS = ("readyz", "tcp")
+ENDPOINTS = tuple(Endpoint)
 
 REVISION = 2
 """The current model. A trace without a revision has the first."""
@@ -33,7 +35,9 @@ FIRST_REVISION_PARAMETERS = frozenset(
 
 @frozen
 class HealthCheck(OptionalParameter):
-    """One of `HEALTH_CHECKS`, stored as its index."""
+    """One of some `names`, stored as its index."""
+
+    names: ClassVar[tuple[str, ...]] = HEALTH_CHECKS
 
     @property
     def metavar(self) -> str:
@@ -45,16 +49,27 @@ class HealthCheck(OptionalParameter):
 
     @property
     def range(self) -> str:
-        return " or ".join(HEALTH_CHECKS)
+        return " or ".join(self.names)
 
     def validate(self, value: object, before: Values) -> int | None:
-        return super().validate(HEALTH_CHECKS.index(value) if value in HEALTH_CHECKS else value, before)
+        return super().validate(self.names.index(value) if value in self.names else value, before)
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
-        return HEALTH_CHECKS[value or 0]
+        return self.names[value or 0]
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
         return False
+
+
+@frozen
+class ApiEndpoint(HealthCheck):
+    """One of `ENDPOINTS`, stored as its index."""
+
+    names: ClassVar[tuple[str, ...]] = tuple(endpoint.value for endpoint in ENDPOINTS)
+
+    @property
+    def metavar(self) -> str:
+        return "KIND"
 
 
 @frozen
@@ -143,6 +158,8 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
         OptionalParameter("capacity", "pods that fit on a worker", _room_for_all, minimum=1, maximum=110),
         HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
+        ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
+        OptionalParameter("toleration", "seconds for which pods stay on an unreachable node", 300),
         off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
         off("stops", "stops of one program, such as an API server", is_fault=True),
         off("operations", "times that an operator scales or deletes", is_fault=True),
@@ -181,6 +198,8 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
     """Return an error message if the parameter values are inconsistent."""
     if values["pods"] < values["replicas"]:
         return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
+    if ENDPOINTS[values["api-endpoint"]] is Endpoint.FIXED and values["health-check"]:
+        return "--health-check has no effect with --api-endpoint fixed, which checks nothing; remove it"
     hosts = max(values["control-planes"], values["workers"], values.get("members", 0))
     if values["zones"] > hosts:
         return f"invalid --zones: {values['zones']}; use at most {hosts}, or one would have no host"

@@ -19,7 +19,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
-from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.raft.state import Server, term_at
 
 
@@ -73,7 +73,10 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
     for local in states:
         for process, fact in _process_facts(local, pods):
             facts[host_of(process)].append(fact)
-    facts.pop(BALANCER, None)
+    if network.endpoint is Endpoint.BALANCER:
+        facts[BALANCER].append("load balancer")
+    else:
+        facts.pop(BALANCER, None)
     return {host: tuple(sorted(own)) for host, own in facts.items()}
 
 

@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole.actions.parts import PASSED, elected_programs
 from seatrial.model.kubernetes.whole.events import Disconnect, IfPossible, Lost
 from seatrial.model.kubernetes.whole.layout import Layout
-from seatrial.model.kubernetes.whole.network import CutLinks, HealLinks, Link, Reconnect
+from seatrial.model.kubernetes.whole.network import CutLinks, Endpoint, HealLinks, Link, Reconnect
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.support.text import Identifier, say
 
@@ -24,6 +24,8 @@ def deaths(layout: Layout, group: Group) -> Iterator[Action]:
         return
     for host in layout.hosts:
         yield Action("die", _death(layout, group, host), description=say("the host {} dies", host))
+    if layout.endpoint is Endpoint.BALANCER:
+        yield Action("die", _death(layout, group, BALANCER), description=say("the load balancer dies"))
     for zone, hosts in _zones(layout).items():
         founded = [host for host in hosts if host not in layout.spec.dead]
         if len(founded) > 1:
@@ -32,6 +34,8 @@ def deaths(layout: Layout, group: Group) -> Iterator[Action]:
 
 
 def _death(layout: Layout, group: Group, host: str) -> Parts:
+    if host == BALANCER:
+        return (FAULTS, Die(host)), (BALANCER, Crash(with_host=True))
     crashes = ((process, Crash(with_host=True)) for process in processes_on(layout.spec, host))
     parts: Parts = ((FAULTS, Die(host)), *crashes)
     if host in layout.control_hosts:
@@ -50,6 +54,8 @@ def returns(layout: Layout, group: Group) -> Iterator[Action]:
         if host in group.hosts:
             parts += ((ETCD, IfPossible(RestartMember(host))), (group.server_on(host), PASSED))
         yield Action("return", parts, description=say("the host {} returns", host))
+    if layout.endpoint is Endpoint.BALANCER and layout.spec.budgets.returns:
+        yield Action("return", ((FAULTS, Return(BALANCER)),), description=say("the load balancer returns"))
 
 
 # Programs

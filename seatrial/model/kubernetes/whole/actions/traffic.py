@@ -31,7 +31,15 @@ from seatrial.model.kubernetes.whole.actions.parts import (
     through_servers,
 )
 from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
-from seatrial.model.kubernetes.whole.network import Carries, Choose, Connect, HasChosen, Stranded, is_local
+from seatrial.model.kubernetes.whole.network import (
+    Carries,
+    Choose,
+    Connect,
+    Endpoint,
+    HasChosen,
+    Stranded,
+    is_local,
+)
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.support.text import say
 
@@ -81,16 +89,19 @@ def exits(layout: Layout, group: Group) -> Iterator[Action]:
 
 def scores(layout: Layout) -> Iterator[Action]:
     """Yield the results of scoring, which let a scheduler choose any node that fits."""
-    for host, worker in product(layout.control_hosts, layout.workers) if layout.limits["placements"] else ():
+    for host, worker in (
+        product(layout.control_hosts, layout.pod_hosts) if layout.limits["placements"] else ()
+    ):
         scheduler = component_on(host, Role.SCHEDULER)
         text = say("{} prefers {} for its next pod", scheduler, worker)
         yield Action("score", ((scheduler, Preferred(worker)),), description=text)
 
 
 def lost_contacts(layout: Layout) -> Iterator[Action]:
+    hosts = (layout.control_hosts[0],) if layout.endpoint is Endpoint.FIXED else layout.control_hosts
     for worker in layout.workers:
         for client in (kubelet_on(worker), proxy_on(worker)):
-            parts = ((FAULTS, Stranded(client, layout.control_hosts)), (client, basic.LoseContact()))
+            parts = ((FAULTS, Stranded(client, hosts)), (client, basic.LoseContact()))
             yield Action(
                 "lose-contact", parts, description=say("{} notices that it reaches no apiserver", client)
             )
@@ -179,6 +190,8 @@ def watches(layout: Layout, group: Group, *, ends: bool) -> Iterator[Action]:
 
 
 def probes(layout: Layout, group: Group) -> Iterator[Action]:
+    if layout.endpoint is Endpoint.FIXED:
+        return
     for host, passed in product(layout.control_hosts, (True, False)):
         apiserver = apiserver_on(host)
         check = events.CheckHealth(host, passed, layout.uses_readyz)

@@ -8,12 +8,17 @@ from attrs import evolve
 from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
 from seatrial.core.headline import Importance
 from seatrial.core.picture import Host, Picture, wire_target
-from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.spec import BALANCER, USER
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.properties.kubernetes.display.explanation import store_in
 from seatrial.properties.kubernetes.display.headlines import etcd_events, host_events, worker_events
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
+from seatrial.properties.kubernetes.whole.display.headlines import endpoint_events
 from seatrial.properties.kubernetes.whole.display.picture import WholeClusterPicture
+from seatrial.properties.kubernetes.whole.faults import VERBS, Situation, possible_verbs
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -21,21 +26,15 @@ class WholeClusterConsole(Console):
     """A failure takes effect at once. The cluster reacts when the player lets time pass."""
 
     view: KubernetesView
-    verbs = (
-        "crash",
-        "restart",
-        "cut",
-        "isolate",
-        "partition",
-        "heal",
-        "crash_zone",
-        "restart_zone",
-        "isolate_zone",
-        "create_pod",
-        "settle",
-    )
+    verbs = (*dict.fromkeys(verb.name for verb in VERBS), "cut", "create_pod", "settle")
     opening = (SETTLE,)
     is_default = True
+
+    @property
+    def _network(self) -> Network:
+        """The links and hosts, without a user's choice of a server."""
+        network = next(local for local in self.locals if isinstance(local, Network))
+        return evolve(network, choices=frozenset())
 
     def picture(self) -> Picture:
         picture = WholeClusterPicture(self.locals).picture()
@@ -64,20 +63,24 @@ class WholeClusterConsole(Console):
         yield Control(say("create a pod"), (Call("create_pod"),))
         if self.view.cut_links:
             yield Control(say("restore all links"), (HEAL,))
-        for host in self.view.hosts:
-            text = say("crash {}" if host.is_up else "restart {}", host.name)
-            yield Control(text, (Call("crash" if host.is_up else "restart", (host.name,)),), host.name)
-            yield self._isolation(host)
+        yield from self._fault_controls()
+        yield from map(self._isolation, self.view.hosts)
         for host in self.view.control_planes:
             yield evolve(self._link(host.name, BALANCER), target=wire_target(host.name, "above"))
-        for zone, hosts in self._zones().items():
-            is_up = any(host.is_up for host in hosts)
-            text = say("crash zone {}" if is_up else "restart zone {}", Identifier(zone))
-            yield Control(text, (Call("crash_zone" if is_up else "restart_zone", (zone,)),), f"zone {zone}")
-            text = say("isolate zone {}", Identifier(zone))
-            yield Control(text, (Call("isolate_zone", (zone,)),), group=say("More network failures"))
         for first, second in combinations(self.view.etcd.members, 2):
             yield evolve(self._link(first.name, second.name), group=say("More network failures"))
+
+    def _fault_controls(self) -> Iterator[Control]:
+        store = next(local for local in self.locals if isinstance(local, ReplicatedStore))
+        situation = Situation(self.view, self._network, store)
+        for fault, verb, arguments in possible_verbs(situation):
+            if verb.button is None:
+                continue
+            control = Control(verb.button(situation, *arguments), (Call(verb.name, arguments),))
+            if fault.shape is None:
+                yield evolve(control, group=say("More network failures"))
+            else:
+                yield evolve(control, target=fault.shape(*arguments))
 
     def _isolation(self, host: HostView) -> Control:
         """Return the control for the wire that joins a member to its peers, or another host to all."""
@@ -106,8 +109,7 @@ class WholeClusterConsole(Console):
         for was, host in zip(old.hosts, new.hosts, strict=True):
             if was.is_up and host.is_up and was.is_cut_off != host.is_cut_off:
                 yield say("{}: {}", host.name, say("cut off") if host.is_cut_off else say("reconnected"))
-        if old.balancer != new.balancer:
-            yield say("the load balancer forwards to {}", new.balancer or say("nobody"))
+        yield from (headline.text for headline in endpoint_events(old, new))
         if writes := list(self._writes(old)):
             yield say("{}: {}", say("etcd commits"), joined(", ", writes))
         for was, host in zip(old.hosts, new.hosts, strict=True):
@@ -131,8 +133,9 @@ class WholeClusterConsole(Console):
     def terminal(self) -> list[str]:
         command = Identifier("$ kubectl get nodes,pods")
         if outage := self.view.outage:
-            pool = [host for host in self.view.balancer or () if (BALANCER, host) not in self.view.cut_links]
-            if any(self.view[host].runs("apiserver") for host in pool):
+            hosts = [host.name for host in self.view.control_planes]
+            reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
+            if any(self.view[host].runs("apiserver") for host in reached):
                 error = "Error from server: etcdserver: request timed out"
             else:
                 error = "Unable to connect to the server: i/o timeout"

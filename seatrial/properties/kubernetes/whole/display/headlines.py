@@ -44,11 +44,20 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
         yield from _losses(old, new)
     elif committed(store_in(before)) != committed(store_in(after)):
         yield from basic.write_events(before, after, action)
-    for was, host in zip(old.workers, new.workers, strict=True):
+    for was, host in zip(old.workers or old.hosts, new.workers or new.hosts, strict=True):
         yield from basic.worker_events(was, host)
-    if old.balancer != new.balancer:
-        yield Headline(say("the load balancer forwards to {}", new.balancer or say("nobody")), topic="pool")
+    yield from endpoint_events(old, new)
     yield from basic.user_events(before, after, network)
+
+
+def endpoint_events(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
+    """Describe a change of the load balancer, or of the holder of a virtual IP."""
+    if old.is_balancer_up != new.is_balancer_up:
+        yield key(say("the load balancer returns") if new.is_balancer_up else say("the load balancer dies"))
+    elif old.balancer != new.balancer and new.api_endpoint == "vip":
+        yield Headline(say("the virtual IP is held by {}", new.balancer or say("nobody")), topic="pool")
+    elif old.balancer != new.balancer:
+        yield Headline(say("the load balancer forwards to {}", new.balancer or say("nobody")), topic="pool")
 
 
 def _links(old: KubernetesView, new: KubernetesView, action: Action) -> Headline:

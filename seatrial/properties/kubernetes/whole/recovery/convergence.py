@@ -101,6 +101,10 @@ def routes_converge(states: Locals) -> PropertyResult:
     expected = Expectations(states)
     if unused := [host for host in expected.backends if host not in expected.pool]:
         return say("the load balancer never forwards to {}, whose API server works", unused[0])
+    if expected.candidates and not expected.pool:
+        return say(
+            "no host takes the virtual IP, although the API server on {} works", expected.candidates[0]
+        )
     item = expected.store.latest.find(("endpoints", SERVICE))
     assert item is not None
     assert isinstance(item.value, Endpoints)

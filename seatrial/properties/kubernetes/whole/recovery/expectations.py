@@ -8,14 +8,16 @@ from functools import cached_property
 from itertools import combinations
 from typing import Any
 
+from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.objects import Node, Pod, Role, Scale, StatefulPod
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.rules import UNHEALTHY_ZONE_PERCENT
-from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, component_on, host_of
+from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on, component_on, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole.clients import StaleMemory
-from seatrial.model.kubernetes.whole.network import Network, is_local
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.servers import Group, status_of
 from seatrial.model.kubernetes.whole.survey import Survey
@@ -70,9 +72,25 @@ class Expectations:
         return [host for host in running if self.members & {*endpoints_of(self.store, self.network, host)}]
 
     @cached_property
-    def backends(self) -> list[str]:
-        """Those of the `apiservers` that are linked to the load balancer."""
+    def candidates(self) -> list[str]:
+        """Those of the `apiservers` that pass a health check."""
         return [host for host in self.apiservers if self.network.are_linked(BALANCER, host)]
+
+    @cached_property
+    def backends(self) -> list[str]:
+        """Those of the `apiservers` that users should reach."""
+        return [host for host in self._reached_by(USER) if host in self.apiservers]
+
+    def _reached_by(self, client: str) -> list[str]:
+        pool = self.pool
+        if not self.network.endpoint.is_direct:
+            pool = [host for host in self._control_hosts if host in self.pool or host in self.candidates]
+        return reachable_hosts(replace(self.network, choices=self._pins), client, self._control_hosts, pool)
+
+    @property
+    def _pins(self) -> frozenset[tuple[str, str]]:
+        """The choices of servers, except for a user's wish to bypass the endpoint."""
+        return frozenset(choice for choice in self.network.choices if choice[0] != USER)
 
     @cached_property
     def has_scheduler(self) -> bool:
@@ -87,12 +105,7 @@ class Expectations:
 
     def reaches_api(self, client: str) -> bool:
         """Return whether the links allow a kubelet or a proxy to use an API server that works."""
-        own = host_of(client)
-        if own in self._control_hosts and is_local(client, own):
-            return own in self.apiservers
-        pinned = self.network.choice_of(own)
-        hosts = [pinned] if pinned in self.pool else self.backends
-        return any(host in self.backends and self.network.carries(client, host) for host in hosts)
+        return any(host in self.apiservers for host in self._reached_by(client))
 
     @property
     def owes_writes(self) -> bool:

@@ -5,13 +5,14 @@ from itertools import combinations
 from typing import Literal, get_args
 
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.model.kubernetes.faults import Heal
+from seatrial.model.kubernetes.faults import Die, Heal, Return
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import Campaign, MissLeader
-from seatrial.model.kubernetes.whole.network import Choose, CutLinks, HealLinks, Link
+from seatrial.model.kubernetes.whole.network import Choose, CutLinks, Endpoint, HealLinks, Link
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.raft.quorum import is_quorum
+from seatrial.properties.kubernetes.whole.faults import Situation
 from seatrial.properties.kubernetes.whole.scripting.routine import WholeRoutine
 from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 from seatrial.support.text import listed
@@ -22,7 +23,27 @@ Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubel
 class FaultVerbs(WholeRoutine):
     """A link joins two hosts, or a host and ``"balancer"``."""
 
+    @property
+    def _faults(self) -> Situation:
+        return Situation(self._view, self._network, self._store)
+
     # Hosts and programs
+
+    def crash(self, *names: str) -> None:
+        """Make hosts fail, with all that runs on them. ``"balancer"`` needs ``api_endpoint="balancer"``."""
+        for name in self._known(names, "crash", [*self._hosts, BALANCER]):
+            if name == BALANCER:
+                self._switch_balancer("crash", Die(BALANCER), "it is already down")
+            else:
+                super().crash(name)
+
+    def _switch_balancer(self, verb: str, event: Die | Return, reason: str) -> None:
+        if self._network.endpoint is not Endpoint.BALANCER:
+            raise WrongUsage(f'no load balancer of this cluster can {verb}; pass api_endpoint="balancer"')
+        if (BALANCER in self._network.dead) == isinstance(event, Die):
+            raise self.script.impossible(f"{verb} the load balancer", reason)
+        alone = [action for action in self.script.with_event(event) if action.unit is None]
+        self.script.take_first(alone, f"{verb} the load balancer")
 
     def restart(self, *names: str) -> None:
         """Bring failed hosts back. etcd keeps its data; a worker has lost its containers."""
@@ -40,7 +61,11 @@ class FaultVerbs(WholeRoutine):
 
     def _boot(self, *names: str) -> None:
         self._take_all("reset")
-        super().restart(*names)
+        for name in self._known(names, "restart", [*self._hosts, BALANCER]):
+            if name == BALANCER:
+                self._switch_balancer("restart", Return(BALANCER), "it is already up")
+            else:
+                super().restart(name)
 
     def stop(self, host: str, program: Program) -> None:
         """Stop one program on a host. It stays down until `start`, or until the host restarts."""
@@ -95,16 +120,16 @@ class FaultVerbs(WholeRoutine):
         link = frozenset(self._known((first, second), "cut", [*self._hosts, BALANCER]))
         if len(link) == 1:
             raise WrongUsage(f"{first} has no link to itself; name two hosts")
+        if BALANCER in link and self._network.endpoint.is_direct and link.isdisjoint(self._control_hosts):
+            raise WrongUsage(
+                "this cluster has no load balancer; cut the link to a control-plane node instead"
+            )
         self._add_cuts(frozenset({link}), f"cut the link between {first} and {second}", "it is already cut")
 
     def isolate(self, *names: str) -> None:
         """Cut a host with an etcd member off from the other members, and any other from all hosts."""
         for name in self._known(names, "isolate", self._hosts):
-            self._add_cuts(self._isolation(name), f"isolate {name}", "it is already cut off")
-
-    def _isolation(self, host: str) -> frozenset[Link]:
-        has_peers = self._view[host].member is not None and len(self._view.etcd.members) > 1
-        return links_between([host], self._store.hosts if has_peers else self._hosts)
+            self._add_cuts(self._faults.isolation(name), f"isolate {name}", "it is already cut off")
 
     def partition(self, *groups: Collection[str]) -> None:
         """Cut the links between groups, and restore the others. Hosts in no group form one more.
@@ -121,6 +146,8 @@ class FaultVerbs(WholeRoutine):
         """Keep a worker on one API server for as long as that is in the pool, as a long connection does."""
         self._known([worker], "pin", [item.name for item in self._view.workers])
         self._known([host], "pin", self._control_hosts)
+        if self._network.endpoint.is_direct:
+            raise WrongUsage("every worker already uses one API server, as the cluster has no load balancer")
         self._allow("operations", f"pin {worker}")
         self._try(Choose(worker, host))
 
@@ -164,8 +191,15 @@ class FaultVerbs(WholeRoutine):
 
     def isolate_zone(self, zone: str) -> None:
         """Cut the hosts of a zone off from all others, and from the load balancer."""
-        links = links_between(self._zone(zone), [*self._hosts, BALANCER])
-        self._add_cuts(links, f"isolate the zone {zone}", "it is already cut off")
+        self._zone(zone)
+        self._add_cuts(self._faults.zone_isolation(zone), f"isolate the zone {zone}", "it is already cut off")
+
+    def cut_zones(self, first: str, second: str) -> None:
+        """Cut the links between the hosts of two zones. Both keep those to any other zone."""
+        if self._zone(first) == self._zone(second):
+            raise WrongUsage(f"the zone {first} has no link to itself; name two zones")
+        what = f"cut the link between the zones {first} and {second}"
+        self._add_cuts(self._faults.zone_link(first, second), what, "it is already cut")
 
     def _zone(self, zone: str) -> list[str]:
         zones = dict(self._network.zones)

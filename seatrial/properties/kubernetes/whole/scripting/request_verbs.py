@@ -9,7 +9,7 @@ from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.api.requests import Listing, Result
 from seatrial.model.kubernetes.events import ServeCached, Show
 from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
-from seatrial.model.kubernetes.whole.network import Choose
+from seatrial.model.kubernetes.whole.network import Choose, Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
@@ -52,7 +52,8 @@ class RequestVerbs(WholeRoutine):
         results = self._results(requests[request], via, self._pool if via is None else [])
         hosts = self._entrances(via)
         results |= self._results(requests[request], via, hosts)
-        uses_readyz = HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
+        is_checked = self._network.endpoint is not Endpoint.FIXED
+        uses_readyz = is_checked and HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
         if has_lost_leader and request != "cached-read" and results - {"unreachable"}:
             results.add("refused" if request == "readyz" else "timeout")  # it may arrive before the election
         if (
@@ -141,7 +142,7 @@ class RequestVerbs(WholeRoutine):
             self._drain()
         else:
             any(map(self.script.try_take, self._at(apiserver, "failed-read")))
-            failure = "refused" if cached else "timeout"
+            failure = "refused" if cached and not self._is_booting(host) else "timeout"
             is_reached = not self._is_unreachable(host) and (not cached or self._network.carries(USER, host))
             result = ReadResult(failure if is_reached else "unreachable")
         self._try(Choose(USER, None))
@@ -149,4 +150,7 @@ class RequestVerbs(WholeRoutine):
 
     def _readyz(self, via: str | None, host: str | None) -> str:
         result = self._read(via, host, cached=False)
-        return "refused" if result == "timeout" else result
+        return "refused" if result == "timeout" and not self._is_booting(host) else result
+
+    def _is_booting(self, host: str | None) -> bool:
+        return host is not None and bool(self._local(apiserver_on(host)).is_booting)

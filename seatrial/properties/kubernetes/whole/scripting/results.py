@@ -59,8 +59,8 @@ class ReadResult(_Result):
 POSSIBLE_RESULTS = {
     "write": WriteResult.values,
     "read": ("ok", "timeout", "unreachable"),
-    "cached-read": ("ok", "refused", "unreachable"),
-    "readyz": ("ok", "refused", "unreachable"),
+    "cached-read": ReadResult.values,
+    "readyz": ReadResult.values,
 }
 
 

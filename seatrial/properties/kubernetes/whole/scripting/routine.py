@@ -16,7 +16,8 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of, kubelet_on
-from seatrial.model.kubernetes.whole.network import Choose, is_local
+from seatrial.model.kubernetes.whole.network import Choose, Endpoint
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.whole.scripting.etcd_routine import RaftRoutine
 
@@ -47,7 +48,7 @@ class WholeRoutine(RaftRoutine):
         for host in self._view.degraded:
             endpoints = endpoints_of(self._store, self._network, host)
             self._try(Choose(apiserver_on(host), min({*endpoints}.difference(serving), default=None)))
-        self._take_all("probe")
+        self._probe()
         self._steer()
         self._pass_time()
 
@@ -62,7 +63,16 @@ class WholeRoutine(RaftRoutine):
         self._commit()
         self._take_all("give-up")
         self._steer()
-        self._take_all("probe")
+        self._probe()
+
+    def _probe(self) -> None:
+        if self._take_all("probe") and self._network.endpoint is Endpoint.VIP:
+            self._take_all("probe")  # a host may precede the holder that has failed
+
+    def _require_api(self, what: str) -> None:
+        if self._view.outage and self._view.serving:  # a health check may end it
+            self._prepare()
+        super()._require_api(what)
 
     def _round(self) -> None:
         for kubelet in [local for local in self.script.locals if isinstance(local, Kubelet)]:
@@ -119,19 +129,18 @@ class WholeRoutine(RaftRoutine):
 
     def _find_connected(self) -> frozenset[str]:
         """Return the running kubelets and proxies that have a way to an API server that works."""
-        network = self._network
-        serving = [host_of(apiserver) for apiserver in self._serving_apiservers()]
+        serving = {host_of(apiserver) for apiserver in self._serving_apiservers()}
+        control_hosts = self._control_hosts
         pool = self._pool
         connected = set()
         for local in self.script.locals:
-            if (isinstance(local, Kubelet) and local.memory is not None) or (
+            is_running = (isinstance(local, Kubelet) and local.memory is not None) or (
                 isinstance(local, Proxy) and local.is_up
+            )
+            if is_running and serving.intersection(
+                reachable_hosts(self._network, local.id, control_hosts, pool)
             ):
-                own = host_of(local.id)
-                pinned = [host for host in pool if host == network.choice_of(own)]
-                hosts = [own] if own in self._control_hosts and is_local(local.id, own) else pinned or pool
-                if any(host in serving and network.carries(local.id, host) for host in hosts):
-                    connected.add(local.id)
+                connected.add(local.id)
         return frozenset(connected)
 
     def _progress(self) -> Hashable:

@@ -1,0 +1,295 @@
+"""Every fault of a whole cluster, declared once.
+
+The events of ``--events``, the budgets that it replaces, the lines on what it leaves out, and the buttons of
+``play`` are derived from `FAULTS`. CONTRIBUTING.md has the recipe for adding one.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from itertools import combinations, groupby
+from typing import Any
+
+from attrs import frozen
+
+from seatrial.core.incidents import Incident
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.support.text import Identifier, say
+
+Arguments = tuple[Any, ...]
+
+
+@frozen
+class Situation:
+    """The state in which a fault may strike. Its methods list the arguments of verbs, or judge some."""
+
+    view: KubernetesView
+    network: Network
+    store: ReplicatedStore
+
+    @property
+    def host_names(self) -> list[str]:
+        return [host.name for host in self.view.hosts]
+
+    def hosts(self) -> list[Arguments]:
+        return [(name,) for name in self.host_names]
+
+    def balancers(self) -> list[Arguments]:
+        return [(BALANCER,)] if self.network.endpoint is Endpoint.BALANCER else []
+
+    def zones(self) -> list[Arguments]:
+        return [(zone,) for zone in self._zone_names()]
+
+    def zone_pairs(self) -> list[Arguments]:
+        return list(combinations(self._zone_names(), 2))
+
+    def minorities(self) -> list[Arguments]:
+        """Return the groups of two or more members that are at most half of etcd."""
+        members = [member.name for member in self.view.etcd.members]
+        return [(side,) for size in range(2, len(members) // 2 + 1) for side in combinations(members, size)]
+
+    def in_zone(self, zone: str) -> list[str]:
+        """Return the hosts of a zone. They include a load balancer that can fail."""
+        return [host for host, own in self.network.zones if own == zone]
+
+    def has_peers(self, host: str) -> bool:
+        return self.view[host].member is not None and len(self.view.etcd.members) > 1
+
+    def isolation(self, host: str) -> frozenset[Link]:
+        """Return the links from an etcd member to the others, or from any other host to all."""
+        return links_between([host], self.store.hosts if self.has_peers(host) else self.host_names)
+
+    def zone_isolation(self, zone: str) -> frozenset[Link]:
+        return links_between(self.in_zone(zone), [*self.host_names, BALANCER])
+
+    def zone_link(self, first: str, second: str) -> frozenset[Link]:
+        return links_between(self.in_zone(first), self.in_zone(second))
+
+    def is_up(self, host: str) -> bool:
+        return host not in self.network.dead
+
+    def may_return(self, host: str) -> bool:
+        return not self.is_up(host) and not self.store.is_vacant(host)
+
+    def is_zone_up(self, zone: str) -> bool:
+        return any(map(self.is_up, self.in_zone(zone)))
+
+    def may_zone_return(self, zone: str) -> bool:
+        return all(map(self.may_return, self.in_zone(zone)))
+
+    def may_isolate(self, host: str) -> bool:
+        return self.is_up(host) and not self.isolation(host) <= self.network.links
+
+    def may_isolate_zone(self, zone: str) -> bool:
+        return self.is_zone_up(zone) and not self.zone_isolation(zone) <= self.network.links
+
+    def may_cut_zones(self, first: str, second: str) -> bool:
+        are_up = self.is_zone_up(first) and self.is_zone_up(second)
+        return are_up and not self.zone_link(first, second) <= self.network.links
+
+    def _zone_names(self) -> list[str]:
+        return sorted({zone for _, zone in self.network.zones})
+
+
+@frozen(kw_only=True)
+class Verb:
+    """A story's verb that causes or repairs a fault. Each function takes the situation and its arguments.
+
+    Attributes:
+        name: The method of the cluster.
+        kind: The kind of the model's action that it takes.
+        budget: The parameter that limits those actions.
+        applies: Whether the verb can be called.
+        describe: Its sentence in reports.
+        button: Its label in ``play``, unless the console has a control of its own.
+    """
+
+    name: str
+    kind: str
+    budget: str
+    applies: Callable[..., bool]
+    describe: Callable[..., str]
+    button: Callable[..., str] | None = None
+
+
+@frozen(kw_only=True)
+class Fault:
+    """A fault that ``--events`` tries.
+
+    Attributes:
+        targets: Lists the arguments of its verbs.
+        repair: The verb that undoes it, unless that is `HEAL`.
+        category: ``host``, ``zone`` or ``partition``.
+        is_counted: Whether it is one of the failures in "survives any 2 hosts", or the like.
+        shape: Returns the name of its box in the picture, if a click on that causes or repairs it.
+    """
+
+    targets: Callable[[Situation], Iterable[Arguments]]
+    failure: Verb
+    repair: Verb | None = None
+    category: str
+    is_counted: bool = True
+    shape: Callable[..., str] | None = None
+
+
+@frozen
+class RandomFault:
+    """A kind of action that only random runs take, with its budget and its phrase under "not checked"."""
+
+    kind: str
+    budget: str | None
+    omission: str
+
+
+def _isolated(situation: Situation, host: str) -> str:
+    if situation.has_peers(host):
+        return say("{} is cut off from the other etcd members", host)
+    return say("{} is cut off", host)
+
+
+def _crash(describe: Callable[..., str], button: Callable[..., str]) -> Verb:
+    return Verb(
+        name="crash", kind="die", budget="deaths", applies=Situation.is_up, describe=describe, button=button
+    )
+
+
+def _restart(describe: Callable[..., str], button: Callable[..., str]) -> Verb:
+    applies = Situation.may_return
+    return Verb(
+        name="restart", kind="return", budget="returns", applies=applies, describe=describe, button=button
+    )
+
+
+FAULTS = (
+    Fault(
+        targets=Situation.hosts,
+        failure=_crash(lambda _, host: say("{} dies", host), lambda _, host: say("crash {}", host)),
+        repair=_restart(lambda _, host: say("{} returns", host), lambda _, host: say("restart {}", host)),
+        category="host",
+        shape=str,
+    ),
+    Fault(
+        targets=Situation.balancers,
+        failure=_crash(lambda *_: say("the load balancer dies"), lambda *_: say("crash the load balancer")),
+        repair=_restart(
+            lambda *_: say("the load balancer returns"), lambda *_: say("restart the load balancer")
+        ),
+        category="host",
+        shape=str,
+    ),
+    Fault(
+        targets=Situation.zones,
+        failure=Verb(
+            name="crash_zone",
+            kind="die",
+            budget="deaths",
+            applies=Situation.is_zone_up,
+            describe=lambda _, zone: say("the zone {} is lost", Identifier(zone)),
+            button=lambda _, zone: say("crash zone {}", Identifier(zone)),
+        ),
+        repair=Verb(
+            name="restart_zone",
+            kind="return",
+            budget="returns",
+            applies=Situation.may_zone_return,
+            describe=lambda _, zone: say("the zone {} returns", Identifier(zone)),
+            button=lambda _, zone: say("restart zone {}", Identifier(zone)),
+        ),
+        category="zone",
+        shape="zone {}".format,
+    ),
+    Fault(
+        targets=Situation.zones,
+        failure=Verb(
+            name="isolate_zone",
+            kind="cut",
+            budget="cuts",
+            applies=Situation.may_isolate_zone,
+            describe=lambda _, zone: say("the zone {} is cut off", Identifier(zone)),
+            button=lambda _, zone: say("isolate zone {}", Identifier(zone)),
+        ),
+        category="zone",
+    ),
+    Fault(
+        targets=Situation.hosts,
+        failure=Verb(
+            name="isolate", kind="cut", budget="cuts", applies=Situation.may_isolate, describe=_isolated
+        ),
+        category="partition",
+    ),
+    Fault(
+        targets=Situation.minorities,
+        failure=Verb(
+            name="partition",
+            kind="cut",
+            budget="cuts",
+            applies=lambda *_: True,
+            describe=lambda _, side: say("{} are cut off from all other hosts", side),
+        ),
+        category="partition",
+        is_counted=False,
+    ),
+    Fault(
+        targets=Situation.zone_pairs,
+        failure=Verb(
+            name="cut_zones",
+            kind="cut",
+            budget="cuts",
+            applies=Situation.may_cut_zones,
+            describe=lambda _, *zones: say("the zones {} and {} lose their link", *map(Identifier, zones)),
+            button=lambda _, *zones: say("disconnect the zones {} and {}", *map(Identifier, zones)),
+        ),
+        category="partition",
+        is_counted=False,
+    ),
+)
+"""The order decides which of several outages is shown, and so its trace id. Add new faults at the end."""
+
+HEAL = Verb(
+    name="heal",
+    kind="cut",
+    budget="cuts",
+    applies=lambda situation: bool(situation.network.links or situation.network.cut),
+    describe=lambda _: say("all links are restored"),
+)
+
+RANDOM_FAULTS = (
+    RandomFault("cut-link", "cuts", say("other partitions")),
+    RandomFault("stop", "stops", say("stopped programs")),
+    RandomFault("fail", "failures", say("failed containers")),
+    RandomFault("early-time-out", None, say("needless elections")),
+    RandomFault("halt", "restores", say("restores")),
+)
+
+VERBS = (*(verb for fault in FAULTS for verb in (fault.failure, fault.repair) if verb), HEAL)
+
+
+def possible_verbs(situation: Situation) -> Iterator[tuple[Fault, Verb, Arguments]]:
+    """Yield the failures and repairs that can happen, except for `HEAL`. Those of one target are adjacent."""
+    for targets, group in groupby(FAULTS, key=lambda fault: fault.targets):
+        faults = list(group)
+        for arguments in targets(situation):
+            for fault in faults:
+                for verb in filter(None, (fault.failure, fault.repair)):
+                    if verb.applies(situation, *arguments):
+                        yield fault, verb, arguments
+
+
+def incidents_in(situation: Situation, has_actions: Callable[[str], bool]) -> Iterator[Incident]:
+    """Yield the incidents for whose kind the model has actions."""
+    for fault, verb, arguments in possible_verbs(situation):
+        if has_actions(verb.kind):
+            # "Survives any zone" must not rest on isolation alone.
+            is_partial = fault.category == "zone" and not has_actions("die")
+            yield Incident(
+                verb.name,
+                arguments,
+                verb.describe(situation, *arguments),
+                "partition" if is_partial else fault.category,
+                is_repair=verb is fault.repair,
+                is_counted=fault.is_counted and not is_partial,
+            )
+    if has_actions(HEAL.kind) and HEAL.applies(situation):
+        yield Incident(HEAL.name, (), HEAL.describe(situation), "partition", is_repair=True)
