@@ -50,14 +50,16 @@ def layout_of(values: Values) -> Layout:
     endpoint = ENDPOINTS[values["api-endpoint"]]
     if zones and endpoint is Endpoint.BALANCER:
         zones[BALANCER] = zones[topology.control_hosts[0]]
-    # A control-plane node has no capacity, which stands for its taint.
-    capacities = dict.fromkeys(map(NodeName, topology.control_hosts), 0)
-    capacities |= dict.fromkeys(workers, int(values["capacity"]))
+    control_planes = [NodeName(host) for host in topology.control_hosts]
+    pod_hosts = workers or control_planes
+    # Beside workers, a control-plane node has no capacity, which stands for its taint.
+    capacities = dict.fromkeys(control_planes, 0)
+    capacities |= dict.fromkeys(pod_hosts, int(values["capacity"]))
     nodes: dict[str, Node] = {
         name: DetailedNode(name, capacity, zone=zones[name]) if zones else Node(name, capacity)
         for name, capacity in capacities.items()
     }
-    pods = list(_pods(values, workers))
+    pods = list(_pods(values, [host for host in pod_hosts if host not in spares]))
     stored: list[Value] = [
         *pods,
         Endpoints(SERVICE, frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)),
@@ -136,11 +138,11 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
     return zones
 
 
-def _pods(values: Values, workers: Sequence[NodeName]) -> Iterator[Pod]:
-    """Yield the initial pods, on the workers in turn. The controllers create those that do not fit."""
+def _pods(values: Values, hosts: Sequence[NodeName]) -> Iterator[Pod]:
+    """Yield the initial pods, on the hosts in turn. The controllers create those that do not fit."""
     wanted = [Pod(f"p{number}") for number in range(1, values["replicas"] + 1)]
     wanted += [StatefulPod(stateful_name(ordinal)) for ordinal in range(values["stateful-replicas"])]
-    places = [(node, slot) for slot in range(1, values["capacity"] + 1) for node in workers]
+    places = [(node, slot) for slot in range(1, values["capacity"] + 1) for node in hosts]
     for uid, (pod, (node, slot)) in enumerate(zip(wanted, places, strict=False), 1):
         yield replace(pod, uid=uid, node=node, address=address(node, slot))
 

@@ -149,7 +149,13 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         Parameter("failures", DESCRIPTIONS["failures"], 1, is_fault=True),
         *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),
         off("user-pods", "pods that a user creates with kubectl"),
-        OptionalParameter("workers", "worker nodes", 3, minimum=1, maximum=MAX_WORKERS, label="worker-nodes"),
+        OptionalParameter(
+            "workers",
+            "worker nodes; with 0, the control-plane nodes run the pods",
+            3,
+            maximum=MAX_WORKERS,
+            label="worker-nodes",
+        ),
         OptionalParameter(
             "zones", "zones, which the hosts of each kind fill in turn", 1, minimum=1, maximum=len(ZONES)
         ),
@@ -215,7 +221,8 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
 def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
     used = {zone for parameter in placements for zone in zones_in(values[parameter.name])}
-    missing = [parameter.option for parameter in placements if parameter.size and not values[parameter.name]]
+    needed = [parameter for parameter in placements if parameter.size and values[parameter.size]]
+    missing = [parameter.option for parameter in needed if not values[parameter.name]]
     counted = {*ZONES[: values["zones"]]}
     if used and missing and values["zones"] == 1:
         return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
