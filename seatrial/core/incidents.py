@@ -24,6 +24,18 @@ class Incident:
     is_counted: bool = True
 
 
+@frozen
+class Duration:
+    """A range of seconds, with the names of the timers that it is derived from."""
+
+    low: int
+    high: int
+    timers: tuple[str, ...]
+
+    def __add__(self, other: "Duration") -> "Duration":
+        return Duration(self.low + other.low, self.high + other.high, self.timers + other.timers)
+
+
 class FailureModel(Protocol):
     """Takes a run from one settled state to the next.
 
