@@ -32,6 +32,7 @@ from seatrial.cli.options import (
     report_options,
 )
 from seatrial.cli.output import publish, require_text, verbose_report_option
+from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import progress_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
@@ -141,6 +142,8 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
       2    Invalid usage.
     """  # noqa: D301  # \b stops Click from rewrapping
     require_text(form, output, verbose=verbose)
+    if events is None:
+        refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
     limits = Limits(
         states=max_states,

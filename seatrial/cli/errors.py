@@ -37,6 +37,8 @@ def format_click_error(error: click.ClickException) -> str:
             return "--lang belongs after the command, as in seatrial show TRACE --lang zh-TW"
         if option == "--lang":
             return f"the output of {path} is in English only; remove --lang"
+        if option == "--json" and context and any("--format" in item.opts for item in context.command.params):
+            suggestions = ["--format json"]
         if scenario and (hint := scenario.parameter_hint(option.removeprefix("--"))):
             return f"{scenario.name} has no option {option}; {hint}"
         accepting = [

@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping
 from itertools import pairwise
+from os.path import isdir, isfile
+from shlex import quote
 from typing import Any
 
 import click
@@ -10,7 +12,8 @@ from attrs import evolve
 from seatrial._compat.cli import FormerOption
 from seatrial.cli.options import ParsedType
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import RESERVED_NAMES, Parameter
+from seatrial.core.parameter import RESERVED_NAMES, EventsParameter, Parameter
+from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import (
     find_scenario,
     is_command,
@@ -60,6 +63,36 @@ def _with_implementation(scenario: str, real: str | None, version: str | None) -
     return f"{scenario}@{real}" + (f"-{version}" if version else "")
 
 
+DUMP_SUFFIXES = (".json", ".yaml", ".yml", ".tar", ".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip")
+
+
+def _named_scenario(reference: str, real: str | None, version: str | None) -> Scenario:
+    """Return the scenario of an argument. If that looks like a cluster dump, the error says what reads it."""
+    try:
+        name = _with_implementation(scenario_name(reference), real, version)
+        return evolve(find_scenario(name), name=name)
+    except WrongUsage as error:
+        if real or version or not _may_be_dump(reference):
+            raise
+        remedy = f"for a dump of a cluster, use seatrial audit {quote(reference)}"
+        if reference.lower().endswith(".json"):
+            remedy += "; for a trace, use seatrial replay"
+        raise WrongUsage(f"{reference} is not a scenario; {remedy}") from error
+
+
+def _may_be_dump(reference: str) -> bool:
+    if isdir(reference):  # noqa: PTH112  # never raises
+        return not any(map(isfile, (f"{reference}.py", f"{reference}/__init__.py")))
+    return reference.lower().endswith(DUMP_SUFFIXES) and "@" not in reference
+
+
+def refuse_events_parameters(given: Mapping[str, object]) -> None:
+    """Raise WrongUsage for a parameter that has no effect, because the command has no ``--events``."""
+    for parameter in _parameters(click.get_current_context()):
+        if isinstance(parameter, EventsParameter) and parameter.name in given:
+            raise WrongUsage(f"{parameter.option} only affects check --events; use that, or remove it")
+
+
 class ScenarioCommand(click.Command):
     """A command that takes a scenario and accepts the scenario's parameters as options.
 
@@ -95,10 +128,7 @@ class ScenarioCommand(click.Command):
         words = [word for word in (parsed.get("scenario"), *extra) if isinstance(word, str)]
         reference = _scenario_word(words)
         if reference is not None:
-            name = _with_implementation(
-                scenario_name(reference), parsed.get("real"), parsed.get("real_version")
-            )
-            ctx.obj = evolve(find_scenario(name), name=name)
+            ctx.obj = _named_scenario(reference, parsed.get("real"), parsed.get("real_version"))
         rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
         if ctx.params.get("scenario"):

@@ -24,6 +24,7 @@ from seatrial.cli.options import (
     report_options,
 )
 from seatrial.cli.output import publish, require_text, verbose_report_option
+from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.errors import WrongUsage
 
@@ -108,6 +109,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
 
     require_text(form, output, verbose=verbose)
+    refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
 
     goals = resolve_scenario(scenario).settled_goals() if recovery_steps == 0 else ()

@@ -103,6 +103,10 @@ class Parameter:
             return value  # type: ignore[return-value]
         raise self.invalid(value, self.range)
 
+    def implied_values(self, value: object) -> Mapping[str, int]:  # noqa: ARG002  # for subclasses
+        """Return the values that a given `value` implies for other parameters, unless those are given too."""
+        return {}
+
     def invalid(self, value: object, expected: str) -> WrongUsage:
         """Return the error for an invalid `value`. `expected` describes the valid ones."""
         text = "none" if value is None else quote(str(value))
@@ -124,6 +128,11 @@ class OptionalParameter(Parameter):
     Trace ids and checkpoints depend on all values, so this is how a released scenario gains a parameter.
     `Scenario.with_defaults` puts the value back.
     """
+
+
+@frozen
+class EventsParameter(OptionalParameter):
+    """A parameter that only the report of ``check --events`` reads. The model does not depend on it."""
 
 
 @frozen

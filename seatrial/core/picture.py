@@ -41,6 +41,7 @@ class Host:
         above: Its connection to the row above, if any.
         below: Its connection to the row below, or in the last row to its neighbours.
         target: The name by which a play page finds the box, if it can be clicked.
+        zone: The name of its `Zone`, if any. In one row, either all hosts have a zone, or none.
     """
 
     name: str
@@ -50,6 +51,7 @@ class Host:
     above: Wire | None = None
     below: Wire | None = None
     target: str = ""
+    zone: str = ""
 
     @property
     def is_cut_off(self) -> bool:
@@ -60,6 +62,21 @@ class Host:
 def wire_target(target: str, side: Literal["above", "below"]) -> str:
     """Return the name by which a play page finds a wire of the host with this `Host.target`."""
     return f"{target} {side}"
+
+
+@frozen
+class Zone:
+    """A column of a `Picture`, with the hosts that fail together.
+
+    Args:
+        name: The value of `Host.zone` for its hosts.
+        is_down: Whether to mark it as lost.
+        target: The name by which a play page finds its heading, if that can be clicked.
+    """
+
+    name: str
+    is_down: bool = False
+    target: str = ""
 
 
 @frozen
@@ -80,6 +97,7 @@ class Picture:
         star: The meaning of `Part.stands_out`, for the legend.
         workload: The name for a part of that shape, for the legend.
         absent: The meaning of that shape, for the legend.
+        zones: The columns in which the hosts are grouped, from left to right.
 
     Example:
         >>> client, server = Host("client", below="cut"), Host("server", (Part("db"),), above="connected")
@@ -91,3 +109,4 @@ class Picture:
     star: str = ""
     workload: str = ""
     absent: str = ""
+    zones: tuple[Zone, ...] = ()

@@ -541,6 +541,9 @@ class Scenario:
         for name in given:
             if name not in names:
                 raise self.unknown_parameter(name, names)
+        for parameter in self.parameters:
+            if parameter.name in given:
+                given = {**parameter.implied_values(given[parameter.name]), **given}
         values: dict[str, int | None] = {}
         for parameter in self.parameters:
             value = given[parameter.name] if parameter.name in given else parameter.default_value(values)

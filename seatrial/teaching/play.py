@@ -183,8 +183,9 @@ def _build_table(case: Case, on_progress: ProgressCallback, max_states: int) -> 
 
 
 def _too_large(case: Case, reason: str) -> WrongUsage:
+    shown = case.scenario.display_values(case.parameters)
     bounds = ", ".join(
-        f"{parameter.option} {case.parameters[parameter.name]}"
+        f"{parameter.option} {shown[parameter.name]}"
         for parameter in case.scenario.parameters
         if case.parameters.get(parameter.name)
     )

@@ -21,7 +21,8 @@ from seatrial.render.pictures.blocks import (
     text,
 )
 from seatrial.render.pictures.measure import text_width
-from seatrial.support.text import clauses, say
+from seatrial.render.pictures.zones import PADDING, Column, ZoneGrid
+from seatrial.support.text import Identifier, clauses, say
 
 MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 148, 220
 """Limits on the widths of a picture and of a host, so that pictures of different states look alike."""
@@ -35,7 +36,8 @@ STAR = "★"
 
 def picture_width(picture: Picture) -> float:
     """Return the width that a picture needs."""
-    return max(MIN_WIDTH, max(map(len, picture.rows), default=0) * (MIN_HOST_WIDTH + GAP) - GAP)
+    longest_row = max(map(len, picture.rows), default=0) * (MIN_HOST_WIDTH + GAP) - GAP
+    return max(MIN_WIDTH, longest_row, ZoneGrid(picture, MIN_HOST_WIDTH, GAP).width)
 
 
 def draw_pictures(
@@ -91,13 +93,55 @@ class _Painter:
     def draw(self, heights: Sequence[float]) -> Block:
         rows, blocks = self.picture.rows, list[Block]()
         for index, (row, height) in enumerate(zip(rows, heights, strict=True)):
-            hosts = beside((self._host(host, self._width(row), height) for host in row), GAP)
             following = rows[index + 1] if index + 1 < len(rows) else ()
-            blocks += (hosts.at((self.width - hosts.width) / 2, 0), self._wires(row, following))
+            blocks += (self._row(row, height), self._wires(row, following))
+        body = self._in_zones(stack(blocks)) if self.picture.zones else stack(blocks)
         facts = stack(map(self._fact, self.picture.facts), 2)
-        return overlay(stack((stack(blocks), facts), 6), Block(self.width)).grouped("picture")
+        return overlay(stack((body, facts), 6), Block(self.width)).grouped("picture")
+
+    def _row(self, row: Sequence[Host], height: float) -> Block:
+        width = self._width(row)
+        if row[0].zone:
+            return overlay(
+                *(self._host(host, width, height).at(x - width / 2, 0) for x, host in self._centres(row))
+            )
+        hosts = beside((self._host(host, width, height) for host in row), GAP)
+        hosts = hosts.at((self.width - hosts.width) / 2, 0)
+        if not self.picture.zones:
+            return hosts
+        # The row belongs to no zone, so it interrupts their columns.
+        gap = rectangle(self.width + 2, hosts.height + 2 * PADDING, "paper").at(-1, -PADDING)
+        return Block(self.width, hosts.height, (*gap.elements, *hosts.elements))
+
+    @property
+    def _grid(self) -> ZoneGrid:
+        """The columns of the zones, stretched to the width of the picture."""
+        narrowest = ZoneGrid(self.picture, MIN_HOST_WIDTH, GAP)
+        return evolve(narrowest, host_width=MIN_HOST_WIDTH + (self.width - narrowest.width) / narrowest.slots)
+
+    def _in_zones(self, hosts: Block) -> Block:
+        """Draw a column with a heading behind the hosts of each zone."""
+        columns = list(self._grid.columns())
+        top = max(self._heading(column).height for column in columns)
+        body = hosts.at(0, top + PADDING)
+        frames = (
+            rectangle(column.width, body.height + PADDING, "zone").at(column.left, 0) for column in columns
+        )
+        return overlay(*frames, *(self._heading(column, top).at(column.left, 0) for column in columns), body)
+
+    def _heading(self, column: Column, height: float = 0) -> Block:
+        """Write the name of a zone. One that is down has it in white on black, like a host."""
+        zone = column.zone
+        kind = "bold inverse" if zone.is_down else "bold"
+        name = self._text(say("zone {}", Identifier(zone.name)), column.width - 2 * PADDING, SMALL, kind)
+        box = rectangle(
+            column.width, max(height, name.height + PADDING), "banner" if zone.is_down else "zone"
+        )
+        return overlay(box, name.at(PADDING, 2)).grouped("heading").targeted(zone.target)
 
     def _width(self, row: Sequence[Host]) -> float:
+        if row[0].zone:
+            return self._grid.host_width
         is_wide = len(row) == 1 and (not row[0].parts or _has_columns(row[0]))
         widest = self.width if is_wide else MAX_HOST_WIDTH
         return min(widest, (self.width + GAP) / len(row) - GAP)
@@ -142,7 +186,8 @@ class _Painter:
         label = overlay(name, word.at(width - word.width - INSET, 3), Block(0, HEADER))
         if not host.is_down:
             return label
-        mark = cross(9, 9, "crossed").at(width - word.width - INSET - 15, 7)
+        left = width - word.width - INSET - 15
+        mark = cross(9, 9, "crossed").at(left, 7) if name.width < left else Block()
         return overlay(rectangle(width, label.height, "banner"), mark, label)
 
     def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
@@ -208,6 +253,9 @@ class _Painter:
         )
 
     def _centres(self, row: Sequence[Host]) -> Iterator[tuple[float, Host]]:
+        if row and row[0].zone:
+            yield from self._grid.centres(row)
+            return
         for index, host in enumerate(row):
             yield self.width / 2 + (index - (len(row) - 1) / 2) * (self._width(row) + GAP), host
 

@@ -9,6 +9,7 @@ from xml.etree.ElementTree import Element
 PAPER, INK, QUIET, LANE, STRIPE = "#ffffff", "#1d2125", "#525a63", "#9a968c", "#f5f4f0"
 BAD, BAD_SOFT, GOOD, LOOP, LOOP_SOFT = "#a3271c", "#fbe4e0", "#2a6740", "#694a9c", "#e9e2f5"
 DEAD, FRESH = "#c4c4c4", "#fff0b3"
+ZONE = "#e8eef4"
 
 EPOCHS = ("#eceae4", "#cfe3f3", "#fbe0a3", "#d3eacb", "#e5d5f5", "#f7d3c2")
 """The fill of a box without an epoch, and then the fills that the epochs cycle through."""
@@ -38,6 +39,7 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "final": {"stroke": INK, "stroke-width": "2.6"},
     # Pictures of hosts.
     "host": {**_stroke(INK, 1.2), "fill": STRIPE},
+    "zone": {**_stroke(LANE, 1), "fill": ZONE},
     "dead": {"fill": DEAD},
     "apart": {**_stroke(BAD, 2.6, "7 4"), "fill": STRIPE},
     "banner": {"fill": INK},

@@ -95,7 +95,7 @@ def _unstarted_pod(view: KubernetesView) -> str:
 
 
 def _failed_container(view: KubernetesView) -> str | None:
-    for host in view.workers:
+    for host in view.hosts:
         for sandbox in host.sandboxes:
             if sandbox.state == "failed" and not host.runs("kubelet"):
                 return say("the kubelet on {} is down", host.name)
@@ -106,7 +106,7 @@ def _failed_container(view: KubernetesView) -> str | None:
 
 def _terminating_pod(view: KubernetesView) -> str | None:
     terminating = {(pod.name, pod.node) for pod in view.pods if pod.phase == "Terminating"}
-    for host in view.workers:
+    for host in view.hosts:
         for sandbox in (item for item in host.sandboxes if (item.pod, host.name) in terminating):
             if not host.runs("kubelet"):
                 return say("the kubelet on {} is down", host.name)

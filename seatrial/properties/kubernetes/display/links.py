@@ -4,14 +4,15 @@ from collections.abc import Collection, Iterator
 from itertools import product
 
 from seatrial.model.kubernetes.spec import BALANCER
-from seatrial.model.kubernetes.whole.network import Link
+from seatrial.model.kubernetes.whole.network import Endpoint, Link
 from seatrial.support.text import Identifier, joined, say
 
 
-def describe_cuts(links: Collection[Link]) -> str:
+def describe_cuts(links: Collection[Link], endpoint: Endpoint = Endpoint.RELIABLE) -> str:
     """Return a sentence such as "cp1 and cp2 cannot reach cp3 and cp4", or an empty one."""
     sentences = (
-        say("{} cannot reach {}", host_names(side), host_names(others)) for side, others in separated(links)
+        say("{} cannot reach {}", host_names(side, endpoint), host_names(others, endpoint))
+        for side, others in separated(links)
     )
     return joined("; ", sentences)
 
@@ -33,10 +34,13 @@ def cut_from(host: str, links: Collection[Link]) -> set[str]:
     return {end for link in links if host in link for end in link} - {host}
 
 
-def host_names(hosts: Collection[str]) -> list[str]:
-    """Return the display names of some hosts in order, with the load balancer last."""
-    ordered = sorted(hosts, key=_order)
-    return [say("the load balancer") if host == BALANCER else Identifier(host) for host in ordered]
+def host_names(hosts: Collection[str], endpoint: Endpoint = Endpoint.RELIABLE) -> list[str]:
+    """Return the display names of some hosts in order, with the load balancer last.
+
+    If the endpoint is no load balancer, its links are those of the users.
+    """
+    entrance = say("the users") if endpoint.is_direct else say("the load balancer")
+    return [entrance if host == BALANCER else Identifier(host) for host in sorted(hosts, key=_order)]
 
 
 def _order(host: str) -> tuple[bool, str, int, str]:

@@ -265,7 +265,7 @@ class ClusterPicture:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
         if any(True for _ in committed(self.store).values(Endpoints)):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
-        if not self.workers:
+        if not any(host.api for host in view.hosts) and not self.workers:
             for lease in committed(self.store).values(Lease):
                 if lease.name == "scheduler":
                     yield Fact(say("the scheduler's lease is held by {}", lease.holder))

@@ -7,6 +7,7 @@ from seatrial.model.kubernetes.api.objects import Lease, Node
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind
 from seatrial.model.kubernetes.whole.layout import Layout
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 from seatrial.support.text import Identifier, joined, say
 
@@ -29,6 +30,13 @@ OMITTED_PARTS = {
 }
 """What the scenario ``kubernetes`` leaves out, by the scenario that checks it."""
 
+ENDPOINT_PHRASES = {
+    Endpoint.RELIABLE: say("a load balancer"),
+    Endpoint.BALANCER: say("a load balancer on one host that can fail"),
+    Endpoint.VIP: say("a virtual IP that moves among the control-plane nodes"),
+    Endpoint.FIXED: say("clients that use only the API server on cp1"),
+}
+
 
 def omitted_parts(name: str) -> Iterator[str]:
     """Say what ``kubernetes`` leaves out. The names of the other scenarios promise only one subject."""
@@ -37,16 +45,20 @@ def omitted_parts(name: str) -> Iterator[str]:
         yield say("also left out, and checked by other scenarios: {}", joined(", ", parts))
 
 
-def modelled(spec: Spec, extras: Sequence[str] = ()) -> str:
+def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> str:
     """Return a sentence on the cluster and its faults."""
-    return say("modelled: {}", joined("; ", (_cluster(spec), *_faults(spec), *extras)))
+    return say("modelled: {}", joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras)))
 
 
 def scope(
-    spec: Spec, liveness: Sequence[LivenessProperty], extras: Sequence[str] = (), command: str | None = None
+    spec: Spec,
+    liveness: Sequence[LivenessProperty],
+    extras: Sequence[str] = (),
+    command: str | None = None,
+    endpoint: Endpoint = Endpoint.RELIABLE,
 ) -> Iterator[str]:
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
-    yield modelled(spec, extras)
+    yield modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
         yield say("not checked: other sets of dead hosts, and failures during the run. To compare all sets:")
         yield Identifier("seatrial table topology")
@@ -62,7 +74,11 @@ def scope(
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
     """Yield the settings of a whole cluster that its `Spec` lacks, unless they have their default."""
-    if not layout.uses_readyz:
+    if not layout.workers:
+        yield say("no worker nodes: the control-plane nodes run the pods")
+    if not layout.uses_readyz and layout.endpoint is Endpoint.VIP:
+        yield say("the holder of the virtual IP checks only TCP")
+    elif not layout.uses_readyz:
         yield say("the load balancer checks only TCP")
     counts = (
         say("zones: {}", len({*layout.zones.values()})),
@@ -89,14 +105,13 @@ def availability_command(spec: Spec) -> str:
     return f"seatrial check kubernetes-topology {size} --dead {names}"
 
 
-def _cluster(spec: Spec) -> str:
+def _cluster(spec: Spec, endpoint: Endpoint) -> str:
     topology, kubelets = spec.topology, {worker.name for worker in spec.workers}
     leases = {value.name for value in spec.stored if isinstance(value, Lease)}
     others = [value.name for value in spec.stored if isinstance(value, Node) and value.name not in kubelets]
     silent = [name for name in others if name in leases]
     ready = [name for name in others if name not in leases and name not in topology.hosts]
-    tainted = {worker.name for worker in spec.workers if not worker.capacity} & {*topology.control_hosts}
-    workers = len(kubelets - tainted) + len(silent)
+    workers = len(kubelets - {*topology.control_hosts}) + len(silent)
     hosts = topology.control_planes
     nodes = say("{} control-plane node" if hosts == 1 else "{} control-plane nodes", hosts)
     if topology.kind is not Kind.EXTERNAL:
@@ -104,7 +119,7 @@ def _cluster(spec: Spec) -> str:
     else:
         members = "{} external etcd member" if topology.members == 1 else "{} external etcd members"
         parts = [nodes, say(members, topology.members)]
-    parts += [say("a load balancer")] if spec.balancer else []
+    parts += [ENDPOINT_PHRASES[endpoint]] if spec.balancer else []
     parts += [say("{} worker node" if workers == 1 else "{} worker nodes", workers)] if workers else []
     details = [say("no heartbeat from {}", silent)] if silent else []
     details += [say("further nodes that are always Ready: {}", ready)] if ready else []

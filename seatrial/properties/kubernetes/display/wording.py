@@ -1,5 +1,6 @@
 """Reword the model's texts for display. Stored traces keep the original wording, which programs compare."""
 
+import re
 from itertools import groupby
 
 from seatrial.support.text import Identifier, Series, Text, say
@@ -24,11 +25,20 @@ def plain(text: str) -> str:
     return text
 
 
+def _has_zone_like_a_server(text: object) -> bool:
+    """Return whether a text names a zone such as ``n1``, which must keep its name."""
+    if not isinstance(text, Text):
+        return False
+    if "zone {}" in text.template or "zones {}" in text.template:
+        return any(re.search(r"\bn\d+\b", str(value)) for value in text.arguments)
+    return any(map(_has_zone_like_a_server, text.arguments))
+
+
 def with_host_names(text: str, prefix: str) -> str:
     """Name each Raft server in a text after its host, as ``cp2`` for ``n2``. It stays translatable."""
     words = ("".join(word) for _, word in groupby(text, key=lambda char: char.isalnum() or char in "-_"))
     english = "".join(prefix + word[1:] if word[0] == "n" and word[1:].isdigit() else word for word in words)
-    if english == text:
+    if english == text or _has_zone_like_a_server(text):
         return text
     if not isinstance(text, Text):
         return english

@@ -24,7 +24,7 @@ from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET, stateful_name
 from seatrial.properties.kubernetes.clusters import address, lease
-from seatrial.properties.kubernetes.whole.parameters import ENDPOINTS, HEALTH_CHECKS, ZONES, zones_in
+from seatrial.properties.kubernetes.whole.parameters import ENDPOINTS, HEALTH_CHECKS, zones_in, zones_in_turn
 
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
@@ -129,7 +129,7 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
         return {}
     zones: dict[str, str] = {}
     for parameter, hosts in groups.items():
-        order = zones_in(values[parameter]) or ZONES[: values["zones"]]
+        order = zones_in(values[parameter]) or zones_in_turn(values)
         zones |= {host: order[index % len(order)] for index, host in enumerate(hosts)}
     if order := zones_in(values["spare-zones"]):
         founders = _topology(values, 0).member_hosts

@@ -6,9 +6,10 @@ from typing import Any, ClassVar
 
 from attrs import field, frozen
 
-from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter, Values
+from seatrial.core.parameter import MAX_SIZE, EventsParameter, OptionalParameter, Parameter, Values
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS, LABELS
+from seatrial.support.printable import printable
 
 MAX_HOSTS = 7
 """The largest number of control-plane nodes, and of etcd members."""
@@ -22,6 +23,16 @@ SPARE_POD_NAMES = 4
 """Names beyond those for one replacement of every pod. Each adds actions at every worker."""
 
 ZONES = ("a", "b", "c", "d", "e", "f", "g")
+"""The names of zones that the user has only counted."""
+
+MAX_ZONE_BYTES = 100
+"""The longest name of a zone, in UTF-8. Ten such names stay below Python's limit on an integer's digits."""
+
+NAMES_PREFIX = b"zones:"
+"""Starts a `Placement` that is stored as text, which makes it larger than any that is stored as digits."""
+
+LARGER_CLUSTERS = "for a larger cluster, run seatrial audit on a dump of it"
+
 HEALTH_CHECKS = ("readyz", "tcp")
 ENDPOINTS = tuple(Endpoint)
 
@@ -73,10 +84,26 @@ class ApiEndpoint(HealthCheck):
 
 
 @frozen
+class WorkerCount(OptionalParameter):
+    """The number of workers. The error for too many names the tool for large clusters."""
+
+    def validate(self, value: object, before: Values) -> int | None:
+        if isinstance(value, int) and value > MAX_WORKERS:
+            raise self.invalid(value, f"{self.range}; {LARGER_CLUSTERS}")
+        return super().validate(value, before)
+
+
+@frozen
 class Placement(OptionalParameter):
-    """The zone of each of `size` hosts, such as ``a,a,b``. Stored as the digits 112, or 0 for in turn."""
+    """The zone of each host, such as ``a,a,b``. Stored as `placement_of` returns it, or as 0 for in turn.
+
+    Args:
+        size: The parameter that counts the hosts, if any. Unless it is given, the zones imply it.
+        max_hosts: The most zones that can be listed.
+    """
 
     size: str = field(default="", kw_only=True)
+    max_hosts: int = field(default=MAX_HOSTS, kw_only=True)
 
     @property
     def metavar(self) -> str:
@@ -84,24 +111,42 @@ class Placement(OptionalParameter):
 
     @property
     def range(self) -> str:
-        return f"comma-separated zones from {ZONES[0]} to {ZONES[-1]}, or none"
+        return "comma-separated names, or none"
+
+    def implied_values(self, value: object) -> Mapping[str, int]:
+        names = self._names(value)
+        return {self.size: len(names)} if self.size and names else {}
 
     def validate(self, value: object, before: Values) -> int:
-        if value in (0, None, "none"):  # the value may be a list
-            return 0
-        names: list[object] = []
-        if isinstance(value, str):
-            names = [name.strip() for name in value.split(",")]
-        elif isinstance(value, list | tuple):
-            names = list(value)
-        elif isinstance(value, int):
-            names = list(zones_in(value))
-        size = before[self.size] if self.size else min(max(len(names), 1), MAX_SPARE_HOSTS)
-        if len(names) != size or not all(name in ZONES for name in names):
+        names = self._names(value)
+        size = before[self.size] if self.size else len(names)
+        if names and not size:
+            raise self.invalid(value, f"none, because the cluster has no {self.size}")
+        if names and len(names) != size:
             example = ",".join(ZONES[index % 2] for index in range(size))
-            expected = f"one zone from {ZONES[0]} to {ZONES[-1]} per host, {size} in all, such as {example}"
-            raise self.invalid(value, expected)
+            raise self.invalid(value, f"one zone per host, {size} in all, such as {example}")
         return placement_of(names)
+
+    def _names(self, value: object) -> list[str]:
+        """Return the zones in a text, a list or a stored value. Raises WrongUsage if one is invalid."""
+        if value in (0, None, "none"):  # the value may be a list
+            return []
+        if isinstance(value, str):
+            names = value.split(",")
+        elif isinstance(value, list | tuple) and all(isinstance(name, str) for name in value):
+            names = list(value)
+        elif isinstance(value, int) and zones_in(value):
+            names = zones_in(value)
+        else:
+            raise self.invalid(value, "the names of zones as text, such as a,b,a")
+        names = [name.strip() for name in names]
+        if len(names) > self.max_hosts:
+            remedy = f"; {LARGER_CLUSTERS}" if self.size else ""
+            raise self.invalid(value, f"one zone per host, for at most {self.max_hosts} hosts{remedy}")
+        for name in names:
+            if expected := _expected_name(name):
+                raise self.invalid(value, expected)
+        return names
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return ",".join(zones_in(value)) if value else "none"
@@ -110,15 +155,49 @@ class Placement(OptionalParameter):
         return False
 
 
-def placement_of(zones: Sequence[object]) -> int:
-    """Return the value of a `Placement` with these zones."""
-    return int("".join(str(ZONES.index(zone) + 1) for zone in zones))
+def _expected_name(name: str) -> str | None:
+    """Return the rule that the name of a zone breaks, if any."""
+    if not name:
+        return "a name for every zone; one is empty"
+    if name == "none":
+        return "another name than none, which stands for no zones"
+    if "," in name or "\n" in name or "\t" in name or printable(name) != name:
+        return "names without commas or control characters"
+    if len(name.encode()) > MAX_ZONE_BYTES:
+        return f"names of at most {MAX_ZONE_BYTES} bytes"
+    return None
+
+
+def placement_of(zones: Sequence[str]) -> int:
+    """Return the value of a `Placement`. Traces store only integers.
+
+    The zones a to g become the digits 1 to 7. With any other name, the integer holds the bytes of the list.
+    """
+    if all(zone in ZONES for zone in zones):
+        return int("".join(str(ZONES.index(zone) + 1) for zone in zones) or 0)
+    return int.from_bytes(NAMES_PREFIX + ",".join(zones).encode())
 
 
 def zones_in(placement: int) -> list[str]:
-    """Return the zones that the digits of a `Placement` stand for."""
+    """Return the zones of a `Placement`, or nothing if the integer stands for none."""
+    data = placement.to_bytes((placement.bit_length() + 7) // 8) if placement > 0 else b""
+    if data.startswith(NAMES_PREFIX):
+        return data.removeprefix(NAMES_PREFIX).decode(errors="surrogateescape").split(",")
     names = {str(number): name for number, name in enumerate(ZONES, 1)}
-    return [names.get(digit, "?") for digit in str(placement)] if placement else []
+    digits = str(placement)
+    return [names[digit] for digit in digits] if set(digits) <= names.keys() else []
+
+
+def zones_in_turn(values: Values) -> Sequence[str]:
+    """Return the zones that hosts without a `Placement` fill: a, b, …, unless the others have other names."""
+    counted = ZONES[: values["zones"]]
+    named = _named_zones(values)
+    return counted if set(named) <= set(counted) else named
+
+
+def _named_zones(values: Values) -> list[str]:
+    placements = ("control-plane-zones", "worker-zones", "member-zones", "spare-zones")
+    return list(dict.fromkeys(zone for name in placements for zone in zones_in(values.get(name, 0))))
 
 
 def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
@@ -126,7 +205,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
     sizes = ("control-planes", "members") if is_external else ("control-planes",)
     placements = [
         Placement("control-plane-zones", "the zone of each control-plane node", 0, size="control-planes"),
-        Placement("worker-zones", "the zone of each worker", 0, size="workers"),
+        Placement("worker-zones", "the zone of each worker", 0, size="workers", max_hosts=MAX_WORKERS),
     ]
     if is_external:
         placements.append(Placement("member-zones", "the zone of each etcd member", 0, size="members"))
@@ -149,7 +228,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         Parameter("failures", DESCRIPTIONS["failures"], 1, is_fault=True),
         *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),
         off("user-pods", "pods that a user creates with kubectl"),
-        OptionalParameter(
+        WorkerCount(
             "workers",
             "worker nodes; with 0, the control-plane nodes run the pods",
             3,
@@ -162,10 +241,14 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         *placements,
         OptionalParameter("replicas", "pods of the Deployment web", 2, maximum=MAX_REPLICAS),
         OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
-        OptionalParameter("capacity", "pods that fit on a worker", _room_for_all, minimum=1, maximum=110),
+        OptionalParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
         HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
         ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
-        OptionalParameter("toleration", "seconds for which pods stay on an unreachable node", 300),
+        EventsParameter(
+            "toleration",
+            "seconds for which pods stay on an unreachable node; only sets the durations of --events",
+            300,
+        ),
         off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
         off("stops", "stops of one program, such as an API server", is_fault=True),
         off("operations", "times that an operator scales or deletes", is_fault=True),
@@ -176,7 +259,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
             "further hosts, down at first, that can get an etcd member",
             maximum=MAX_SPARE_HOSTS,
         ),
-        Placement("spare-zones", "the zones that the spare hosts fill in turn", 0),
+        Placement("spare-zones", "the zones that the spare hosts fill in turn", 0, max_hosts=MAX_SPARE_HOSTS),
         off("restores", "restores of etcd from a backup", is_fault=True),
         Parameter("writes", "objects that the user creates", 3, minimum=1, maximum=MAX_SIZE),
         Parameter(
@@ -220,12 +303,12 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
 
 def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
-    used = {zone for parameter in placements for zone in zones_in(values[parameter.name])}
+    used = set(_named_zones(values))
     needed = [parameter for parameter in placements if parameter.size and values[parameter.size]]
     missing = [parameter.option for parameter in needed if not values[parameter.name]]
-    counted = {*ZONES[: values["zones"]]}
+    counted = set(zones_in_turn(values))
     if used and missing and values["zones"] == 1:
         return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
-    if values["zones"] > 1 and (used - counted or (not missing and used != counted)):
+    if values["zones"] > 1 and (len(counted) != values["zones"] or (not missing and used != counted)):
         return f"--zones is {values['zones']}, but hosts are placed in {', '.join(sorted(used))}; correct one"
     return None

@@ -133,7 +133,8 @@ def validate(features: Features, values: Mapping[str, Any]) -> str | None:
         return invalid(values, "terms", "at least 1")
     if values["entries"] < 1 and issubclass(rules_for(features), NoOp):
         return invalid(values, "entries", "at least 1, because a new leader appends a no-op")
-    if not values["cold-start"] and values["servers"] - values["down"] < majority(members):
+    may_elect = values["cold-start"] or values["servers"] - values["down"] >= majority(members)
+    if members <= values["servers"] and not may_elect:  # too many members have their own message
         return invalid(values, "down", "fewer, or --cold-start 1, because the first leader needs a majority")
     return validate_membership({**values, "members": members, "in-flight": in_flight and values["servers"]})
 

@@ -14,6 +14,7 @@ from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.properties.kubernetes.display.explanation import store_in
 from seatrial.properties.kubernetes.display.headlines import etcd_events, host_events, worker_events
+from seatrial.properties.kubernetes.display.links import host_names
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.properties.kubernetes.whole.display.headlines import endpoint_events
@@ -38,25 +39,13 @@ class WholeClusterConsole(Console):
 
     def picture(self) -> Picture:
         picture = WholeClusterPicture(self.locals).picture()
-        rows = [tuple(map(self._with_target, row)) for row in picture.rows]
-        zones = tuple(
-            Host(
-                say("zone {}", Identifier(zone)),
-                note=joined(", ", (host.name for host in hosts)),
-                is_down=not any(host.is_up for host in hosts),
-                target=f"zone {zone}",
-            )
-            for zone, hosts in self._zones().items()
-        )
-        return evolve(picture, rows=(zones, *rows) if zones else tuple(rows))
+        rows = tuple(tuple(map(self._with_target, row)) for row in picture.rows)
+        zones = tuple(evolve(zone, target=f"zone {zone.name}") for zone in picture.zones)
+        return evolve(picture, rows=rows, zones=zones)
 
     def _with_target(self, host: Host) -> Host:
-        name, _, _zone = host.name.partition(" ")
-        return evolve(host, target=name) if name in self.view else host
-
-    def _zones(self) -> dict[str, list[HostView]]:
-        names = sorted({host.zone for host in self.view.hosts if host.zone})
-        return {zone: [host for host in self.view.hosts if host.zone == zone] for zone in names}
+        is_machine = host.name in self.view or host.name == BALANCER
+        return evolve(host, target=str(host.name)) if is_machine else host
 
     def controls(self) -> Iterator[Control]:
         yield Control(say("let time pass"), (SETTLE,))
@@ -98,9 +87,11 @@ class WholeClusterConsole(Console):
         return Control(say("isolate {}", host.name), (Call("isolate", (host.name,)),), target)
 
     def _link(self, *ends: str) -> Control:
+        endpoint = self._network.endpoint
+        names = host_names(ends, endpoint) if endpoint.is_direct else ends
         if ends in self.view.cut_links:
-            return Control(say("reconnect {} and {}", *ends), reconnecting([ends], self.view.cut_links))
-        return Control(say("disconnect {} and {}", *ends), (Call("cut", ends),))
+            return Control(say("reconnect {} and {}", *names), reconnecting([ends], self.view.cut_links))
+        return Control(say("disconnect {} and {}", *names), (Call("cut", ends),))
 
     def events(self, old: KubernetesView) -> Iterator[str]:
         new = self.view
@@ -151,6 +142,8 @@ class WholeClusterConsole(Console):
     def assertions(self, *, is_exact: bool) -> Iterator[str]:
         down = [str(host.name) for host in self.view.hosts if not host.is_up]
         yield f"[host.name for host in cluster.hosts if not host.is_up] == {down!r}"
+        if not self.view.is_balancer_up:
+            yield "not cluster.is_balancer_up"
         yield "cluster.outage is not None" if self.view.outage else "cluster.outage is None"
         if is_exact:
             yield f"cluster.running == {[str(pod) for pod in self.view.running]!r}"

@@ -54,7 +54,7 @@ class FullClusterDescription(KubernetesDescription):
     def summary(self, local: Any) -> str | None:
         summary = self._for(local).summary(local)
         if isinstance(local, Network) and local.links:
-            cuts = describe_cuts(local.links)
+            cuts = describe_cuts(local.links, local.endpoint)
             return joined("; ", (summary, cuts)) if local.dead or local.cut else cuts
         return summary
 
@@ -103,6 +103,6 @@ def _network_fields(network: Network) -> Fields:
     return [
         (say("hosts down"), joined(", ", host_names(network.dead)) or "none"),
         (say("clients cut off"), joined(", ", sorted(network.cut)) or "none"),
-        (say("cut links"), describe_cuts(network.links) or "none"),
+        (say("cut links"), describe_cuts(network.links, network.endpoint) or "none"),
         (say("chosen servers"), joined(", ", choices) or "none"),
     ]

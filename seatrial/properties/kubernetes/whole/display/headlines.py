@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 
 from seatrial.core.headline import Headline
 from seatrial.core.system import Action
-from seatrial.model.kubernetes.whole.network import Link, Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.display import headlines as basic
 from seatrial.properties.kubernetes.display.explanation import Locals, spare_hosts, store_in, view_of
 from seatrial.properties.kubernetes.display.headlines import key, minor
@@ -66,7 +66,7 @@ def _links(old: KubernetesView, new: KubernetesView, action: Action) -> Headline
         return key(say("all links are restored"))
     if action.kind == "cut" and not old.cut_links:
         return key(str(action), topic="links")
-    text = describe_cuts([Link(link) for link in new.cut_links])
+    text = describe_cuts([Link(link) for link in new.cut_links], Endpoint(new.api_endpoint))
     is_repair = len(new.cut_links) < len(old.cut_links)
     return key(say("some links are restored, but {}", text) if is_repair else text, topic="links")
 
