@@ -4,6 +4,7 @@ import json
 import os
 import re
 import resource
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -55,12 +56,13 @@ def run(command: list[str], checkout: Path = ROOT, *, cpu_seconds: int | None = 
     with subprocess.Popen(command, cwd=checkout, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         if cpu_seconds is not None:
-            resource.prlimit(process.pid, resource.RLIMIT_CPU, (cpu_seconds, cpu_seconds))
+            resource.prlimit(process.pid, resource.RLIMIT_CPU, (cpu_seconds, 2 * cpu_seconds))
+            resource.prlimit(process.pid, resource.RLIMIT_CORE, (0, 0))
         output = process.stdout.read()
         _, status, usage = os.wait4(process.pid, 0)
     seconds = perf_counter() - start
     code = os.waitstatus_to_exitcode(status)
-    if cpu_seconds is not None and code < 0 and usage.ru_utime + usage.ru_stime > cpu_seconds - 1:
+    if code == -signal.SIGXCPU:
         raise OutOfTimeError
     if code != (INCOMPLETE if STOP_AT_ONCE[0] in command else 0):
         raise SystemExit(f"{' '.join(command)}\n{output}\nended with code {code}")
