@@ -20,7 +20,7 @@ NOT_FOUND = "etcdserver: member not found"
 
 
 def refusal_to_add(store: ReplicatedStore, survey: Survey, leader: Status, host: str) -> str | None:
-    """Return etcd's error for adding a voter, as its ``mayAddMember`` does by default."""
+    """Return etcd 3.4's error for adding a voter. The ``mayAddMember`` of 3.7 is less strict."""
     size = len(leader.voters)
     started = sum(not store.is_vacant(voter) for voter in leader.voters)
     if size > 1 and not is_quorum(started, size + 1):

@@ -54,7 +54,7 @@ class RequestVerbs(WholeRoutine):
         results |= self._results(requests[request], via, hosts)
         is_checked = self._network.endpoint is not Endpoint.FIXED
         uses_readyz = is_checked and HEALTH_CHECKS[self.script.parameters["health-check"]] == "readyz"
-        if has_lost_leader and request != "cached-read" and results - {"unreachable"}:
+        if has_lost_leader and request != "cached-read" and results - {"unreachable", "timeout"}:
             results.add("refused" if request == "readyz" else "timeout")  # it may arrive before the election
         if (
             not had_backend
