@@ -59,3 +59,36 @@ def test_a_restore_leaves_a_phantom_pod():
     cluster.start("w1", "kubelet")
     cluster.settle()
     assert cluster.running == (pod,)
+
+
+def test_workers_keep_calling_a_dead_api_server():
+    """kubernetes/kubernetes#26852: a kubelet is given five API servers, and only ever tries the first.
+
+    The report shows the kubelet's failed connections. The state of the Nodes is the model's prediction.
+    """
+    cluster = Cluster("kubernetes-stacked", control_planes=5, workers=1, api_endpoint="fixed")
+    cluster.settle()
+    cluster.stop("cp1", "apiserver")
+    cluster.settle()
+    assert cluster.serving == ("cp2", "cp3", "cp4", "cp5")
+    assert cluster.write(via="cp2") == "acknowledged"
+    assert not cluster["w1"].node.is_ready
+    cluster.start("cp1", "apiserver")
+    cluster.settle()
+    assert cluster["w1"].node.is_ready
+
+
+def test_the_virtual_ip_is_lost_with_the_only_control_plane():
+    """kube-vip/kube-vip#732: the control plane loses power, and the address goes although the pods run.
+
+    In the report a worker held the address, which also led to the Services, so they were unreachable too.
+    The model's virtual IP is on a control plane and leads only to the API, so it misses that outage.
+    """
+    cluster = Cluster("kubernetes-stacked", control_planes=1, workers=3, api_endpoint="vip")
+    cluster.settle()
+    assert cluster.balancer == ("cp1",)
+    cluster.crash("cp1")
+    cluster.settle()
+    assert cluster.balancer == ()
+    assert cluster.outcomes("write") == {"unreachable"}
+    assert cluster.running == ("p1", "p2")
