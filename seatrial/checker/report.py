@@ -84,7 +84,8 @@ class Report:
         other_searches: The other searches of the same check. The rest of the report describes the search
             that found a violation, or else the first one.
         skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
-        survival: With ``events``, what the cluster survives: its ``sentence``, ``tolerated`` and ``outage``.
+        survival: With ``events``, what the cluster survives: its ``sentence``, ``table``, ``tolerated``
+            and ``outage``.
         cut_short_by: The time or memory limit of yours that ended the further searches, if one did. The
             verdict covers only the searches that finished.
 

@@ -1,11 +1,68 @@
 """The answer of a search over sequences of failures."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping
+from functools import cached_property
 
-from attrs import frozen
+from attrs import field, frozen
 
+from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
-from seatrial.support.text import joined, say
+from seatrial.core.incidents import Effect
+from seatrial.support.text import Identifier, joined, say
+
+
+@frozen(slots=False)
+class Row:
+    """Single failures with the same effects, at worst. ``row["writes"]`` is one of those.
+
+    Attributes:
+        failure: Its label, such as "w1 or w2 dies".
+        events: Each of its failures, such as "w1 dies".
+        effects: The cells, under ``"writes"``, ``"new_pods"`` and the name of each workload.
+    """
+
+    failure: str
+    events: tuple[str, ...]
+    effects: Mapping[str, Effect]
+    _find_trace: Callable[[], Trace] = field(eq=False, repr=False)
+
+    def __getitem__(self, column: str) -> Effect:
+        return self.effects[column]
+
+    @cached_property
+    def trace(self) -> Trace:
+        """The run of one of its failures that has the most of its effects."""
+        return self._find_trace()
+
+    def as_json(self) -> Json:
+        """Return an item of ``table`` in the JSON report."""
+        effects = {column: _effect_json(effect) for column, effect in self.effects.items()}
+        return {"failure": self.failure, "events": list(self.events), "effects": effects}
+
+
+def _effect_json(effect: Effect) -> Json:
+    seconds = effect.seconds
+    return {
+        "status": effect.status,
+        "text": effect.text,
+        "seconds": None if seconds is None else [seconds.low, seconds.high],
+        "timers": [] if seconds is None else list(seconds.timers),
+        "serving": effect.serving,
+        "cause": effect.cause,
+    }
+
+
+@frozen
+class Finding:
+    """The shortest sequence of `events` after which a goal or a property fails, and the `cause`."""
+
+    name: str
+    events: tuple[str, ...]
+    cause: str
+
+    def as_json(self) -> Json:
+        """Return its object in the JSON report."""
+        return {"name": self.name, "events": list(self.events), "cause": self.cause}
 
 
 @frozen
@@ -14,11 +71,17 @@ class Survival:
 
     Attributes:
         events: The length of the sequences that were all searched.
-        tolerated: For each category, the most failures of it alone after which every goal is met. It is
-            empty if a goal was left out.
+        tolerated: For each category, the most failures of it alone after which every selected goal is
+            met. It is empty if none is selected.
         outage: The incidents of the shortest sequence after which a goal fails, or None if there is none.
         cause: Why that goal fails.
         goals: The status of each goal, as for a property.
+        table: The effects of each single failure. It is empty unless all of them were searched.
+        tolerated_by_goal: Like `tolerated`, for each selected goal alone.
+        left_out: The usual goals that are not selected.
+        interruption: When a workload first has no replica that serves, even for a while.
+        violation: When a property is first violated, which ends the search.
+        assumptions: What the answer assumes, and what the search leaves out.
     """
 
     events: int
@@ -26,22 +89,59 @@ class Survival:
     outage: tuple[str, ...] | None
     cause: str | None
     goals: Mapping[str, str]
+    table: tuple[Row, ...] = ()
+    tolerated_by_goal: Mapping[str, Mapping[str, int]] = field(factory=dict)
+    left_out: tuple[str, ...] = ()
+    interruption: Finding | None = None
+    violation: Finding | None = None
+    assumptions: tuple[str, ...] = ()
 
     @property
     def sentence(self) -> str:
         """The answer, such as "survives any 1 host; the shortest outage is …"."""
         if self.outage == ():
-            return say("fails before any event: {}", self.cause)
-        survived = [_any(category, count) for category, count in self.tolerated.items() if count]
-        parts = [say("survives {}", survived)] if survived else []
+            return joined("; ", [say("fails before any event: {}", self.cause), *self._other_goals()])
+        parts = []
+        if survived := _survived(self.tolerated):
+            parts.append(
+                self._for_goals(list(self.tolerated_by_goal), survived) if self.left_out else survived
+            )
+        return joined("; ", [*parts, *(list(self._findings()) or [self._absence()]), *self._other_goals()])
+
+    def _findings(self) -> Iterator[str]:
+        if self.violation is not None:
+            name = Identifier(self.violation.name)
+            events = joined(", ", self.violation.events)
+            yield say("{} is violated after: {}", name, events) if events else say("{} is violated", name)
         if self.outage is not None:
-            parts.append(say("the shortest outage is: {} ({})", joined(", ", self.outage), self.cause))
-        elif self.tolerated and self.events:
-            template = "no outage within {} event" if self.events == 1 else "no outage within {} events"
-            parts.append(say(template, self.events))
-        else:
-            parts.append(say("an outage is not ruled out"))
-        return joined("; ", parts)
+            yield say("the shortest outage is: {} ({})", joined(", ", self.outage), self.cause)
+        found = self.interruption
+        if found is None or found.events == self.outage:
+            return
+        if self.outage is None or len(found.events) <= len(self.outage):
+            events = joined(", ", found.events) or say("no event")
+            yield say("the application is interrupted after: {} ({})", events, found.cause)
+
+    def _absence(self) -> str:
+        if not self.tolerated or not self.events:
+            return say("an outage is not ruled out")
+        if self.left_out:
+            return say("not judged: {}", [*map(Identifier, self.left_out)])
+        return say(
+            "no outage within {} event" if self.events == 1 else "no outage within {} events", self.events
+        )
+
+    def _other_goals(self) -> Iterator[str]:
+        """Yield the answers of the goals that tolerate more than all together."""
+        answers: dict[str, list[str]] = {}
+        for goal, tolerated in self.tolerated_by_goal.items():
+            if tolerated != self.tolerated:
+                answers.setdefault(_survived(tolerated), []).append(goal)
+        return (self._for_goals(goals, survived) for survived, goals in answers.items())
+
+    @staticmethod
+    def _for_goals(goals: list[str], survived: str) -> str:
+        return say("judged only by {}, {}", [*map(Identifier, goals)], survived)
 
     def as_json(self) -> Json:
         """Return ``survival`` of the JSON report."""
@@ -51,7 +151,18 @@ class Survival:
             "outage": None if self.outage is None else list(self.outage),
             "cause": self.cause,
             "sentence": self.sentence,
+            "table": [row.as_json() for row in self.table],
+            "tolerated_by_goal": {goal: dict(counts) for goal, counts in self.tolerated_by_goal.items()},
+            "left_out": list(self.left_out),
+            "interruption": self.interruption and self.interruption.as_json(),
+            "violation": self.violation and self.violation.as_json(),
+            "assumptions": list(self.assumptions),
         }
+
+
+def _survived(tolerated: Mapping[str, int]) -> str:
+    survived = [_any(category, count) for category, count in tolerated.items() if count]
+    return say("survives {}", survived) if survived else ""
 
 
 def _any(category: str, count: int) -> str:

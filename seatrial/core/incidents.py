@@ -1,12 +1,15 @@
 """The interface between a scenario and the search over sequences of failures and repairs."""
 
-from collections.abc import Collection, Hashable, Mapping, Sequence
-from typing import Any, ClassVar, Protocol
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from enum import Enum
+from typing import Any, ClassVar, Generic, Literal, Protocol, TypeVar
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
+
+HealthT = TypeVar("HealthT")
 
 
 @frozen
@@ -36,6 +39,47 @@ class Duration:
         return Duration(self.low + other.low, self.high + other.high, self.timers + other.timers)
 
 
+@frozen
+class Effect:
+    """A cell of the table of failures.
+
+    Attributes:
+        heading: The heading of its column.
+        status: For requests ``ok``, ``pause``, ``no-room`` or ``fails``. For a workload ``ok``, ``reduced``
+            or ``down``.
+        text: The cell as it is printed.
+        seconds: How long it lasts. None if it is ``ok``, or lasts until a repair.
+        serving: For a workload, the fewest replicas that serve.
+        cause: Why requests fail, in one of the row's failures.
+    """
+
+    heading: str
+    status: Literal["ok", "pause", "no-room", "fails", "reduced", "down"]
+    text: str
+    seconds: Duration | None = None
+    serving: int | None = None
+    cause: str | None = field(default=None, eq=False)
+
+
+@frozen
+class Course(Generic[HealthT]):
+    """The health before a failure, right after it and after settling, and why each `unmet` goal fails."""
+
+    before: HealthT
+    during: HealthT
+    after: HealthT
+    unmet: Mapping[str, str]
+
+
+class FieldKind(Enum):
+    """What a field of a view holds. Only the fields of a part can be read, and collections have no order."""
+
+    VALUE = "value"
+    VALUES = "values"
+    PART = "part"
+    PARTS = "parts"
+
+
 class FailureModel(Protocol):
     """Takes a run from one settled state to the next.
 
@@ -47,11 +91,15 @@ class FailureModel(Protocol):
     goals: ClassVar[Mapping[str, Property]]
     """The conditions that a settled state should meet, by name. Each judges the state after its trial."""
 
+    interim_goal: ClassVar[Property]
+    """A goal that is judged right after each incident too. It decides the verdict only if it is selected."""
+
+    coarse_fields: ClassVar[Mapping[str, FieldKind]]
+    detailed_fields: ClassVar[Mapping[str, FieldKind]]
+    """The fields of the view that are equal in settled states with the same `key`."""
+
     budgets: ClassVar[tuple[str, ...]]
     """The parameters that the number of incidents replaces."""
-
-    limitations: ClassVar[tuple[str, ...]]
-    """Lines for the report that say what the search leaves out."""
 
     def __init__(self, script: Script, memo: set[Hashable]) -> None: ...
 
@@ -63,6 +111,32 @@ class FailureModel(Protocol):
 
         Only bounds change, unless the system `is_new`, that is, it does not continue a story.
         """
+
+    @staticmethod
+    def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
+        """Return lines for the report that say what the answer assumes, and what the search leaves out."""
+
+    @staticmethod
+    def effects(courses: Sequence[Course[Any]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
+        """Return the worst effects of the courses that a failure can take, by column."""
+
+    def begin(self) -> Sequence[Hashable]:
+        """Like `proceed`, for the choices that lead from the initial state to each first settled one."""
+
+    def preludes(self, incidents: Sequence[Incident]) -> Mapping[Hashable, Sequence[Incident]]:
+        """Return choices for `proceed` that vary what `key` omits, with the incidents that each affects."""
+
+    def symmetry_class(self) -> Hashable:
+        """Return a value that is equal after incidents which differ only in the names of hosts and zones."""
+
+    def is_interim(self, choices: Sequence[Hashable]) -> bool:
+        """Return whether the state in which these choices are due counts as right after the incident."""
+
+    def health(self) -> Hashable:
+        """Return what `effects` needs to know about this state."""
+
+    def interruption(self, health: Any) -> str | None:
+        """Return why the `interim_goal` fails in a state with this health, if it does."""
 
     def incidents(self) -> Sequence[Incident]:
         """Return the incidents that can happen now. The model has a method for each verb."""
@@ -79,8 +153,11 @@ class FailureModel(Protocol):
         Unless it `is_detailed`, that holds only for the goals, the correct rules and the usual start.
         """
 
-    def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
-        """Return the first of some goals that fails, and why. The run then ends with the evidence.
+    def final_key(self, choices: Sequence[Any]) -> Hashable:
+        """Like a `key` that is not detailed, for states after which no incident follows."""
+
+    def unmet_goals(self, *, is_detailed: bool) -> Iterator[tuple[str, str]]:
+        """Yield each of the `goals` that fails, and why. Meanwhile, the run ends with the evidence.
 
         Unless it `is_detailed`, the model may skip choices that matter only with a mutant or after a story.
         """

@@ -1,11 +1,11 @@
 """The graph of settled states, which grows on demand. Its edges are incidents, each with the recovery."""
 
-from collections.abc import Collection, Hashable, Sequence
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from enum import Enum
 from time import monotonic
 from typing import Any, NamedTuple
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.fuzzing.execution import Violated
@@ -45,18 +45,22 @@ class Path:
         return view.of(self.case.system.processes, tuple(map(view.project, self.locals)))
 
 
-@frozen
+@frozen(eq=False)
 class Settled:
-    """A settled state, with the first run that reached it.
+    """A settled state, or one right after an incident, with the first run that reached it.
 
     Attributes:
-        unmet: The goal that it fails, with the actions that show that after `run`.
+        unmet: The first selected goal that it fails, with the actions that show that after `run`.
         violation: The property that it, or a step towards it, violates. Its actions follow `run` too.
+        failures: Like `unmet`, for every goal that it fails, even if that is not selected.
+        health: The model's summary of it. None if a step on the way has violated a property.
     """
 
     run: Path
     unmet: Violation | None = None
     violation: Violation | None = None
+    failures: Mapping[str, Violation] = field(factory=dict)
+    health: Hashable = None
 
     @property
     def outage(self) -> str | None:
@@ -64,12 +68,19 @@ class Settled:
 
 
 class Edge(NamedTuple):
-    """An incident with one of its outcomes. `actions` are recorded only if the graph does not branch."""
+    """An incident with one of its outcomes. `interim` is recorded only if the graph branches."""
 
     source: int
     incident: Incident
     target: int
-    actions: tuple[Action, ...]
+    interim: Settled | None
+
+
+class Arrival(NamedTuple):
+    """A settled state, and the state right after the incident on the way to it."""
+
+    target: int
+    interim: Settled | None = None
 
 
 class Graph:
@@ -81,6 +92,7 @@ class Graph:
         merging: When two states count as one.
         categories: The categories of failures to include, or None for all.
         branches: Whether an incident has every outcome, or only the default one.
+        horizon: The most incidents in a sequence, if that is known. It lets more of the last states merge.
     """
 
     def __init__(
@@ -91,10 +103,16 @@ class Graph:
         categories: Collection[str] | None = None,
         *,
         branches: bool = True,
+        horizon: int | None = None,
     ) -> None:
         self.case = case
         self.states: list[Settled] = []
         self.edges: list[Edge] = []
+        self.starts = [0]
+        """The states before the first incident."""
+        self.interims: list[Settled] = []
+        self.symmetry_classes: dict[Incident, Hashable] = {}
+        """The class of each first incident, if states are merged regardless of names."""
         self.settled_properties = list(filter(needs_settling, case.checked))
         self.inspector = Inspector(self.settled_properties, raise_model_errors=True)
         self.witnesses: set[str] = set()
@@ -103,13 +121,15 @@ class Graph:
         self._merging = merging
         self._categories = categories
         self._branches = branches
+        self._horizon = horizon
         self._memo: set[Hashable] = set()
-        self._targets: dict[Hashable, list[int]] = {}
+        self._arrivals: dict[Hashable, list[Arrival]] = {}
         """The settled states that follow each state in which a choice was due, or that had settled."""
+        self._final_arrivals: dict[Hashable, list[Arrival]] = {}
 
     def start(self) -> None:
-        """Add the first state."""
-        path = Path(self.case, (), (), self.case.system.initial())
+        """Add the first state, with the default for every choice."""
+        path = self._empty_path()
         if self.case.start and self.case.start.violation:
             self._add(Settled(path, violation=self.case.start.violation))
             return
@@ -120,48 +140,80 @@ class Graph:
         except Violated as error:
             self._add(Settled(path, violation=error.violation))
 
-    def expand(self, source: int) -> list[Edge]:
-        """Add and return the edges from a state, up to the first violation."""
-        path = self.states[source].run
+    def add_other_starts(self) -> None:
+        """Add the first states that other choices lead to, unless the case continues a story."""
+        if self.case.start:
+            return
+        path = self._empty_path()
         run, model = self._open(path)
-        edges: list[Edge] = []
-        if self._branches:
-            try:
-                model.leave_mark()
-            except Violated as error:
-                return [
-                    Edge(
-                        source, model.incidents()[0], self._add(Settled(path, violation=error.violation)), ()
-                    )
-                ]
-        start = run.length
-        for incident in model.incidents():
-            if self._categories is not None and incident.category not in self._categories:
-                continue
-            longer = evolve(path, incidents=(*path.incidents, (len(path.actions) + start, incident)))
-            try:
-                getattr(model, incident.verb)(*incident.arguments)
-                if not self._branches:
-                    model.settle()
-                actions = () if self._branches else tuple(run.actions)
-                targets = self._arrive(longer, run, model, [None] if self._branches else ())
-            except Violated as error:
-                edges.append(
-                    Edge(source, incident, self._add(Settled(longer, violation=error.violation)), ())
-                )
-                break
-            edges += [Edge(source, incident, target, actions) for target in targets]
-            run.rewind(start)
+        try:
+            self._arrive(path, run, model, model.begin())
+        except Violated as error:
+            self._add(Settled(path, violation=error.violation))
+        self.starts = list(range(len(self.states)))
+
+    def restarted_at(self, index: int) -> "Graph":
+        """Return a graph with only one of these states."""
+        graph = Graph(self.case, self._goals, self._merging, self._categories)
+        graph.states.append(self.states[index])
+        return graph
+
+    def expand(self, source: int, only: Incident | None = None) -> list[Edge]:
+        """Add and return the edges from a state, up to the first step that violates a property."""
+        run, model = self._open(self.states[source].run)
+        incidents = [
+            incident
+            for incident in model.incidents()
+            if (self._categories is None or incident.category in self._categories)
+            and only in {None, incident}
+        ]
+        edges = list(self._edges(source, run, model, incidents)) if incidents else []
         self.inspector.evaluated |= run.evaluated
         self.witnesses |= run.witnesses
         self.edges += edges
         return edges
+
+    def _edges(
+        self, source: int, run: Run, model: FailureModel, incidents: Sequence[Incident]
+    ) -> Iterator[Edge]:
+        path = self.states[source].run
+        longer = path
+        incident = incidents[0]
+        try:
+            if self._branches:
+                model.leave_mark()
+            marked = run.length
+            preludes = model.preludes(incidents) if self._branches and not self.case.start else {}
+            for prelude, affected in {None: incidents, **preludes}.items():
+                run.rewind(marked)
+                longer = path
+                if prelude is not None:
+                    model.proceed(prelude)
+                start = run.length
+                for incident in affected:
+                    longer = evolve(path, incidents=(*path.incidents, (len(path.actions) + start, incident)))
+                    for target, interim in self._strike(longer, run, model, incident):
+                        yield Edge(source, incident, target, interim)
+                    run.rewind(start)
+        except Violated as error:
+            yield Edge(source, incident, self._add(Settled(longer, violation=error.violation)), None)
+
+    def _strike(self, path: Path, run: Run, model: FailureModel, incident: Incident) -> list[Arrival]:
+        getattr(model, incident.verb)(*incident.arguments)
+        if self._merging is Merging.COARSE and len(path.incidents) == 1:
+            self.symmetry_classes[incident] = incident.verb, model.symmetry_class()
+        if not self._branches:
+            model.settle()
+        return self._arrive(path, run, model, [None] if self._branches else ())
 
     def progress(self, index: int, events: int) -> Progress:
         """Return the progress of a breadth-first search that is about to expand a state."""
         depth = len(self.states[index].run.incidents)
         waiting = sum(len(state.run.incidents) < events for state in self.states) - index
         return Progress(len(self.states), len(self.edges), depth, waiting, monotonic() - self._started)
+
+    def _empty_path(self) -> Path:
+        return Path(self.case, (), (), self.case.system.initial())
 
     def _open(self, path: Path) -> tuple[Run, FailureModel]:
         """Begin a run where a path ends. Its memoized steps are freed with it."""
@@ -170,33 +222,81 @@ class Graph:
         run = Run(evolve(self.case, system=system, checked=checked))
         return run, failure_model_of(self.case)(run, self._memo)
 
-    def _arrive(self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]) -> list[int]:
+    def _arrive(
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+    ) -> list[Arrival]:
         """Return the settled states that follow from each choice, or this state if there is none."""
-        key: Hashable = object()
-        if self._merging is not Merging.NONE and None not in choices:
-            key = model.key(choices, is_detailed=self._merging is Merging.DETAILED)
         if not choices and (violation := self._settled_violation(run)):
-            return [self._add(Settled(path, violation=violation))]
-        if key not in self._targets:
-            start = run.length
-            targets = [] if choices else [self._add(self._examine(path, run, model))]
-            for choice in choices:
-                targets += self._arrive(path, run, model, model.proceed(choice))
-                run.rewind(start)
-            self._targets[key] = list(dict.fromkeys(targets))
-        return self._targets[key]
+            return [Arrival(self._add(self._examine(path, run, model, violation)))]
+        key = self._key(path, model, choices)
+        if key not in self._arrivals:
+            self._arrivals[key] = self._branch_unless_final(path, run, model, choices)
+        return self._arrivals[key]
+
+    def _branch_unless_final(
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+    ) -> list[Arrival]:
+        """Branch, unless no incident follows and a state with the same final key has done so."""
+        if self._merging is not Merging.COARSE or self._horizon is None or None in choices:
+            return self._branch(path, run, model, choices)
+        key = model.final_key(choices)
+        if len(path.incidents) == self._horizon and key in self._final_arrivals:
+            return self._final_arrivals[key]
+        arrivals = self._branch(path, run, model, choices)
+        self._final_arrivals.setdefault(key, arrivals)
+        return arrivals
+
+    def _branch(
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+    ) -> list[Arrival]:
+        if not choices:
+            return [Arrival(self._add(self._examine(path, run, model)))]
+        start = run.length
+        interim = self._examine_interim(path, run, model) if model.is_interim(choices) else None
+        arrivals: list[Arrival] = []
+        for choice in choices:
+            following = self._arrive(path, run, model, model.proceed(choice))
+            arrivals += [Arrival(arrival.target, interim or arrival.interim) for arrival in following]
+            run.rewind(start)
+        return list(dict.fromkeys(arrivals))
+
+    def _key(self, path: Path, model: FailureModel, choices: Sequence[Hashable]) -> Hashable:
+        # Starts are always merged, or there would be one for each order in which equal replicas are placed.
+        if None in choices or (self._merging is Merging.NONE and path.incidents):
+            return object()
+        return model.key(choices, is_detailed=self._merging is not Merging.COARSE)
 
     def _settled_violation(self, run: Run) -> Violation | None:
         for observation in self.inspector.of_state(run.state) if self.settled_properties else ():
             if observation.is_violation:
-                return Violation(observation.prop.name, observation.message, tuple(run.actions))
+                return Violation(observation.prop.name, observation.message, ())
         return None
 
-    def _examine(self, path: Path, run: Run, model: FailureModel) -> Settled:
-        path = evolve(path, actions=(*path.actions, *run.actions), state=run.state)
+    def _examine(
+        self, path: Path, run: Run, model: FailureModel, violation: Violation | None = None
+    ) -> Settled:
+        state = self._observe(path, run, model)
         start = run.length
-        unmet = model.unmet_goal(self._goals, is_detailed=bool(self.case.mutant or self.case.start))
-        return Settled(path, None if unmet is None else Violation(*unmet, tuple(run.actions[start:])))
+        failures = {
+            goal: Violation(goal, reason, tuple(run.actions[start:]))
+            for goal, reason in model.unmet_goals(is_detailed=bool(self.case.mutant or self.case.start))
+        }
+        return self._judge(evolve(state, violation=violation, failures={**failures, **state.failures}))
+
+    def _examine_interim(self, path: Path, run: Run, model: FailureModel) -> Settled:
+        self.interims.append(self._judge(self._observe(path, run, model)))
+        return self.interims[-1]
+
+    def _observe(self, path: Path, run: Run, model: FailureModel) -> Settled:
+        path = evolve(path, actions=(*path.actions, *run.actions), state=run.state)
+        health = model.health()
+        goal = model.interim_goal.name
+        reason = model.interruption(health)
+        return Settled(path, failures={goal: Violation(goal, reason, ())} if reason else {}, health=health)
+
+    def _judge(self, state: Settled) -> Settled:
+        unmet = (failure for goal, failure in state.failures.items() if goal in self._goals)
+        return evolve(state, unmet=next(unmet, None))
 
     def _add(self, state: Settled) -> int:
         self.states.append(state)

@@ -14,25 +14,24 @@ from seatrial.checker.search import reference
 from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import (
     Limits,
     ProgressCallback,
     Result,
     Verdict,
-    Violation,
     ignore_progress,
 )
-from seatrial.checker.sequences.graph import Graph, Merging, Settled, failure_model_of, needs_settling
+from seatrial.checker.sequences.answer import first_outage, survival_of
+from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of, needs_settling
+from seatrial.checker.sequences.reading import fields_read
+from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import recorded_run, start_of
-from seatrial.checker.survival import Survival
-from seatrial.checker.trace.file import Caption, Trace
+from seatrial.checker.view_property import ViewCheck
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, Branching, System
-from seatrial.support.text import say
 
 MAX_EVENTS = 20
 
@@ -71,10 +70,10 @@ def check_sequences(
     model = failure_model_of(case)
     names = [] if property is None else property.replace("_", "-").split(",")
     _check_names(case, names, never)
-    goals = [goal for goal in model.goals if goal not in never and (goal in names or not names)]
+    goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
     values = case.scenario.with_defaults(case.parameters)
     changed = model.parameters_for(values, given, events, is_new=case.start is None)
-    selected = ",".join(name for name in names if name not in model.goals)
+    selected = ",".join(name for name in names if name not in goals)
     case = build({**given, **changed}, mutant, selected or None)
     if case.witness is not None or case.liveness:
         raise WrongUsage(
@@ -84,7 +83,7 @@ def check_sequences(
         at_each_step = [prop for prop in case.checked if not needs_settling(prop)]
         start = start_of(recorded_run(start_from), case.whole_system, at_each_step)
         case = evolve(case, system=start.rest(), start=start)
-    graph = Graph(case, goals, _merging_for(case), categories)
+    graph = Graph(case, goals, merging_for(case), categories, horizon=events)
     with deadline, case.checking_determinism():
         graph.start()
         result = explore(graph, events, limits, on_progress)
@@ -98,8 +97,13 @@ def check_sequences(
     return report
 
 
+def _goal_names(case: Case) -> list[str]:
+    model = failure_model_of(case)
+    return [*model.goals, model.interim_goal.name]
+
+
 def _check_names(case: Case, selected: Collection[str], never: Collection[str]) -> None:
-    goals = failure_model_of(case).goals
+    goals = _goal_names(case)
     for name in never:
         if name not in goals and name not in case.added:
             raise unknown_name("goal", name, goals, owner="a search with --events")
@@ -111,10 +115,19 @@ def _check_names(case: Case, selected: Collection[str], never: Collection[str]) 
             raise unknown_name("property", name, known, owner=case.name)
 
 
-def _merging_for(case: Case) -> Merging:
-    if case.mutant or case.added:
-        return Merging.NONE  # the user's code may read what the keys leave out, such as a term
-    return Merging.COARSE if case.start is None else Merging.DETAILED
+def merging_for(case: Case) -> Merging:
+    """Return the coarsest merging that hides nothing from the user's code."""
+    if case.mutant:
+        return Merging.NONE  # it may read what the keys leave out, such as a term
+    model = failure_model_of(case)
+    fields: set[str] = set()
+    for prop in (prop for prop in case.checked if prop.source is not None):
+        function = prop.check._function if isinstance(prop.check, ViewCheck) else None  # noqa: SLF001  # read only
+        read = fields_read(function, model.detailed_fields) if needs_settling(prop) else None
+        if read is None:
+            return Merging.NONE
+        fields |= read
+    return Merging.COARSE if case.start is None and fields <= model.coarse_fields.keys() else Merging.DETAILED
 
 
 def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:
@@ -126,7 +139,7 @@ def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint
         "--deadlock": limits.deadlock,
         "--max-depth": limits.depth is not None,
         "--no-fairness": not fair,
-        "--checkpoint": has_checkpoint,
+        "--checkpoint or --resume": has_checkpoint,
     }
     for option, is_given in options.items():
         if is_given:
@@ -134,16 +147,25 @@ def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint
 
 
 def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCallback) -> Result:
-    """Search a system of one process, whose local state is the index of a settled state."""
+    """Search a system of one process, whose local state is the index of a settled state.
+
+    The first one stands for all starts.
+    """
 
     def react(_: ProcessId, index: int, target: Event) -> Outcome | None:
         if target is not None:
             return Outcome(target)
         depth = len(graph.states[index].run.incidents)
-        if depth == events or any(state.violation for state in graph.states):
+        if depth == events or (index and not depth) or any(state.violation for state in graph.states):
             return None
         on_progress(graph.progress(index, events))
-        steps = (Action(edge.incident.verb, ((GRAPH, edge.target),)) for edge in graph.expand(index))
+        if not index:
+            graph.add_other_starts()
+        sources = [index] if index else graph.starts
+        steps = [Action("start", ((GRAPH, source),)) for source in sources if graph.states[source].violation]
+        for source in () if steps else sources:
+            targets = dict.fromkeys((edge.incident, edge.target) for edge in graph.expand(source))
+            steps += [Action(incident.verb, ((GRAPH, target),)) for incident, target in targets]
         return Branching(index, branches=tuple(steps))
 
     @always(Shape.ONE, int, cites="")
@@ -161,32 +183,20 @@ def _report(
     graph: Graph, events: int, goals: Sequence[str], result: Result, never: Collection[str]
 ) -> Report:
     case = graph.case
-    unsafe = next((state for state in graph.states if state.violation), None)
-    outages = [state for state in graph.states if state.unmet]
-    failed = dict.fromkeys(state.unmet.property for state in outages if state.unmet)
+    survival = survival_of(graph, events, goals, result.verdict)
+    failed = [goal for goal, status in survival.goals.items() if status == "violated"]
     is_complete = result.verdict is Verdict.HOLDS
-    if not is_complete:
-        events = max(0, len(graph.states[-1].run.incidents) - 1)
-    statuses = dict.fromkeys(failure_model_of(case).goals, "unchecked")
-    if is_complete and not failed:  # otherwise, one goal's failure hides the others
-        statuses |= dict.fromkeys(goals, "holds")
-    has_all_goals = len(goals) == len(statuses)
-    survival = Survival(
-        events,
-        _tolerated(graph, events) if has_all_goals else {},
-        tuple(incident.text for _, incident in outages[0].run.incidents) if outages else None,
-        outages[0].outage if outages else None,
-        statuses | dict.fromkeys(failed, "violated"),
-    )
     primary_verdict = result.verdict
     result = evolve(
         result, evaluated=frozenset(graph.inspector.evaluated), witnesses=dict.fromkeys(graph.witnesses, "")
     )
     unexercised = tuple(name for name in case.added if name not in {*result.evaluated, *never})
-    shown = unsafe or next(iter(outages), None)
+    shown = next((state for state in graph.states if state.violation), None) or first_outage(graph, goals)
     trace = None
     if shown is not None:
-        violation, trace = _counterexample(graph, shown)
+        violation, trace = trace_of(
+            shown.run, shown.violation or shown.unmet, is_goal=shown.violation is None
+        )
         violated = tuple(dict.fromkeys((violation.property, *failed)))
         result = evolve(result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
     elif is_complete and unexercised:
@@ -199,40 +209,4 @@ def _report(
         unexercised=unexercised,
         primary_verdict=primary_verdict,
         survival=survival,
-    )
-
-
-def _tolerated(graph: Graph, events: int) -> dict[str, int]:
-    """Follow the failures of each category alone, until one leads to an outage."""
-    failures = [edge for edge in graph.edges if edge.incident.is_counted and not edge.incident.is_repair]
-    tolerated = dict.fromkeys((edge.incident.category for edge in failures), 0)
-    for category in tolerated if graph.states[0].unmet is None else ():
-        own = [edge for edge in failures if edge.incident.category == category]
-        reached = {0}
-        for count in range(1, events + 1):
-            reached = {edge.target for edge in own if edge.source in reached}
-            if not reached or any(
-                graph.states[index].unmet or graph.states[index].violation for index in reached
-            ):
-                break
-            tolerated[category] = count
-    return tolerated
-
-
-def _counterexample(graph: Graph, state: Settled) -> tuple[Violation, Trace]:
-    """Return a state's failure and its trace."""
-    case = graph.case
-    ending = state.violation or state.unmet
-    assert ending is not None
-    violation = evolve(ending, actions=(*state.run.actions, *ending.actions))
-    settled = {prop.name for prop in graph.settled_properties}
-    trace = case.trace_of(violation)
-    offset = len(trace.actions) - len(violation.actions)
-    captions = [Caption(offset, str(say("the cluster settles")))]
-    captions += [Caption(offset + start, str(incident.text)) for start, incident in state.run.incidents]
-    return violation, evolve(
-        trace,
-        captions=(*trace.captions, *captions),
-        settled=state.violation is None or ending.property in settled,
-        unbounded=any(map(case.system.exceeded, states_of(case.system, violation.actions))),
     )

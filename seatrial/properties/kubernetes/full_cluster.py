@@ -96,7 +96,7 @@ class WholeClusterScenario(ClusterScenario):
         return ClusterFailures
 
     def settled_goals(self) -> Sequence[Property]:
-        return (*super().settled_goals(), *GOALS)
+        return (*super().settled_goals(), *GOALS, ClusterFailures.interim_goal)
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))

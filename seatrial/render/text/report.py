@@ -75,8 +75,7 @@ def _report_lines(
     if report.survival is None:
         yield from scope_lines(case, language, has_trace=report.trace is not None)
     else:
-        for line in survival_lines(report, report.survival):
-            yield from wrap(line, "  ")
+        yield from survival_lines(report, report.survival, language)
     if report.trace is None:
         yield from _statistics(report, language, verbose=verbose)
         yield from rule_lines(report, language)

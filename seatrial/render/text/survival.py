@@ -1,16 +1,42 @@
 """The lines of a report about a search over sequences of failures."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.checker.report import Report
-from seatrial.checker.survival import Survival
+from seatrial.checker.survival import Row, Survival
+from seatrial.render.language import localize
+from seatrial.render.lines import WIDTH, paragraph, render_rich, terminal_width
+from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
 
-def survival_lines(report: Report, survival: Survival) -> Iterator[str]:
-    """Yield the answer, the cluster, and what the search leaves out."""
+def survival_lines(report: Report, survival: Survival, language: str) -> Iterator[str]:
+    """Yield the answer, its table, the cluster, and what the search leaves out."""
+    yield from paragraph(survival.sentence, "  ", language=language)
+    if survival.table:
+        yield from ("", *_table_lines(survival.table, language), "")
+    for note in _notes(report, survival):
+        yield from paragraph(note, "  ", language=language)
+
+
+def _table_lines(rows: Sequence[Row], language: str) -> list[str]:
+    from rich.table import Table  # noqa: PLC0415  # slow to import
+    from rich.text import Text  # noqa: PLC0415
+
+    def cell(text: str) -> Text:
+        return Text(printable(localize(text, language)))  # a plain string would be read as markup
+
+    table = Table(box=None, pad_edge=False, header_style="")
+    for heading in (say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())):
+        table.add_column(cell(heading), overflow="fold")
+    for row in rows:
+        table.add_row(cell(row.failure), *(cell(effect.text) for effect in row.effects.values()))
+    width = min(WIDTH, terminal_width() or WIDTH)
+    return [f"  {line}" for line in render_rich(table, width - 2)]
+
+
+def _notes(report: Report, survival: Survival) -> Iterator[str]:
     scenario = report.case.scenario
-    yield survival.sentence
     if report.result.stopped_by and report.trace is not None:
         yield say("the search is unfinished; it has covered sequences of this length: {}", survival.events)
     faults = {parameter.name: 0 for parameter in scenario.parameters if parameter.is_fault}
@@ -19,8 +45,7 @@ def survival_lines(report: Report, survival: Survival) -> Iterator[str]:
     yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
     if report.case.added:
         yield say("your properties of one state are checked only after the cluster has settled")
-    if model := scenario.failure_model():
-        yield from model.limitations
+    yield from survival.assumptions
 
 
 def relevant_parameters(report: Report) -> Mapping[str, int | None]:

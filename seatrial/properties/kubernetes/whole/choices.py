@@ -1,12 +1,13 @@
 """Let a whole cluster settle in stages, between which a search decides who leads and where a pod goes."""
 
+from collections import Counter
 from collections.abc import Hashable, Sequence
 from typing import Any
 
 from seatrial.model.kubernetes.api.objects import Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ask, Bind
 from seatrial.model.kubernetes.control_plane.decision import Preferred
-from seatrial.model.kubernetes.spec import component_on, host_of
+from seatrial.model.kubernetes.spec import BALANCER, component_on, host_of
 from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
@@ -14,7 +15,9 @@ from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
 from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 
-STAGES = frozenset({"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place"})
+STAGES = frozenset(
+    {"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "spread", "move"}
+)
 """The parts of a choice that say what is being decided. The others name hosts."""
 
 RECONCILE = (("reconcile",),)
@@ -28,9 +31,15 @@ class _PlacementDue(Exception):  # noqa: N818  # not an error
 class StagedVerbs(WholeClusterVerbs):
     """Each stage does a part of `settle`."""
 
-    _stops_for_placements = False
+    _placement_stage: str | None = None
+    """The stage at which the routine stops when a pod can go to several nodes, if it does."""
 
-    def proceed(self, choice: Any) -> Sequence[Hashable]:
+    def begin(self) -> Sequence[Hashable]:
+        """Like `proceed`, from the initial state. Each pod goes to any of the emptiest nodes."""
+        self._prepare()
+        return self._placements("spread") or self._first_holders()
+
+    def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: PLR0911  # one return per case
         """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
         match choice:
             case None:
@@ -44,17 +53,43 @@ class StagedVerbs(WholeClusterVerbs):
             case ("lease", role, host):
                 self._reconcile(component_on(host, role))
                 return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
-            case ("place", scheduler, node):
+            case ("reconcile",):
+                return self._placements("place")
+            case ("place" | "spread" as stage, scheduler, node):
                 self._prefer(scheduler, node)
                 self._reconcile(scheduler)
-        self._stops_for_placements = True
+                return self._placements(stage) or (self._first_holders() if stage == "spread" else ())
+            case ("move", host):
+                self._move_virtual_ip(host)
+            case ("lead", host):
+                self.elect(host)
+            case _:
+                raise ValueError(f"unknown choice: {choice!r}")
+        return ()
+
+    def _placements(self, stage: str) -> Sequence[Hashable]:
+        self._placement_stage = stage
         try:
             self._pass_time()
         except _PlacementDue as due:
             return due.args
         finally:
-            self._stops_for_placements = False
+            self._placement_stage = None
         return ()
+
+    def _first_holders(self) -> Sequence[Hashable]:
+        """Return the hosts that may hold a virtual IP at first. That matters only if links can be cut."""
+        if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
+            return ()
+        return [("move", host) for host in self._view.serving]
+
+    def _move_virtual_ip(self, host: str) -> None:
+        """Let the holder miss a health check, which `host` then passes first."""
+        for holder in set(self._pool) - {host}:
+            self.cut(BALANCER, holder)
+            self._check(holder, passed=False)
+            self.heal()
+            self._check(host, passed=True)
 
     def _elections(self) -> Sequence[Hashable]:
         self._flush()
@@ -112,10 +147,14 @@ class StagedVerbs(WholeClusterVerbs):
         ]
 
     def _turn(self, client: str) -> None:
-        if self._stops_for_placements and client == component_on(host_of(client), Role.SCHEDULER):
+        stage = self._placement_stage
+        if stage and client == component_on(host_of(client), Role.SCHEDULER):
             nodes = self._feasible_nodes(client)
+            if stage == "spread":
+                load = Counter(pod.node for pod in self._store.latest.values(Pod))
+                nodes = [node for node in nodes if load[node] == min(load[other] for other in nodes)]
             if len(nodes) > 1:
-                raise _PlacementDue(*(("place", client, node) for node in nodes))
+                raise _PlacementDue(*((stage, client, node) for node in nodes))
         super()._turn(client)
 
     def _feasible_nodes(self, scheduler: str) -> list[str]:

@@ -1,34 +1,52 @@
 """The failures and repairs of a whole cluster that a search tries, and the goals of its settled states."""
 
-from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
 from seatrial.core.errors import WrongUsage
-from seatrial.core.incidents import Incident
+from seatrial.core.incidents import Course, Effect, FieldKind, Incident
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.parameters import LABELS
-from seatrial.properties.kubernetes.whole.choices import STAGES, StagedVerbs
+from seatrial.properties.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
+from seatrial.properties.kubernetes.whole.effects import effects_of
 from seatrial.properties.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, incidents_in
-from seatrial.properties.kubernetes.whole.goals import GOALS, new_pod_runs, replicas_restored, writes_succeed
-from seatrial.properties.kubernetes.whole.settled_key import coarse_key, detailed_key
-from seatrial.support.text import say
+from seatrial.properties.kubernetes.whole.goals import (
+    GOALS,
+    keeps_serving,
+    new_pod_runs,
+    replicas_restored,
+    writes_succeed,
+)
+from seatrial.properties.kubernetes.whole.health import Health, health_of
+from seatrial.properties.kubernetes.whole.parameters import ENDPOINTS, HEALTH_CHECKS
+from seatrial.properties.kubernetes.whole.settled_key import (
+    COARSE_FIELDS,
+    DETAILED_FIELDS,
+    coarse_key,
+    detailed_key,
+    final_key,
+    has_bridge,
+)
+from seatrial.support.text import joined, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
 """The budgets with which 0 leaves out some incidents."""
+
+
+def _stage(choices: Sequence[Any]) -> frozenset[str]:
+    return frozenset(part for choice in choices for part in choice if part in STAGES)
 
 
 class ClusterFailures(StagedVerbs):
     """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
 
     goals: ClassVar[Mapping[str, Property]] = GOALS
-    limitations: ClassVar[tuple[str, ...]] = (
-        say("before the first event, leaders and pods are where settle() puts them"),
-        say(
-            "not checked: {}. Use Fuzz for those.",
-            [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)],
-        ),
-    )
+    interim_goal: ClassVar[Property] = keeps_serving
+    coarse_fields: ClassVar[Mapping[str, FieldKind]] = COARSE_FIELDS
+    detailed_fields: ClassVar[Mapping[str, FieldKind]] = DETAILED_FIELDS
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
         *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
@@ -63,16 +81,77 @@ class ClusterFailures(StagedVerbs):
             changed["capacity"] = values["capacity"] + 1  # one worker has room for the new pod too
         return changed
 
+    @staticmethod
+    def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
+        endpoint = ENDPOINTS[values["api-endpoint"]]
+        assumed = []
+        if endpoint is Endpoint.RELIABLE:
+            assumed.append(say("the load balancer never fails (--api-endpoint balancer lets it)"))
+        if endpoint is not Endpoint.FIXED and HEALTH_CHECKS[values["health-check"]] == "readyz":
+            assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
+        if is_new:
+            assumed.append(say("pods start evenly spread"))
+        assumed.append(say("default timers, and a toleration of {} s (--toleration)", values["toleration"]))
+        omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
+        return say("assumed: {}", joined("; ", assumed)), say(
+            "not checked: {}. Use Fuzz for those.", omissions
+        )
+
+    @staticmethod
+    def effects(courses: Sequence[Course[Health]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
+        return effects_of(courses, ENDPOINTS[values["api-endpoint"]], values["toleration"])
+
+    def health(self) -> Health:
+        return health_of(self.script.locals)
+
+    def interruption(self, health: Health) -> str | None:
+        return health.interruption
+
+    def is_interim(self, choices: Sequence[Hashable]) -> bool:
+        return choices == RECONCILE
+
     def key(self, choices: Sequence[Any], *, is_detailed: bool) -> Hashable:
         if is_detailed:
             return detailed_key(self._store, self._network, self.script.locals), tuple(choices)
-        stage = frozenset(part for choice in choices for part in choice if part in STAGES)
-        return coarse_key(self._store, self._network, self.script.locals), stage
+        return coarse_key(self._store, self._network, self.script.locals), _stage(choices)
+
+    def final_key(self, choices: Sequence[Any]) -> Hashable:
+        stage = _stage(choices)
+        if not stage.isdisjoint({"elect", "hold"}):
+            return self.key(choices, is_detailed=False)
+        return final_key(self._store, self._network, self.script.locals, self._view), stage
 
     # Incidents
 
     def incidents(self) -> Sequence[Incident]:
         return list(incidents_in(self._faults, lambda kind: bool(self.script.candidates(kind))))
+
+    def preludes(self, incidents: Sequence[Incident]) -> Mapping[Hashable, Sequence[Incident]]:
+        members = self._store.hosts
+        links = self._network.links
+        survey = self._survey()
+        leader = survey.leader
+        if leader is None or has_bridge(members, links):  # the key has the leader
+            return {}
+        bridging = [
+            incident
+            for incident in incidents
+            if incident.verb == self.cut_zones.__name__
+            and has_bridge(members, links | self._faults.zone_link(*incident.arguments))
+        ]
+        followers = [host for host in survey.followers_of(leader) if host != leader.host]
+        return {("lead", host): bridging for host in followers if bridging}
+
+    def symmetry_class(self) -> Hashable:
+        network = self._network
+        zone_of = dict(network.zones)
+        fixed = self._control_hosts[0] if network.endpoint is Endpoint.FIXED else None
+        zones: dict[str | None, list[tuple[int, ...]]] = {}
+        for host in (*self._hosts, BALANCER):
+            role = (host == BALANCER, host == fixed, host in self._control_hosts, host in self._store.hosts)
+            damage = (host in network.dead, sum(host in link for link in network.links))
+            zones.setdefault(zone_of.get(host), []).append(role + damage)
+        return tuple(sorted(tuple(sorted(hosts)) for hosts in zones.values()))
 
     # Goals
 
@@ -81,7 +160,7 @@ class ClusterFailures(StagedVerbs):
             self._prepare_request()
             self._write(None, self._backend)
 
-    def unmet_goal(self, goals: Sequence[str], *, is_detailed: bool) -> tuple[str, str] | None:
+    def unmet_goals(self, *, is_detailed: bool) -> Iterator[tuple[str, str]]:
         if self._pool:
             self._read(None, self._backend, cached=False)  # lets the properties look for earlier writes
         start = self.script.length
@@ -92,10 +171,8 @@ class ClusterFailures(StagedVerbs):
         }
         for goal, trial in trials.items():
             self.script.rewind(start)
-            reason = trial()  # even for a goal that is left out, since its steps may violate a property
-            if reason and goal in goals:
-                return goal, reason
-        return None
+            if reason := trial():
+                yield goal, reason
 
     def _try_writes(self) -> str | None:
         """Write through every backend and member, until one fails."""

@@ -10,6 +10,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.properties.kubernetes.display.explanation import Locals, view_of
+from seatrial.properties.kubernetes.whole.health import health_of
 from seatrial.support.text import Identifier, say
 
 
@@ -43,6 +44,12 @@ def new_pod_runs(states: Locals) -> PropertyResult:
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
     return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET))
+
+
+@always(Shape.ALL, object, cites="")
+def keeps_serving(states: Locals) -> PropertyResult:
+    """Right after each event, and once the cluster has settled, every workload has a replica that serves."""
+    return health_of(states).interruption
 
 
 def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:

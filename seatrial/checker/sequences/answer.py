@@ -1,0 +1,92 @@
+"""Read off a graph of settled states what the system survives."""
+
+from collections.abc import Collection, Sequence
+
+from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
+from seatrial.checker.sequences.table import table_of
+from seatrial.checker.survival import Finding, Survival
+
+
+def survival_of(graph: Graph, events: int, goals: Sequence[str], verdict: Verdict) -> Survival:
+    """Return the answer for the selected `goals` of a search for `events`, which ended with `verdict`."""
+    case = graph.case
+    model = failure_model_of(case)
+    covered = _covered_events(graph, events, verdict)
+    statuses = dict.fromkeys(model.goals, "unchecked")
+    for goal in goals:
+        is_met = first_outage(graph, [goal]) is None
+        statuses[goal] = ("holds" if covered == events else "unchecked") if is_met else "violated"
+    outage = first_outage(graph, goals)
+    interim_goal = model.interim_goal.name
+    interrupted = first_outage(graph, [interim_goal])
+    unsafe = next((state for state in graph.states if state.violation), None)
+    return Survival(
+        covered,
+        _tolerated(graph, covered, goals) if goals else {},
+        outage and _incidents(outage),
+        outage and outage.outage,
+        statuses,
+        table=table_of(graph) if covered else (),
+        tolerated_by_goal={goal: _tolerated(graph, covered, [goal]) for goal in goals},
+        left_out=tuple(goal for goal in model.goals if goal not in goals),
+        interruption=interrupted
+        and Finding(interim_goal, _incidents(interrupted), interrupted.failures[interim_goal].message),
+        violation=_violation(unsafe),
+        assumptions=tuple(
+            model.assumptions(case.scenario.with_defaults(case.parameters), is_new=case.start is None)
+        ),
+    )
+
+
+def first_outage(graph: Graph, goals: Collection[str]) -> Settled | None:
+    """Return the state that fails one of some goals after the fewest incidents."""
+    failing = (state for state in (*graph.states, *graph.interims) if _fails(state, goals))
+    return min(failing, key=lambda state: len(state.run.incidents), default=None)
+
+
+def _fails(state: Settled | None, goals: Collection[str]) -> bool:
+    return state is not None and any(goal in state.failures for goal in goals)
+
+
+def _incidents(state: Settled) -> tuple[str, ...]:
+    return tuple(incident.text for _, incident in state.run.incidents)
+
+
+def _violation(state: Settled | None) -> Finding | None:
+    if state is None or state.violation is None:
+        return None
+    return Finding(state.violation.property, _incidents(state), state.violation.message)
+
+
+def _covered_events(graph: Graph, events: int, verdict: Verdict) -> int:
+    """Return the length up to which every sequence was searched."""
+    if verdict is Verdict.HOLDS:
+        return events
+    depth = len(graph.states[-1].run.incidents)
+    # All starts are expanded at once, and a property of settled states does not interrupt that.
+    if verdict is Verdict.VIOLATED and depth == 1 and all(state.health for state in graph.states):
+        return 1
+    return max(0, depth - 1)
+
+
+def _tolerated(graph: Graph, events: int, goals: Collection[str]) -> dict[str, int]:
+    """Follow the failures of each category alone, until one leads to an outage or a violation."""
+    states = graph.states
+    failures = [edge for edge in graph.edges if edge.incident.is_counted and not edge.incident.is_repair]
+    tolerated = dict.fromkeys((edge.incident.category for edge in failures), 0)
+    if any(_fails(states[start], goals) for start in graph.starts):
+        return tolerated
+    for category in tolerated:
+        reached = set(graph.starts)
+        for count in range(1, events + 1):
+            edges = [
+                edge for edge in failures if edge.incident.category == category and edge.source in reached
+            ]
+            reached = {edge.target for edge in edges}
+            if not reached or any(_fails(edge.interim, goals) for edge in edges):
+                break
+            if any(_fails(states[index], goals) or states[index].violation for index in reached):
+                break
+            tolerated[category] = count
+    return tolerated

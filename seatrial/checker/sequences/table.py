@@ -1,0 +1,83 @@
+"""Summarize the first edges of a graph: the worst effects of each failure, with equal ones in one row."""
+
+from collections.abc import Hashable, Mapping, Sequence
+from functools import partial
+
+from seatrial.checker.sequences.graph import Edge, Graph, failure_model_of
+from seatrial.checker.sequences.traces import trace_of
+from seatrial.checker.survival import Row
+from seatrial.checker.trace.file import Trace
+from seatrial.core.incidents import Course, Effect, Incident
+from seatrial.support.text import Text, joined, say
+
+
+def table_of(graph: Graph) -> tuple[Row, ...]:
+    """Return the rows of a graph in which every start has been expanded."""
+    edges = [edge for edge in graph.edges if edge.source in graph.starts and not edge.incident.is_repair]
+    # Starts that differ only in names were merged, so symmetric failures share their outcomes.
+    symmetric: dict[Hashable, list[Edge]] = {}
+    for edge in edges:
+        symmetric.setdefault(graph.symmetry_classes.get(edge.incident, edge.incident), []).append(edge)
+    rows: dict[Hashable, list[Edge]] = {}
+    for group in symmetric.values():
+        wording = Text(group[0].incident.text).template
+        rows.setdefault((wording, *_effects(graph, group).values()), []).extend(group)
+    incidents = list(dict.fromkeys(edge.incident for edge in edges))
+    return tuple(_row(graph, group, incidents) for group in rows.values())
+
+
+def _effects(graph: Graph, edges: Sequence[Edge]) -> Mapping[str, Effect]:
+    courses = []
+    for edge in edges:
+        assert edge.interim is not None
+        target = graph.states[edge.target]
+        unmet = {goal: failure.message for goal, failure in target.failures.items()}
+        courses.append(Course(graph.states[edge.source].health, edge.interim.health, target.health, unmet))
+    case = graph.case
+    return failure_model_of(case).effects(courses, case.scenario.with_defaults(case.parameters))
+
+
+def _row(graph: Graph, edges: Sequence[Edge], order: Sequence[Incident]) -> Row:
+    incidents = sorted({edge.incident for edge in edges}, key=order.index)
+    effects = _effects(graph, edges)
+    texts = tuple(incident.text for incident in incidents)
+    worst = _closest(graph, edges, effects)
+    return Row(
+        _label(texts), texts, effects, partial(_retrace, graph.restarted_at(worst.source), worst, effects)
+    )
+
+
+def _label(texts: Sequence[str]) -> str:
+    """Join sentences with one template: "w1 or w2 dies"."""
+    first = Text(texts[0])
+    if len(texts) == 1:
+        return first
+    subjects = [Text(text).arguments for text in texts]
+    if len(first.arguments) != 1 or (isinstance(first.arguments[0], Text) and first.arguments[0].arguments):
+        return say("{} (and {} more like it)", first, len(texts) - 1)
+    *others, last = (subject for (subject,) in subjects)
+    return say(first.template, say("{} or {}", joined(", ", others), last))
+
+
+def _closest(graph: Graph, edges: Sequence[Edge], effects: Mapping[str, Effect]) -> Edge:
+    """Return the edge that has the most of some effects."""
+
+    def shared(edge: Edge) -> int:
+        own = _effects(graph, [edge])
+        return sum(
+            (own[column].status, own[column].serving) == (effect.status, effect.serving)
+            for column, effect in effects.items()
+        )
+
+    return max(edges, key=shared)
+
+
+def _retrace(empty: Graph, edge: Edge, effects: Mapping[str, Effect]) -> Trace:
+    """Search one incident again, since a merged state keeps only the run that reached it first."""
+    graph = empty.restarted_at(0)
+    worst = _closest(graph, graph.expand(0, only=edge.incident), effects)
+    target = graph.states[worst.target]
+    for state in (target, worst.interim):
+        if state is not None and state.failures:
+            return trace_of(state.run, next(iter(state.failures.values())), is_goal=True)[1]
+    return trace_of(target.run, None, is_goal=False)[1]

@@ -1,0 +1,27 @@
+"""Turn the runs of a graph of settled states into traces."""
+
+from attrs import evolve
+
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.sequences.graph import Path, needs_settling
+from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
+from seatrial.support.text import say
+
+
+def trace_of(run: Path, ending: Violation | None, *, is_goal: bool) -> tuple[Violation, Trace]:
+    """Return the whole failure and the trace of a run that `ending` continues, or that fails nothing."""
+    case = run.case
+    ending = ending or Violation(SCRIPTED, "", ())
+    violation = evolve(ending, actions=(*run.actions, *ending.actions))
+    settled = {prop.name for prop in case.checked if needs_settling(prop)}
+    trace = case.trace_of(violation)
+    offset = len(trace.actions) - len(violation.actions)
+    captions = [Caption(offset, str(say("the cluster settles")))]
+    captions += [Caption(offset + start, str(incident.text)) for start, incident in run.incidents]
+    return violation, evolve(
+        trace,
+        captions=(*trace.captions, *captions),
+        settled=is_goal or ending.property in settled,
+        unbounded=any(map(case.system.exceeded, states_of(case.system, violation.actions))),
+    )
