@@ -117,6 +117,15 @@ class FailureModel(Protocol):
         """Return lines for the report that say what the answer assumes, and what the search leaves out."""
 
     @staticmethod
+    def other_starts(
+        values: Mapping[str, Any], events: int, *, is_detailed: bool
+    ) -> Iterator[dict[str, Any]]:
+        """Yield changes to the parameters that give other initial states, and change nothing else.
+
+        Unless it `is_detailed`, the model may leave out those that differ only in names.
+        """
+
+    @staticmethod
     def effects(courses: Sequence[Course[Any]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
         """Return the worst effects of the courses that a failure can take, by column."""
 

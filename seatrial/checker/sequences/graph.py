@@ -1,7 +1,8 @@
 """The graph of settled states, which grows on demand. Its edges are incidents, each with the recovery."""
 
-from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from enum import Enum
+from itertools import chain
 from time import monotonic
 from typing import Any, NamedTuple
 
@@ -16,6 +17,9 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel, Incident
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState
+
+Rebuild = Callable[[Mapping[str, Any]], Case]
+"""Returns a case with some other parameters."""
 
 
 class Merging(Enum):
@@ -34,6 +38,11 @@ class Path:
     actions: tuple[Action, ...]
     incidents: tuple[tuple[int, Incident], ...]
     state: GlobalState
+
+    @classmethod
+    def empty(cls, case: Case) -> "Path":
+        """Return the run without actions."""
+        return cls(case, (), (), case.system.initial())
 
     @property
     def locals(self) -> tuple[Any, ...]:
@@ -129,7 +138,7 @@ class Graph:
 
     def start(self) -> None:
         """Add the first state, with the default for every choice."""
-        path = self._empty_path()
+        path = Path.empty(self.case)
         if self.case.start and self.case.start.violation:
             self._add(Settled(path, violation=self.case.start.violation))
             return
@@ -140,16 +149,19 @@ class Graph:
         except Violated as error:
             self._add(Settled(path, violation=error.violation))
 
-    def add_other_starts(self) -> None:
-        """Add the first states that other choices lead to, unless the case continues a story."""
+    def add_other_starts(self, events: int, rebuild: Rebuild) -> None:
+        """Add the other first states, unless the case continues a story."""
         if self.case.start:
             return
-        path = self._empty_path()
-        run, model = self._open(path)
-        try:
-            self._arrive(path, run, model, model.begin())
-        except Violated as error:
-            self._add(Settled(path, violation=error.violation))
+        values = self.case.scenario.with_defaults(self.case.parameters)
+        is_detailed = self._merging is not Merging.COARSE
+        others = failure_model_of(self.case).other_starts(values, events, is_detailed=is_detailed)
+        for path in map(Path.empty, chain([self.case], map(rebuild, others))):
+            try:
+                run, model = self._open(path)
+                self._arrive(path, run, model, model.begin())
+            except Violated as error:
+                self._add(Settled(path, violation=error.violation))
         self.starts = list(range(len(self.states)))
 
     def restarted_at(self, index: int) -> "Graph":
@@ -212,9 +224,6 @@ class Graph:
         waiting = sum(len(state.run.incidents) < events for state in self.states) - index
         return Progress(len(self.states), len(self.edges), depth, waiting, monotonic() - self._started)
 
-    def _empty_path(self) -> Path:
-        return Path(self.case, (), (), self.case.system.initial())
-
     def _open(self, path: Path) -> tuple[Run, FailureModel]:
         """Begin a run where a path ends. Its memoized steps are freed with it."""
         system = evolve(self.case.system, initial_locals=path.locals, initial_messages=path.state.messages)
@@ -261,7 +270,7 @@ class Graph:
         return list(dict.fromkeys(arrivals))
 
     def _key(self, path: Path, model: FailureModel, choices: Sequence[Hashable]) -> Hashable:
-        # Starts are always merged, or there would be one for each order in which equal replicas are placed.
+        # Starts are always merged, since `add_other_starts` repeats the first one.
         if None in choices or (self._merging is Merging.NONE and path.incidents):
             return object()
         return model.key(choices, is_detailed=self._merging is not Merging.COARSE)

@@ -22,7 +22,7 @@ from seatrial.checker.search.verdict import (
     ignore_progress,
 )
 from seatrial.checker.sequences.answer import first_outage, survival_of
-from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of, needs_settling
+from seatrial.checker.sequences.graph import Graph, Merging, Rebuild, failure_model_of, needs_settling
 from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import recorded_run, start_of
@@ -74,7 +74,11 @@ def check_sequences(
     values = case.scenario.with_defaults(case.parameters)
     changed = model.parameters_for(values, given, events, is_new=case.start is None)
     selected = ",".join(name for name in names if name not in goals)
-    case = build({**given, **changed}, mutant, selected or None)
+
+    def rebuild(others: Mapping[str, Any]) -> Case:
+        return build({**given, **changed, **others}, mutant, selected or None)
+
+    case = rebuild({})
     if case.witness is not None or case.liveness:
         raise WrongUsage(
             "--events checks neither a witness nor a liveness property; use a function of the cluster"
@@ -86,7 +90,7 @@ def check_sequences(
     graph = Graph(case, goals, merging_for(case), categories, horizon=events)
     with deadline, case.checking_determinism():
         graph.start()
-        result = explore(graph, events, limits, on_progress)
+        result = explore(graph, events, rebuild, limits, on_progress)
     if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stopped_by:
         result = evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=case.rule_monitor.stopped_by)
     if result.verdict is Verdict.HOLDS and not graph.edges:
@@ -146,7 +150,9 @@ def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint
             raise WrongUsage(f"{option} has no effect with --events; remove it")
 
 
-def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCallback) -> Result:
+def explore(
+    graph: Graph, events: int, rebuild: Rebuild, limits: Limits, on_progress: ProgressCallback
+) -> Result:
     """Search a system of one process, whose local state is the index of a settled state.
 
     The first one stands for all starts.
@@ -160,7 +166,7 @@ def explore(graph: Graph, events: int, limits: Limits, on_progress: ProgressCall
             return None
         on_progress(graph.progress(index, events))
         if not index:
-            graph.add_other_starts()
+            graph.add_other_starts(events, rebuild)
         sources = [index] if index else graph.starts
         steps = [Action("start", ((GRAPH, source),)) for source in sources if graph.states[source].violation]
         for source in () if steps else sources:

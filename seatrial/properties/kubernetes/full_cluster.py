@@ -14,12 +14,14 @@ from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.system import whole_cluster
 from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.properties.kubernetes.display.scope import scope, whole_cluster_extras
 from seatrial.properties.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.properties.kubernetes.whole.failure_model import ClusterFailures
+from seatrial.properties.kubernetes.whole.first_nodes import FIRST_NODES, with_first_nodes
 from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.properties.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
@@ -117,17 +119,21 @@ def _adopt(protocol: type[Kubernetes]) -> type[WholeCluster]:
 
 
 def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
-    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
-        return whole_cluster(layout_of(scenario.with_defaults(values)), _adopt(protocol or WholeCluster))
+    def layout(values: Mapping[str, Any]) -> Layout:
+        values = scenario.with_defaults(values)
+        return with_first_nodes(layout_of(values), values)
 
-    declared = parameters(is_external=is_external)
+    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+        return whole_cluster(layout(values), _adopt(protocol or WholeCluster))
+
+    declared = (*parameters(is_external=is_external), FIRST_NODES)
     scenario: Scenario = WholeClusterScenario(
         name=name,
         summary=summary,
         parameters=declared,
         check_parameters=partial(validate, declared),
         build=build,
-        spec=lambda values: layout_of(scenario.with_defaults(values)).spec,
+        spec=lambda values: layout(values).spec,
         properties=PROPERTIES,
         protocol=WholeCluster,
         mutation_tests=MUTATION_TESTS,

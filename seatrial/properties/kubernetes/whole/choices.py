@@ -1,6 +1,5 @@
 """Let a whole cluster settle in stages, between which a search decides who leads and where a pod goes."""
 
-from collections import Counter
 from collections.abc import Hashable, Sequence
 from typing import Any
 
@@ -15,9 +14,7 @@ from seatrial.properties.kubernetes.whole.parameters import HEALTH_CHECKS
 from seatrial.properties.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.properties.raft.scripting.verbs import MAX_ELECTIONS
 
-STAGES = frozenset(
-    {"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "spread", "move"}
-)
+STAGES = frozenset({"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "move"})
 """The parts of a choice that say what is being decided. The others name hosts."""
 
 RECONCILE = (("reconcile",),)
@@ -31,13 +28,14 @@ class _PlacementDue(Exception):  # noqa: N818  # not an error
 class StagedVerbs(WholeClusterVerbs):
     """Each stage does a part of `settle`."""
 
-    _placement_stage: str | None = None
-    """The stage at which the routine stops when a pod can go to several nodes, if it does."""
+    _stops_for_placements = False
 
     def begin(self) -> Sequence[Hashable]:
-        """Like `proceed`, from the initial state. Each pod goes to any of the emptiest nodes."""
-        self._prepare()
-        return self._placements("spread") or self._first_holders()
+        """Settle, and return the hosts that may hold a virtual IP. That matters only if links can be cut."""
+        self.settle()
+        if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
+            return ()
+        return [("move", host) for host in self._view.serving]
 
     def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: PLR0911  # one return per case
         """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
@@ -54,11 +52,11 @@ class StagedVerbs(WholeClusterVerbs):
                 self._reconcile(component_on(host, role))
                 return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
             case ("reconcile",):
-                return self._placements("place")
-            case ("place" | "spread" as stage, scheduler, node):
+                return self._placements()
+            case ("place", scheduler, node):
                 self._prefer(scheduler, node)
                 self._reconcile(scheduler)
-                return self._placements(stage) or (self._first_holders() if stage == "spread" else ())
+                return self._placements()
             case ("move", host):
                 self._move_virtual_ip(host)
             case ("lead", host):
@@ -67,21 +65,15 @@ class StagedVerbs(WholeClusterVerbs):
                 raise ValueError(f"unknown choice: {choice!r}")
         return ()
 
-    def _placements(self, stage: str) -> Sequence[Hashable]:
-        self._placement_stage = stage
+    def _placements(self) -> Sequence[Hashable]:
+        self._stops_for_placements = True
         try:
             self._pass_time()
         except _PlacementDue as due:
             return due.args
         finally:
-            self._placement_stage = None
+            self._stops_for_placements = False
         return ()
-
-    def _first_holders(self) -> Sequence[Hashable]:
-        """Return the hosts that may hold a virtual IP at first. That matters only if links can be cut."""
-        if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
-            return ()
-        return [("move", host) for host in self._view.serving]
 
     def _move_virtual_ip(self, host: str) -> None:
         """Let the holder miss a health check, which `host` then passes first."""
@@ -147,14 +139,10 @@ class StagedVerbs(WholeClusterVerbs):
         ]
 
     def _turn(self, client: str) -> None:
-        stage = self._placement_stage
-        if stage and client == component_on(host_of(client), Role.SCHEDULER):
+        if self._stops_for_placements and client == component_on(host_of(client), Role.SCHEDULER):
             nodes = self._feasible_nodes(client)
-            if stage == "spread":
-                load = Counter(pod.node for pod in self._store.latest.values(Pod))
-                nodes = [node for node in nodes if load[node] == min(load[other] for other in nodes)]
             if len(nodes) > 1:
-                raise _PlacementDue(*((stage, client, node) for node in nodes))
+                raise _PlacementDue(*(("place", client, node) for node in nodes))
         super()._turn(client)
 
     def _feasible_nodes(self, scheduler: str) -> list[str]:

@@ -13,6 +13,7 @@ from seatrial.properties.kubernetes.parameters import LABELS
 from seatrial.properties.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.properties.kubernetes.whole.effects import effects_of
 from seatrial.properties.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, incidents_in
+from seatrial.properties.kubernetes.whole.first_nodes import FIRST_NODES, other_placements, role_of
 from seatrial.properties.kubernetes.whole.goals import (
     GOALS,
     keeps_serving,
@@ -21,6 +22,7 @@ from seatrial.properties.kubernetes.whole.goals import (
     writes_succeed,
 )
 from seatrial.properties.kubernetes.whole.health import Health, health_of
+from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.properties.kubernetes.whole.parameters import ENDPOINTS, HEALTH_CHECKS
 from seatrial.properties.kubernetes.whole.settled_key import (
     COARSE_FIELDS,
@@ -34,6 +36,10 @@ from seatrial.support.text import joined, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
 """The budgets with which 0 leaves out some incidents."""
+
+
+EVENTS_TO_BLOCK_A_POD = 3
+"""A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
 
 
 def _stage(choices: Sequence[Any]) -> frozenset[str]:
@@ -89,13 +95,23 @@ class ClusterFailures(StagedVerbs):
             assumed.append(say("the load balancer never fails (--api-endpoint balancer lets it)"))
         if endpoint is not Endpoint.FIXED and HEALTH_CHECKS[values["health-check"]] == "readyz":
             assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
-        if is_new:
-            assumed.append(say("pods start evenly spread"))
+        if is_new and not values[FIRST_NODES.name]:
+            assumed.append(say("pods start evenly spread (--first-nodes places them)"))
         assumed.append(say("default timers, and a toleration of {} s (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
         return say("assumed: {}", joined("; ", assumed)), say(
             "not checked: {}. Use Fuzz for those.", omissions
         )
+
+    @staticmethod
+    def other_starts(
+        values: Mapping[str, Any], events: int, *, is_detailed: bool
+    ) -> Iterator[dict[str, Any]]:
+        if values[FIRST_NODES.name]:
+            return
+        by_ordinal = is_detailed or events >= EVENTS_TO_BLOCK_A_POD
+        for nodes in other_placements(layout_of(values), values, by_host=is_detailed, by_ordinal=by_ordinal):
+            yield {FIRST_NODES.name: nodes}
 
     @staticmethod
     def effects(courses: Sequence[Course[Health]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
@@ -145,12 +161,13 @@ class ClusterFailures(StagedVerbs):
     def symmetry_class(self) -> Hashable:
         network = self._network
         zone_of = dict(network.zones)
-        fixed = self._control_hosts[0] if network.endpoint is Endpoint.FIXED else None
-        zones: dict[str | None, list[tuple[int, ...]]] = {}
+        # Unless the user has placed the pods, the search tries every symmetric placement.
+        pods = self._view.pods if self.script.parameters[FIRST_NODES.name] else ()
+        zones: dict[str | None, list[tuple[Any, ...]]] = {}
         for host in (*self._hosts, BALANCER):
-            role = (host == BALANCER, host == fixed, host in self._control_hosts, host in self._store.hosts)
             damage = (host in network.dead, sum(host in link for link in network.links))
-            zones.setdefault(zone_of.get(host), []).append(role + damage)
+            own = tuple(pod.name for pod in pods if pod.node == host)
+            zones.setdefault(zone_of.get(host), []).append((role_of(host, network.endpoint), damage, own))
         return tuple(sorted(tuple(sorted(hosts)) for hosts in zones.values()))
 
     # Goals
