@@ -10,9 +10,10 @@ from conformance.behaviours import BEHAVIOURS, Behaviour
 from conformance.comparison import compare, summarize
 from conformance.experiment import record
 from conformance.generator import DEFAULT_SEEDS, generate
-from conformance.ha import replay
+from conformance.ha import ranges, replay
+from conformance.ha.durations import LOSSES, Measurement, measured_losses, measurement_path
 from conformance.ha.network import require_isolation
-from conformance.ha.recorder import record_story
+from conformance.ha.recorder import record_loss, record_story
 from conformance.ha.recording import Recording, recorded_stories, story_path
 from conformance.ha.stories import DEFAULT_STORIES
 from conformance.programs import SetupError, find_programs
@@ -37,6 +38,7 @@ def parse_seeds(text: str) -> list[int]:
 @click.command()
 @click.option("--seeds", type=parse_seeds, metavar="7,20-29", help="Run these cases only.")
 @click.option("--stories", type=parse_seeds, metavar="7,20-29", help="Run these stories only.")
+@click.option("--durations", is_flag=True, help="Only time three recoveries, with default timers.")
 @click.option("--no-stories", is_flag=True, help="Leave out the stories, which need root.")
 @click.option("--behaviours-only", is_flag=True, help="Check the behaviours, and nothing else.")
 @click.option("--record-only", is_flag=True, help="Record the outcomes without comparing them.")
@@ -52,6 +54,7 @@ def main(
     *,
     seeds: list[int] | None,
     stories: list[int] | None,
+    durations: bool,
     no_stories: bool,
     behaviours_only: bool,
     record_only: bool,
@@ -63,13 +66,14 @@ def main(
 
     Exits with 1 if they disagree, and with 2 if a run could not be completed.
     """
-    selected = bool(seeds or stories)
+    selected = bool(seeds or stories or durations)
     if behaviours_only + record_only + compare_only > 1 or (behaviours_only and selected):
         raise click.UsageError(
-            "Give at most one of the --*-only options, and no seeds or stories with --behaviours-only."
+            "Give at most one of the --*-only options, and select nothing else with --behaviours-only."
         )
-    if stories and no_stories:
-        raise click.UsageError("Give either --stories or --no-stories.")
+    if (stories or durations) and no_stories:
+        raise click.UsageError(f"Give either --{'stories' if stories else 'durations'} or --no-stories.")
+    losses = list(LOSSES) if durations else []
     if selected or behaviours_only:
         seeds = seeds or []
         stories = stories or []
@@ -77,34 +81,41 @@ def main(
         seeds = recorded_seeds(output) if compare_only else list(DEFAULT_SEEDS)
         available = recorded_stories(output) if compare_only else list(DEFAULT_STORIES)
         stories = [] if no_stories else available
+        losses = measured_losses(output) if compare_only and not no_stories else []
     statuses: dict[str, Status] = {}
     if compare_only:
-        _require_recorded(output, seeds, stories)
+        _require_recorded(output, seeds, stories, losses)
     else:
-        if stories:
+        if stories or losses:
             require_isolation()
         behaviours = () if selected else BEHAVIOURS
         programs = find_programs(BUILD / "kubernetes")
         experiments: dict[str, Experiment] = {
             **{behaviour.__name__: partial(_check, programs, behaviour) for behaviour in behaviours},
             **{f"seed {seed}": partial(_record, programs, seed, output) for seed in seeds},
+            **{f"lost {loss}": partial(record_loss, programs, loss, output) for loss in losses},
             **{f"story {seed}": partial(record_story, programs, seed, output) for seed in stories},
         }
         statuses = run_all(experiments, jobs)
         seeds = [seed for seed in seeds if statuses[f"seed {seed}"] is Status.DONE]
         stories = [seed for seed in stories if statuses[f"story {seed}"] is Status.DONE]
+        losses = [loss for loss in losses if statuses[f"lost {loss}"] is Status.DONE]
 
     failures = [name for name, status in statuses.items() if status is Status.REFUTED]
     if not record_only:
-        failures += _compare(output, seeds) + _compare_stories(output, stories)
+        failures += (
+            _compare(output, seeds) + _compare_stories(output, stories) + _compare_losses(output, losses)
+        )
     if failures:
         raise click.ClickException(f"Kubernetes disagrees with seatrial: {', '.join(failures)}.")
     if spoiled := [name for name, status in statuses.items() if status is Status.SPOILED]:
         raise SetupError(f"Every attempt was spoiled: {', '.join(spoiled)}. Try fewer --jobs.")
 
 
-def _require_recorded(output: Path, seeds: list[int], stories: list[int]) -> None:
-    if not seeds and not stories:
+def _require_recorded(output: Path, seeds: list[int], stories: list[int], losses: list[str]) -> None:
+    if unmeasured := [loss for loss in losses if loss not in measured_losses(output)]:
+        raise SetupError(f"{output} has no measurement of a lost {', '.join(unmeasured)}.")
+    if not seeds and not stories and not losses:
         raise SetupError(f"{output} has no recordings. Run without --compare-only first.")
     for noun, wanted, recorded in (("seed", seeds, recorded_seeds), ("story", stories, recorded_stories)):
         if missing := sorted(set(wanted) - set(recorded(output))):
@@ -153,6 +164,21 @@ def _compare_stories(output: Path, seeds: list[int]) -> list[str]:
                 click.echo(f"  {check}")
     if seeds:
         click.echo(replay.summarize(list(checks.values())))
+    return failures
+
+
+def _compare_losses(output: Path, losses: list[str]) -> list[str]:
+    """Print every duration with its range, and return the losses that disagree."""
+    failures = []
+    for loss in losses:
+        path = measurement_path(output, loss)
+        timings = ranges.compare(Measurement.load(path))
+        agrees = all(timing.agrees for timing in timings)
+        if not agrees:
+            failures.append(f"lost {loss}")
+        click.echo(f"lost {loss} {'agrees' if agrees else 'DISAGREES'} ({path})")
+        for timing in timings:
+            click.echo(f"  {timing}{'' if timing.agrees else ' (OUTSIDE)'}")
     return failures
 
 

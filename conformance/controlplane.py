@@ -39,6 +39,8 @@ APISERVER_FLAGS = (
     *("--service-cluster-ip-range=10.96.0.0/24", "--endpoint-reconciler-type=none"),
     "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection",
     "--enable-priority-and-fairness=false",
+)
+TOLERATION_FLAGS = (
     f"--default-unreachable-toleration-seconds={TOLERATION_SECONDS}",
     f"--default-not-ready-toleration-seconds={TOLERATION_SECONDS}",
 )
@@ -81,6 +83,7 @@ class ControlPlane:
             f"--etcd-servers={','.join(self._client_urls.values())}",
             *(f"--bind-address={HOST}", f"--advertise-address={HOST}", f"--secure-port={self._port}"),
             *APISERVER_FLAGS,
+            *TOLERATION_FLAGS,
         )
 
         def serving() -> bool:

@@ -1,16 +1,21 @@
 """Find or install the programs of the control plane."""
 
+import hashlib
 import os
 import shutil
 import subprocess
+from collections.abc import Iterable
+from contextlib import suppress
 from pathlib import Path
 
 import click
 
 VARIABLE = "SEATRIAL_KUBE_BIN"
+ETCD_VARIABLE = "SEATRIAL_ETCD_BIN"
 VERSION = "1.34.3"
 PACKAGES = (f"kubernetes-server={VERSION}", f"kubernetes-client={VERSION}", "etcd=3.4.16")
 PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
+ETCD_PROGRAMS = ("etcd", "etcdctl", "etcdutl")
 
 
 class SetupError(click.ClickException):
@@ -27,15 +32,39 @@ def find_programs(prefix: Path) -> Path:
         directory = Path(named).resolve()
     else:
         directory = prefix / "bin"
-        if _missing(directory):
+        if _missing(directory, PROGRAMS):
             _install(prefix)
-    if missing := _missing(directory):
-        raise SetupError(f"{directory} lacks {', '.join(missing)}.")
+    if named := os.environ.get(ETCD_VARIABLE):
+        return _with_etcd(directory, Path(named).resolve(), prefix.with_name("programs"))
+    _require(directory, PROGRAMS)
     return directory
 
 
-def _missing(directory: Path) -> list[str]:
-    return [program for program in PROGRAMS if not os.access(directory / program, os.X_OK)]
+def restore_program(programs: Path) -> str:
+    """Return the program that restores a snapshot. etcd 3.4 has no etcdutl, and 3.6 requires it."""
+    return "etcdctl" if _missing(programs, ["etcdutl"]) else "etcdutl"
+
+
+def _with_etcd(kubernetes: Path, etcd: Path, parent: Path) -> Path:
+    """Return a directory of links to the programs of both. Each pair has its own, so runs can overlap."""
+    sources = dict.fromkeys(PROGRAMS, kubernetes) | dict.fromkeys(ETCD_PROGRAMS, etcd)
+    _require(etcd, ETCD_PROGRAMS)
+    _require(kubernetes, [program for program in PROGRAMS if program not in ETCD_PROGRAMS])
+    links = parent / hashlib.sha256(f"{kubernetes}\n{etcd}".encode()).hexdigest()[:12]
+    links.mkdir(parents=True, exist_ok=True)
+    for program, source in sources.items():
+        with suppress(FileExistsError):
+            (links / program).symlink_to(source / program)
+    return links
+
+
+def _require(directory: Path, programs: Iterable[str]) -> None:
+    if missing := _missing(directory, programs):
+        raise SetupError(f"{directory} lacks {', '.join(missing)}.")
+
+
+def _missing(directory: Path, programs: Iterable[str]) -> list[str]:
+    return [program for program in programs if not os.access(directory / program, os.X_OK)]
 
 
 def _install(prefix: Path) -> None:

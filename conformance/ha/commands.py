@@ -2,7 +2,9 @@
 
 from collections.abc import Iterable
 
-from conformance.controlplane import APISERVER_FLAGS
+from attrs import frozen
+
+from conformance.controlplane import APISERVER_FLAGS, TOLERATION_FLAGS
 from conformance.ha.etcd import client_url, peer_url
 from conformance.ha.hosts import ADDRESS, BALANCER, CONTROL_PLANES
 
@@ -17,6 +19,30 @@ UNUSED_APIS = (
 """Each resource has its own connections to etcd and its own cache, which cost CPU time."""
 
 
+@frozen
+class Timers:
+    """The flags that change a server's timers, and the timers of a simulated kubelet in seconds."""
+
+    etcd: tuple[str, ...] = ()
+    apiserver: tuple[str, ...] = ()
+    manager: tuple[str, ...] = ()
+    heartbeat: float = 10
+    request_timeout: float = 10
+    pod_poll: float = 0.5
+    """A real kubelet watches its pods instead."""
+
+
+DEFAULT_TIMERS = Timers()
+SHORT_TIMERS = Timers(
+    etcd=("--heartbeat-interval=200", "--election-timeout=2000"),
+    apiserver=TOLERATION_FLAGS,
+    manager=("--node-monitor-period=1s", f"--node-monitor-grace-period={GRACE_SECONDS}s"),
+    heartbeat=2,
+    request_timeout=2,
+    pod_poll=2,
+)
+
+
 def member_flags(host: str, members: Iterable[str]) -> list[str]:
     """Return the flags that etcd and a restore share."""
     return [
@@ -27,7 +53,7 @@ def member_flags(host: str, members: Iterable[str]) -> list[str]:
     ]
 
 
-def etcd(host: str, members: Iterable[str], state: str) -> list[str]:
+def etcd(host: str, members: Iterable[str], state: str, timers: Timers) -> list[str]:
     return [
         "etcd",
         *member_flags(host, members),
@@ -35,11 +61,11 @@ def etcd(host: str, members: Iterable[str], state: str) -> list[str]:
         f"--listen-peer-urls={peer_url(host)}",
         f"--listen-client-urls={client_url(host)}",
         f"--advertise-client-urls={client_url(host)}",
-        *("--pre-vote", "--unsafe-no-fsync", "--heartbeat-interval=200", "--election-timeout=2000"),
+        *("--pre-vote", "--unsafe-no-fsync", *timers.etcd),
     ]
 
 
-def apiserver(host: str, endpoints: Iterable[str]) -> list[str]:
+def apiserver(host: str, endpoints: Iterable[str], timers: Timers) -> list[str]:
     return [
         "kube-apiserver",
         f"--etcd-servers={','.join(map(client_url, endpoints))}",
@@ -49,6 +75,7 @@ def apiserver(host: str, endpoints: Iterable[str]) -> list[str]:
         f"--runtime-config={','.join(f'{api}=false' for api in UNUSED_APIS)}",
         "--storage-media-type=application/json",
         *APISERVER_FLAGS,
+        *timers.apiserver,
     ]
 
 
@@ -56,12 +83,12 @@ def scheduler(host: str) -> list[str]:
     return ["kube-scheduler", f"--kubeconfig={host}.conf", "--secure-port=0"]
 
 
-def manager(host: str) -> list[str]:
+def manager(host: str, timers: Timers) -> list[str]:
     return [
         "kube-controller-manager",
         *(f"--kubeconfig={host}.conf", "--secure-port=0", "--flex-volume-plugin-dir=flex"),
         f"--controllers={','.join(f'{name}-controller' for name in CONTROLLERS)}",
-        *("--node-monitor-period=1s", f"--node-monitor-grace-period={GRACE_SECONDS}s"),
+        *timers.manager,
     ]
 
 

@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import closing
 from functools import partial
 from http import HTTPStatus
@@ -11,8 +11,9 @@ from pathlib import Path
 from conformance import manifests
 from conformance.api import Api
 from conformance.credentials import write_credentials, write_kubeconfig
-from conformance.ha import commands, etcd, kubelet
+from conformance.ha import commands, etcd
 from conformance.ha.hosts import ADDRESS, BALANCER, CONTROL_PLANES, GROUP, MEMBERS, SPARE, WORKERS
+from conformance.ha.kubelet import Kubelet
 from conformance.ha.network import Network, find_tool
 from conformance.ha.stories import Story
 from conformance.kubelets import register_node
@@ -32,7 +33,16 @@ class Plane:
     Nothing needs closing: the servers end with the PID namespace.
     """
 
-    def __init__(self, programs: Path, directory: Path, network: Network, story: Story) -> None:
+    def __init__(
+        self,
+        programs: Path,
+        directory: Path,
+        network: Network,
+        story: Story,
+        timers: commands.Timers = commands.SHORT_TIMERS,
+    ) -> None:
+        self.programs = programs
+        self.timers = timers
         self.directory = directory
         self.network = network
         # An API server whose member has no leader retries its watches without pause, on every core.
@@ -43,10 +53,14 @@ class Plane:
         self.lock = threading.RLock()
         """Hold this to keep servers from being restarted."""
         self._story = story
+        self._pod_hosts = WORKERS if story.workers else CONTROL_PLANES
         self._installed: dict[tuple[str, str], list[str]] = {}
         self._token = write_credentials(directory, ADDRESS.values())
 
     def client(self, via: str, *, source: str = HOST, timeout: float = 6) -> Api:
+        """Connect to a host, or to the cluster's endpoint, which is called `balancer` whatever its kind."""
+        if via == BALANCER and self._story.api_endpoint == "fixed":
+            via = CONTROL_PLANES[0]
         certificate = self.directory / "cert"
         return Api(
             commands.API_PORT, certificate, self._token, host=ADDRESS[via], source=source, timeout=timeout
@@ -85,23 +99,24 @@ class Plane:
                 elif not self.processes.is_running(name):
                     self.processes.start(name, *command, group=GROUP[host])
 
-    def boot(self) -> None:
-        """Reach the model's initial state: cp1 holds both leases, and w1 and w2 each run a pod."""
+    def boot(self, zones: Mapping[str, str]) -> None:
+        """Reach the model's initial state: cp1 holds both leases, and two hosts each run a pod."""
         for host in self.members:
-            self.install(host, "etcd", commands.etcd(host, self.members, "new"))
+            self.install(host, "etcd", commands.etcd(host, self.members, "new", self.timers))
         wait_for("etcd", lambda: etcd.leaders(self.members))
         _repeat(3, self.supervise)
         for host in CONTROL_PLANES:
             self._boot_apiserver(host)
-        configuration = commands.haproxy_configuration(self._story.health_check, self._token)
-        (self.directory / "haproxy.cfg").write_text(configuration)
-        self.install(BALANCER, "haproxy", [find_tool("haproxy"), "-db", "-f", "haproxy.cfg"])
+        if self._story.health_check:
+            configuration = commands.haproxy_configuration(self._story.health_check, self._token)
+            (self.directory / "haproxy.cfg").write_text(configuration)
+            self.install(BALANCER, "haproxy", [find_tool("haproxy"), "-db", "-f", "haproxy.cfg"])
         for host in CONTROL_PLANES:
             self.install(host, "scheduler", commands.scheduler(host))
-            self.install(host, "controller-manager", commands.manager(host))
+            self.install(host, "controller-manager", commands.manager(host, self.timers))
             wait_for("the leases", lambda: all(map(self.acting, ELECTED)))
         with closing(self.client("cp1")) as api:
-            self._populate(api)
+            self._populate(api, zones)
 
     def _should_run(self, host: str, component: str) -> bool:
         return host not in self.down and (host, component) not in self.stopped
@@ -112,36 +127,40 @@ class Plane:
             endpoints.append(SPARE["external"])
         server = f"https://{ADDRESS[host]}:{commands.API_PORT}"
         write_kubeconfig(self.directory / f"{host}.conf", server, self._token)
-        self.install(host, "apiserver", commands.apiserver(host, endpoints))
+        self.install(host, "apiserver", commands.apiserver(host, endpoints, self.timers))
         with closing(self.client(host)) as api:
             wait_for("an API server", lambda: api.attempt("GET", "/readyz")[0] == HTTPStatus.OK)
 
-    def _populate(self, api: Api) -> None:
+    def _populate(self, api: Api, zones: Mapping[str, str]) -> None:
         def runs_pod(host: str) -> bool:
             return any(is_ready(pod) and pod["spec"]["nodeName"] == host for pod in api.items("v1", "Pod"))
 
         api.create(manifests.manifest("v1", "ConfigMap", "probe", "kube-public"))
         for host in CONTROL_PLANES:
-            self._join(api, manifests.control_plane_node(host), host)
-        self._join(api, manifests.node("w1"), BALANCER)
+            if host not in self._pod_hosts:
+                self._join(api, manifests.control_plane_node(host, zones.get(host)))
+        first, second, third = (manifests.node(host, zones.get(host)) for host in self._pod_hosts)
+        self._join(api, first)
         api.create(manifests.Workload("Deployment", "web").to_manifest())
-        wait_for("a pod on w1", partial(runs_pod, "w1"))
-        self._join(api, manifests.node("w2"), BALANCER)
+        wait_for("the first pod", partial(runs_pod, self._pod_hosts[0]))
+        self._join(api, second)
         api.request("PATCH", DEPLOYMENT, {"spec": {"replicas": 2}})
-        wait_for("a pod on w2", partial(runs_pod, "w2"), 30)
-        self._join(api, manifests.node("w3"), BALANCER)
+        wait_for("a pod on the second host", partial(runs_pod, self._pod_hosts[1]), 30)
+        self._join(api, third)
 
-    def _join(self, api: Api, node: Json, via: str) -> None:
+    def _join(self, api: Api, node: Json) -> None:
         host = node["metadata"]["name"]
-        connection = self.client(via, source=ADDRESS[host], timeout=2)
+        via = host if host in CONTROL_PLANES else BALANCER
+        connection = self.client(via, source=ADDRESS[host], timeout=self.timers.request_timeout)
+        kubelet = Kubelet(connection, host, self.timers, takes_pods=host in self._pod_hosts)
 
         def run_kubelet() -> None:
             if self._should_run(host, "kubelet"):
-                kubelet.run_once(connection, host)
+                kubelet.run_once()
 
         register_node(api, node)
-        _repeat(2, run_kubelet)
-        if host in WORKERS:
+        _repeat(self.timers.pod_poll, run_kubelet)
+        if host in self._pod_hosts:
             wait_for(host, lambda: not api.request("GET", f"/api/v1/nodes/{host}")["spec"].get("taints"))
             pause(0.5)  # for the scheduler to see it too
 

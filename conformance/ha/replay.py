@@ -67,7 +67,10 @@ Prediction = tuple[str, Iterable[Hashable], Iterable[Hashable]]
 def replay(recording: Recording, **parameters: Any) -> list[Check]:
     """Return the checks of a story. A step that the model cannot take is the last, and disagrees."""
     story = recording.story
-    model = _Model(_settled(story.topology, health_check=story.health_check, **parameters).copy())
+    layout: Json = {"api_endpoint": story.api_endpoint, "workers": story.workers}
+    if story.health_check:
+        layout["health_check"] = story.health_check
+    model = _Model(_settled(story.topology, **layout, **parameters).copy())
     checks = []
     for number, (step, result) in enumerate(zip(story.steps, recording.results, strict=True), 1):
         try:
@@ -179,6 +182,8 @@ class _Model:
 
     def _objects(self, seen: Json) -> Iterator[Prediction]:
         """If API servers are degraded, each Node may fare as in the best case or as in the worst."""
+        if "members" not in seen:  # a member that boots without a quorum does not show its data
+            return
         cluster = self._cluster.copy()
         best = self._stored(cluster)
         if cluster.degraded:

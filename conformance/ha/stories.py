@@ -5,7 +5,7 @@ from collections.abc import Callable
 from itertools import combinations
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from conformance.ha.hosts import BALANCER, CONTROL_PLANES, MEMBERS, SPARE, WORKERS
 
@@ -22,8 +22,12 @@ class Story:
     seed: int
     plot: str
     topology: str
-    health_check: str
+    health_check: str | None
+    """None if there is no balancer."""
     steps: list[Step]
+    api_endpoint: str = "reliable"
+    workers: int = len(WORKERS)
+    """Without workers, the control planes run the pods."""
 
 
 class Roles:
@@ -152,7 +156,29 @@ def random_partition(roles: Roles) -> list[Step]:
     return [("partition", sorted(roles.rng.sample(hosts, len(hosts) // 2))), SETTLE]
 
 
-PLOTS: tuple[Callable[[Roles], list[Step]], ...] = (
+def balancer_dies(roles: Roles) -> list[Step]:
+    return [WRITE, ("crash", BALANCER), SETTLE, WRITE, ("write", roles.server), ("restart", BALANCER), SETTLE]
+
+
+def fixed_server_dies(_: Roles) -> list[Step]:
+    return [WRITE, ("crash", "cp1"), SETTLE, WRITE, ("write", "cp2"), ("restart", "cp1"), SETTLE]
+
+
+def compact_host_dies(roles: Roles) -> list[Step]:
+    host = roles.rng.choice(("cp1", "cp2"))  # each runs a pod
+    return [WRITE, ("crash", host), SETTLE, ("scale", 3), ("restart", host), SETTLE]
+
+
+def cold_start(roles: Roles) -> list[Step]:
+    hosts = sorted({*CONTROL_PLANES, *roles.members})
+    first = sorted({roles.server, roles.leader})
+    rest = [host for host in hosts if host not in first]
+    return [WRITE, ("crash", *hosts), ("restart", *first), SETTLE, ("restart", *rest), SETTLE]
+
+
+Plot = Callable[[Roles], list[Step]]
+
+PLOTS: tuple[Plot, ...] = (
     leader_crashes,
     leader_is_isolated,
     write_dies_with_its_host,
@@ -176,16 +202,32 @@ PLOTS: tuple[Callable[[Roles], list[Step]], ...] = (
     random_hosts_crash,
     random_partition,
 )
+"""The plots of seeds below `FIRST_FURTHER_SEED`. A change would give those seeds other stories."""
 
-DEFAULT_STORIES = range(1, len(PLOTS) * len(MEMBERS) + 1)
+FURTHER_PLOTS: dict[Plot, dict[str, Any]] = {
+    balancer_dies: {"api_endpoint": "balancer"},
+    fixed_server_dies: {"api_endpoint": "fixed", "health_check": None},
+    compact_host_dies: {"workers": 0},
+    cold_start: {},
+}
+"""Further plots, each with the parameters of its cluster."""
+
+FIRST_FURTHER_SEED = 1001
+
+DEFAULT_STORIES = (
+    *range(1, 1 + len(PLOTS) * len(MEMBERS)),
+    *range(FIRST_FURTHER_SEED, FIRST_FURTHER_SEED + len(FURTHER_PLOTS) * len(MEMBERS)),
+)
 """Every plot on both topologies."""
 
 
 def generate(seed: int) -> Story:
     rng = random.Random(seed)
     topology = "stacked" if seed % 2 else "external"
-    plot = PLOTS[(seed - 1) // 2 % len(PLOTS)]
+    first, plots = (1, PLOTS) if seed < FIRST_FURTHER_SEED else (FIRST_FURTHER_SEED, tuple(FURTHER_PLOTS))
+    plot = plots[(seed - first) // 2 % len(plots)]
     roles = Roles(rng, topology)
     health_check = rng.choice(("readyz", "tcp"))
     steps = [("elect", roles.leader), *plot(roles)]
-    return Story(seed, plot.__name__.replace("_", " "), topology, health_check, steps)
+    story = Story(seed, plot.__name__.replace("_", " "), topology, health_check, steps)
+    return evolve(story, **FURTHER_PLOTS.get(plot, {}))

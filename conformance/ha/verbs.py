@@ -9,6 +9,7 @@ from conformance.ha import commands, etcd, observation
 from conformance.ha.hosts import ADDRESS, BALANCER
 from conformance.ha.plane import DEPLOYMENT, SERVERS, Plane
 from conformance.manifests import Json
+from conformance.programs import restore_program
 from conformance.waiting import SpoiledError, pause, wait_for
 
 HOSTS = frozenset(ADDRESS) - {BALANCER}
@@ -109,7 +110,9 @@ class RealCluster:
         result = self.announce_member(host)
         if result == "ok":
             self._wipe(host)
-            self._plane.install(host, "etcd", commands.etcd(host, self._plane.members, "existing"))
+            self._plane.install(
+                host, "etcd", commands.etcd(host, self._plane.members, "existing", self._plane.timers)
+            )
             self.restart(host)
         return result
 
@@ -130,7 +133,7 @@ class RealCluster:
             for host in plane.members:
                 self._wipe(host)
                 flags = commands.member_flags(host, plane.members)
-                plane.processes.run("etcdctl", "snapshot", "restore", "backup", *flags)
+                plane.processes.run(restore_program(plane.programs), "snapshot", "restore", "backup", *flags)
         wait_for("the restored cluster", lambda: plane.ask(BALANCER, "GET", "/readyz") == "200")
 
     def _wipe(self, host: str) -> None:

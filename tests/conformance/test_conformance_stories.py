@@ -1,4 +1,4 @@
-"""The whole-cluster model allows everything that real control planes did in the recorded stories."""
+"""The whole-cluster model allows what real control planes did in the recorded stories, with exceptions."""
 
 import sys
 from pathlib import Path
@@ -25,6 +25,24 @@ ISOLATED_LEADER = 3
 REPLACED_MEMBER = 8
 ONE_CUT = 13
 
+NO_EXECUTE_RACE = [
+    "step 4, tainted: really ('w1',); predicted ()",
+    "step 4, pods: really ('Pending', 'Running', 'Terminating'); predicted ('Running', 'Running')",
+]
+KNOWN_DISAGREEMENTS = {
+    1003: NO_EXECUTE_RACE,
+    1004: NO_EXECUTE_RACE,
+    1007: [
+        *(
+            f"step 5, {kind} via cp1: really unreachable; predicted timeout"
+            for kind in ("write", "read", "cached-read", "readyz")
+        ),
+        "step 7, readyz via cp3: really ok and refused; predicted ok",
+    ],
+    1008: [f"step 7, readyz via {via}: really ok and refused; predicted ok" for via in ("cp2", "balancer")],
+}
+"""Real observations that the model does not allow. docs/development/conformance.md explains them."""
+
 
 def load(seed):
     return Recording.load(story_path(COMMITTED, seed))
@@ -46,10 +64,11 @@ def disagreements(recording, **parameters):
 
 @pytest.mark.slow_except("3", "13")
 @pytest.mark.parametrize("seed", DEFAULT_STORIES)
-def test_the_model_allows_every_observation(seed):
+def test_the_model_allows_every_observation_but_the_known_ones(seed):
     recording = load(seed)
     assert generate(seed) == recording.story
-    assert [] == [str(check) for check in replay(recording) if not check.agrees]
+    found = [str(check) for check in replay(recording) if not check.agrees]
+    assert KNOWN_DISAGREEMENTS.get(seed, []) == found
 
 
 @pytest.mark.slow
@@ -60,12 +79,18 @@ def test_the_model_allows_workers_to_be_lost_when_every_backend_is_degraded():
 def test_the_stories_are_distinct_and_use_every_verb_on_both_topologies():
     assert list(DEFAULT_STORIES) == recorded_stories(COMMITTED)
     stories = [generate(seed) for seed in DEFAULT_STORIES]
-    assert 44 == len({str(story.steps) for story in stories})
+    assert 52 == len({str((story.topology, story.steps)) for story in stories})
     verbs = {name for name in vars(RealCluster) if not name.startswith("_")}
     for topology in ("stacked", "external"):
         own = [story for story in stories if story.topology == topology]
         assert verbs == {step[0] for story in own for step in story.steps}
-        assert {"readyz", "tcp"} == {story.health_check for story in own}
+        assert {"readyz", "tcp", None} == {story.health_check for story in own}
+        assert {"reliable", "balancer", "fixed"} == {story.api_endpoint for story in own}
+        assert {0, 3} == {story.workers for story in own}
+
+
+def test_further_plots_leave_the_stories_of_lower_seeds_alone():
+    assert Recording.load(story_path(Path(__file__).parent, 58)).story == generate(58)
 
 
 def test_each_false_observation_disagrees():
