@@ -28,13 +28,13 @@ def test_a_trace_keeps_every_parameter(capsys, tmp_path):
 @pytest.mark.parametrize(
     ("options", "message"),
     [
-        ("--worker-nodes 11", "from 1 to 10"),
-        ("--worker-nodes 0", "from 1 to 10"),
+        ("--worker-nodes 11", "from 0 to 10"),
+        ("--worker-nodes -1", "from 0 to 10"),
         ("--control-planes 8", "from 1 to 7"),
         ("--members 1000000000", "from 1 to 7"),
         ("--replicas 21", "from 0 to 20"),
         ("--zones 4", "at most 3"),
-        ("--worker-zones a,b", "per host"),
+        ("--worker-nodes 3 --worker-zones a,b", "per host"),
         ("--health-check http", "readyz or tcp"),
         ("--health-check true", "readyz or tcp"),
         ("--no-health-check", "no such option"),

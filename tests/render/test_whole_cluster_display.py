@@ -62,8 +62,8 @@ def test_an_isolated_external_member_marks_the_api_servers():
     cluster = Cluster("kubernetes-external", zones=3)
     cluster.isolate("db2")
     hosts, _ = drawn(cluster)
-    assert ["db2 (b)"] == [name for name, host in hosts.items() if host.is_cut_off]
-    assert ("may time out",) == hosts["cp1 (a)"].parts[0].notes
+    assert ["db2"] == [name for name, host in hosts.items() if host.is_cut_off]
+    assert ("may time out",) == hosts["cp1"].parts[0].notes
 
 
 def test_control_planes_and_spares_are_not_counted_as_workers():

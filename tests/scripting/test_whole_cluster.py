@@ -449,7 +449,7 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
         (lambda c: "timed out" not in c.outcomes("write"), "no result 'timed out'"),
         (lambda c: (c.crash("cp1"), c.read("cp1").objects), "its result is 'unreachable'"),
         (lambda c: "ok" not in c.outcomes("write"), "no result 'ok'"),
-        (lambda c: c.outcomes("readyz") != {"timeout"}, "no result 'timeout'"),
+        (lambda c: c.outcomes("readyz") != {"acknowledged"}, "no result 'acknowledged'"),
         (
             lambda c: (c.backup(), c.crash("cp2", "cp3"), c.restore(), c.restore(), c.restart("cp2", "cp3")),
             "split brain",

@@ -99,7 +99,8 @@ class Run(ScriptedExecution):
     def grow(self, name: str, value: int | None, what: str) -> None:
         if self.parameters.get(name, value) != value:
             if name in self.explicit:
-                setting = f"{name.replace('-', '_')}={self.parameters[name]}"
+                shown = self.case.scenario.display_values(self.parameters)
+                setting = f"{name.replace('-', '_')}={shown[name]}"
                 raise self.impossible(what, f"{setting} rules it out; omit that parameter")
             self.given = self._build({**self.given.parameters, name: value})
             self._open({**self.case.parameters, name: value})

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
+from shlex import quote
 from typing import Any
 
 from attrs import evolve, frozen
@@ -61,14 +62,14 @@ class WholeClusterScenario(ClusterScenario):
         values = self.with_defaults(parameters)
         layout = layout_of({**values, "spare-hosts": 0})
         extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
-        return [*scope(layout.spec, self.liveness, extras, self._events_command(values))]
+        return [*scope(layout.spec, self.liveness, extras, self._events_command(values), layout.endpoint)]
 
     def _events_command(self, values: Mapping[str, Any]) -> str:
         """Return the command that searches the failures of the same cluster."""
         shown = self.display_values(values)
         defaults = self.with_defaults(self.complete({}))
         options = [
-            f"{parameter.option} {shown[parameter.name]}"
+            f"{parameter.option} {quote(str(shown[parameter.name]))}"
             for parameter in self.parameters
             if parameter.name not in ClusterFailures.budgets
             if values[parameter.name] != defaults[parameter.name]

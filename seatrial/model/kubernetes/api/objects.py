@@ -3,7 +3,7 @@
 from attrs import field, frozen
 
 from seatrial.core.process import ProcessId, TextEnum
-from seatrial.support.text import Text, joined, say
+from seatrial.support.text import Identifier, Text, joined, say
 
 
 class NodeName(str):
@@ -145,7 +145,7 @@ class DetailedNode(Node):
 
     def __str__(self) -> str:
         details = (
-            (self.zone, say("zone {}", self.zone)),
+            (self.zone, say("zone {}", Identifier(self.zone or ""))),
             (self.excluded, say("not counted")),
             (self.tainted, TaintEffect.NO_SCHEDULE),
             (self.no_execute, TaintEffect.NO_EXECUTE),
