@@ -130,7 +130,7 @@ class FailureModel(Protocol):
         """Return the worst effects of the courses that a failure can take, by column."""
 
     def begin(self) -> Sequence[Hashable]:
-        """Like `proceed`, for the choices that lead from the initial state to each first settled one."""
+        """Like `proceed`, for the choices that lead from an initial state to the first settled ones."""
 
     def preludes(self, incidents: Sequence[Incident]) -> Mapping[Hashable, Sequence[Incident]]:
         """Return choices for `proceed` that vary what `key` omits, with the incidents that each affects."""

@@ -2,6 +2,7 @@
 
 import json
 from collections import defaultdict
+from operator import attrgetter
 
 import pytest
 
@@ -12,7 +13,7 @@ from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
 from seatrial.checker.sequences.search import check_sequences as search
-from seatrial.checker.sequences.search import explore
+from seatrial.checker.sequences.search import explore, merging_for
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.whole.rules import WholeCluster
@@ -26,9 +27,13 @@ def explored(scenario, given, events, merging, categories=None):
     case = make_case(scenario, given)
     model = failure_model_of(case)
     changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
-    graph = Graph(make_case(scenario, given | changed), model.goals, merging, categories)
+
+    def rebuild(others):
+        return make_case(scenario, given | changed | others)
+
+    graph = Graph(rebuild({}), model.goals, merging, categories, horizon=events)
     graph.start()
-    explore(graph, events, Limits(), ignore_progress)
+    explore(graph, events, rebuild, Limits(), ignore_progress)
     return graph
 
 
@@ -38,10 +43,10 @@ def behaviours(graph, events, label, observe):
     for edge in graph.edges:
         edges[edge.source].append(edge)
     observed = [observe(state) for state in graph.states]
-    paths = {((), 0)}
+    paths = {((observed[start],), start) for start in graph.starts}
     for _ in range(events):
         paths = {
-            ((*path, label(edge.incident), observed[edge.target]), edge.target)
+            ((*path, label(edge.incident), edge.interim.health, observed[edge.target]), edge.target)
             for path, end in paths
             for edge in edges[end]
         }
@@ -55,13 +60,13 @@ def leaders(view):
 def with_names(state):
     view = state.run.view
     pods = sorted((pod.node or "", pod.phase) for pod in view.pods)
-    return state.outage, frozenset(leaders(view)), tuple(pods), view.balancer
+    return state.outage, state.health, frozenset(leaders(view)), tuple(pods), view.balancer
 
 
 def without_names(state):
     view = state.run.view
     phases = sorted(pod.phase for pod in view.pods)
-    return state.unmet and state.unmet.property, tuple(phases), len(view.balancer), len(view.running)
+    return tuple(state.failures), state.health, tuple(phases), len(view.balancer), len(view.running)
 
 
 @pytest.mark.parametrize(
@@ -69,6 +74,14 @@ def without_names(state):
     [
         pytest.param(STACKED, {"control-planes": 1, **SMALL}, 3, ("host",), marks=pytest.mark.slow),
         pytest.param(STACKED, {"workers": 1, "replicas": 1}, 2, ("host",), marks=pytest.mark.slow),
+        pytest.param(STACKED, {"zones": 3, **SMALL}, 1, None, marks=pytest.mark.slow),
+        pytest.param(STACKED, {"zones": 3, "api-endpoint": "vip", **SMALL}, 1, None, marks=pytest.mark.deep),
+        pytest.param(
+            STACKED, {"zones": 3, "api-endpoint": "fixed", "workers": 0}, 1, None, marks=pytest.mark.deep
+        ),
+        pytest.param(
+            STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 2, ("partition",), marks=pytest.mark.deep
+        ),
         pytest.param(STACKED, {"zones": 3}, 2, None, marks=pytest.mark.deep),
         pytest.param(STACKED, SMALL, 3, ("host",), marks=pytest.mark.deep),
         pytest.param(
@@ -92,7 +105,7 @@ def test_merging_loses_no_behaviour_and_adds_none(scenario, given, events, categ
 def test_it_branches_on_every_leader_and_placement():
     graph = explored(STACKED, {}, 1, Merging.DETAILED, ("host",))
     after = defaultdict(list)
-    for edge in graph.edges:
+    for edge in (edge for edge in graph.edges if edge.source == 0):
         after[edge.incident.text].append(graph.states[edge.target].run.view)
     assert len({frozenset(leaders(view)) for view in after["cp1 dies"]}) == 2 * 2 * 2
     assert {view["p3"].node for view in after["w1 dies"]} == {"w2", "w3"}
@@ -117,7 +130,7 @@ def test_the_answer_is_a_sentence_with_a_trace():
     ("parameters", "goal", "outage"),
     [
         ({"control_planes": 2}, "writes-succeed", "cp1 dies"),
-        ({"health_check": "tcp"}, "writes-succeed", "cp1 is cut off"),
+        ({"health_check": "tcp"}, "writes-succeed", "cp1 is cut off from the other etcd members"),
         ({"workers": 1}, "new-pod-runs", "w1 dies"),
         ({"workers": 2, "capacity": 2}, "new-pod-runs", "w1 dies"),
         ({"replicas": 0, "stateful_replicas": 1}, "replicas-restored", "w1 dies"),
@@ -221,6 +234,128 @@ def cp3_never_leads(cluster):
 def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop):
     with pytest.raises(CheckFailed, match=f"VIOLATED: {prop.__name__.replace('_', '-')}"):
         check(STACKED, events=1, properties=[prop])
+
+
+def few_pods_run(cluster):
+    return len(cluster.running) <= 3
+
+
+def a_pod_is_running(cluster):
+    """Counts through a variable and a comprehension."""
+    running = [pod for pod in cluster.pods if pod.phase == "Running"]
+    assert len(running) >= 1 or not cluster.etcd.has_quorum, cluster
+
+
+def hosts_are_up(cluster):
+    for host in cluster.workers:
+        assert host.is_up
+
+
+def w2_stays_empty(cluster):
+    return all(pod.node != "w2" for pod in cluster.pods)
+
+
+def p1_runs(cluster):
+    return "p1" in cluster.running
+
+
+def last_worker_is_up(cluster):
+    return cluster.workers[-1].is_up
+
+
+def first_worker_is_up(cluster):
+    for host in cluster.workers:
+        return host.is_up
+    return True
+
+
+def no_controller_leads_on_cp3(cluster):
+    return not any(
+        part.is_leader and part.host == "cp3" for host in cluster.hosts for part in host.components
+    )
+
+
+def term_stays_one(cluster):
+    return all(member.term <= 1 for member in cluster.etcd.members)
+
+
+def text_is_short(cluster):
+    return len(str(cluster)) < 10_000
+
+
+def pods_never_vanish(before, after):
+    return len(after.pods) >= len(before.pods)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("prop", "merging"),
+    [
+        (few_pods_run, Merging.COARSE),
+        (a_pod_is_running, Merging.COARSE),
+        (hosts_are_up, Merging.COARSE),
+        (etcd_has_a_leader, Merging.DETAILED),
+        (w2_stays_empty, Merging.DETAILED),
+        (replicas_are_spread, Merging.DETAILED),
+        (p1_runs, Merging.NONE),
+        (last_worker_is_up, Merging.NONE),
+        (first_worker_is_up, Merging.NONE),
+        (cp3_never_leads, Merging.NONE),
+        (term_stays_one, Merging.NONE),
+        (text_is_short, Merging.NONE),
+        (pods_never_vanish, Merging.NONE),
+    ],
+)
+def test_states_are_merged_only_as_far_as_a_property_allows(prop, merging):
+    assert merging is merging_for(make_case(STACKED, {}, properties=[prop]))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "prop",
+    [
+        few_pods_run,
+        a_pod_is_running,
+        hosts_are_up,
+        etcd_has_a_leader,
+        w2_stays_empty,
+        p1_runs,
+        last_worker_is_up,
+        no_controller_leads_on_cp3,
+        term_stays_one,
+    ],
+)
+def test_a_property_has_the_same_values_with_and_without_merging(prop, tree):
+    def value(state):
+        try:
+            return prop(state.run.view) is not False
+        except AssertionError:
+            return False
+
+    merging = merging_for(make_case(STACKED, {}, properties=[prop]))
+    merged = tree if merging is Merging.NONE else explored(STACKED, SMALL, 1, merging)
+    label = attrgetter("verb" if merging is Merging.COARSE else "text")
+    assert behaviours(tree, 1, label, value) == behaviours(merged, 1, label, value)
+
+
+@pytest.fixture(scope="module")
+def tree():
+    return explored(STACKED, SMALL, 1, Merging.NONE)
+
+
+@pytest.mark.slow
+def test_every_leader_is_tried_before_a_cut_between_two_of_three_zones():
+    graph = explored(STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 1, Merging.DETAILED, ("partition",))
+    edges = [edge for edge in graph.edges if edge.incident.text == "the zones a and b lose their link"]
+    serving = {graph.states[edge.target].run.view.serving for edge in edges}
+    assert serving == {("cp1", "cp3"), ("cp2", "cp3"), ("cp1", "cp2", "cp3")}
+
+
+@pytest.mark.slow
+def test_every_holder_of_a_virtual_ip_is_a_start():
+    given = {"api-endpoint": "vip", "workers": 1, "replicas": 1}
+    graph = explored(STACKED, given, 1, Merging.DETAILED, ("zone",))
+    assert {graph.states[start].run.view.balancer for start in graph.starts} == {("cp1",), ("cp2",), ("cp3",)}
 
 
 @pytest.mark.slow

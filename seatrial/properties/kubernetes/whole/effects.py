@@ -52,7 +52,7 @@ def _longest(durations: Sequence[Duration]) -> Duration:
 
 
 def _writes(courses: Courses, wait: Duration) -> Effect:
-    heading = say("writes")
+    heading = say("API writes")
     for course in courses:
         if cause := course.unmet.get(writes_succeed.name):
             return Effect(heading, "fails", say("FAIL until repair"), cause=cause)
@@ -83,14 +83,15 @@ def _pause(heading: str, wait: Duration) -> Effect:
 def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     workload = courses[0].before.workloads[index]
     replicas = workload.replicas
-    template = "{} ({} replica)" if replicas == 1 else "{} ({} replicas)"
-    heading = say(template, Identifier(workload.name), replicas)
+    heading = say(
+        "{} ({} replica)" if replicas == 1 else "{} ({} replicas)", Identifier(workload.name), replicas
+    )
     finally_serving = min(course.after.workloads[index].serving for course in courses)
     serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
     if serving >= replicas:
         return Effect(heading, "ok", say("serves"), serving=replicas)
     status: Literal["reduced", "down"] = "reduced" if serving else "down"
-    share = say("{} of {}", serving, replicas) if serving else say("DOWN")
+    share = say("{some} of {all}", some=serving, all=replicas) if serving else say("DOWN")
     if finally_serving == serving:
         return Effect(heading, status, say("{} until repair", share), serving=serving)
     text = say("{} for {}", share, _span(wait))

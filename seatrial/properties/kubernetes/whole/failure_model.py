@@ -118,7 +118,7 @@ class ClusterFailures(StagedVerbs):
         return effects_of(courses, ENDPOINTS[values["api-endpoint"]], values["toleration"])
 
     def health(self) -> Health:
-        return health_of(self.script.locals)
+        return health_of(self.script.locals, self._view)
 
     def interruption(self, health: Health) -> str | None:
         return health.interruption

@@ -49,7 +49,7 @@ def replicas_restored(states: Locals) -> PropertyResult:
 @always(Shape.ALL, object, cites="")
 def keeps_serving(states: Locals) -> PropertyResult:
     """Right after each event, and once the cluster has settled, every workload has a replica that serves."""
-    return health_of(states).interruption
+    return health_of(states, view_of(states)).interruption
 
 
 def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:

@@ -11,7 +11,7 @@ from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.writes import endpoints_of
-from seatrial.properties.kubernetes.display.explanation import Locals, view_of
+from seatrial.properties.kubernetes.display.explanation import Locals
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.support.text import Identifier, say
 
@@ -52,9 +52,8 @@ class Health:
         return next((say("no replica of {} serves", name) for name in names), None)
 
 
-def health_of(states: Locals) -> Health:
+def health_of(states: Locals, view: KubernetesView) -> Health:
     """Return the health of a state in which elections and health checks are over."""
-    view = view_of(states)
     network = next(local for local in states if isinstance(local, Network))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     clients = connected_clients(view, network)

@@ -1,0 +1,216 @@
+"""The answer of ``check --events``: its table, its sentence and its assumptions."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.sequences.search import check_sequences
+from seatrial.checker.trace.file import serialize
+from seatrial.properties.kubernetes.whole import timers
+
+STACKED = "kubernetes-stacked"
+EXTERNAL = "kubernetes-external"
+LOPSIDED = {"zones": 3, "worker_zones": "a,a,b"}
+TINY = {"control_planes": 1, "workers": 2, "cuts": 0}
+
+
+def report_of(scenario=STACKED, *, events=1, **options):
+    try:
+        return check(scenario, events=events, seconds=900, **options)
+    except CheckFailed as failure:
+        return failure.report
+
+
+def row_of(report, event):
+    (row,) = (row for row in report.survival.table if event in row.events)
+    return row
+
+
+def statuses(report, event):
+    return [effect.status for effect in row_of(report, event).effects.values()]
+
+
+@pytest.fixture(scope="module")
+def lopsided():
+    return report_of(**LOPSIDED)
+
+
+@pytest.mark.slow
+def test_losing_all_replicas_is_not_called_no_outage(lopsided):
+    cluster = Cluster(STACKED, **LOPSIDED)
+    cluster.settle()
+    cluster.crash_zone("a")
+    assert not cluster.running
+    assert "no outage" not in lopsided.survival.sentence
+    assert lopsided.survival.interruption.events == ("the zone a is lost",)
+    assert lopsided.exit_code == 0
+    assert "keeps-serving" not in lopsided.property_statuses()
+
+
+@pytest.mark.slow
+def test_each_row_has_the_worst_of_all_first_placements(lopsided):
+    assert statuses(lopsided, "cp2 dies") == ["pause", "pause", "ok"]
+    assert statuses(lopsided, "the zone a is lost") == ["pause", "pause", "down"]
+    assert statuses(lopsided, "the zone b is lost") == ["pause", "pause", "reduced"]
+    assert statuses(lopsided, "the zone c is lost") == ["pause", "pause", "ok"]
+    assert statuses(lopsided, "w3 is cut off") == ["ok", "ok", "reduced"]
+    assert row_of(lopsided, "w3 dies").failure == "w1, w2 or w3 dies"
+
+
+@pytest.mark.slow
+def test_the_json_has_ranges_in_seconds(lopsided):
+    table = json.loads(json.dumps(lopsided.as_json()))["survival"]["table"]
+    effects = {event: row["effects"] for row in table for event in row["events"]}
+    assert effects["cp1 dies"]["writes"]["seconds"] == [0, 47]
+    assert effects["cp1 dies"]["new_pods"]["seconds"] == [0, 81]
+    assert effects["w1 dies"]["writes"]["seconds"] is None
+    assert effects["w1 dies"]["web"]["seconds"] == [329, 380]
+    assert effects["the zone b is lost"]["web"]["seconds"] == [329, 461]
+
+
+@pytest.mark.slow
+def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):
+    for row in lopsided.survival.table:
+        replayed = replay(json.loads(serialize(row.trace)))
+        assert row.trace.captions[-1].text in row.events
+        assert (row["web"].status == "down") == (replayed.finding == "no replica of web serves")
+
+
+@pytest.mark.slow
+def test_the_balancer_and_its_check_are_named_as_assumptions(lopsided):
+    text = " ".join(str(lopsided).split())
+    assert "the load balancer never fails (--api-endpoint balancer lets it)" in text
+    assert "/readyz" in text
+
+
+@pytest.mark.slow
+def test_a_balancer_that_can_fail_has_a_row_instead():
+    report = report_of(api_endpoint="balancer", **TINY)
+    assert statuses(report, "the load balancer dies") == ["fails", "fails", "ok"]
+    assert "never fails" not in str(report)
+
+
+@pytest.mark.slow
+def test_an_interruption_decides_the_verdict_if_it_is_selected():
+    report = check(STACKED, events=1, violates="keeps-serving", replicas=1, **TINY)
+    assert (report.exit_code, report.survival.outage) == (12, ("w1 dies",))
+    assert report.survival.tolerated == {"host": 0}
+    assert replay(report.trace).finding == "no replica of web serves"
+
+
+@pytest.mark.slow
+def test_the_toleration_changes_only_durations():
+    usual = report_of(**TINY)
+    short = report_of(toleration=20, **TINY)
+    assert (usual.result.states, usual.result.transitions) == (short.result.states, short.result.transitions)
+    assert row_of(short, "w1 dies")["web"].text == "1 of 2 for 49 to 100 s"
+
+
+def test_a_replacement_waits_for_the_grace_period_and_the_toleration():
+    wait = timers.replacement(toleration=300, lost_nodes=1)
+    assert (wait.low, wait.high) == (329, 380)
+
+
+@pytest.mark.slow
+def test_exact_spare_capacity_restores_the_replicas():
+    report = report_of(capacity=2, **TINY)
+    assert row_of(report, "w1 dies")["new_pods"].text == "replicas restored, no room for another pod"
+
+
+@pytest.mark.slow
+def test_a_failed_goal_leaves_the_answers_of_the_others():
+    report = report_of(workers=2, replicas=0, stateful_replicas=2, cuts=0)
+    survival = report.survival
+    assert survival.goals == {
+        "writes-succeed": "holds",
+        "new-pod-runs": "holds",
+        "replicas-restored": "violated",
+    }
+    assert survival.sentence.endswith("judged only by writes-succeed and new-pod-runs, survives any 1 host")
+    assert row_of(report, "w1 dies")["db"].text == "1 of 2 until repair"
+
+
+@pytest.mark.slow
+def test_the_remaining_goals_get_an_answer():
+    sentence = report_of(zones=3, stateful_replicas=3, never=["replicas-restored"]).survival.sentence
+    assert sentence.startswith(
+        "judged only by writes-succeed and new-pod-runs, survives any 1 host, any 1 zone"
+    )
+    assert "no outage" not in sentence
+
+
+def all_workers_are_up(cluster):
+    return all(host.is_up for host in cluster.workers)
+
+
+@pytest.mark.slow
+def test_the_event_that_breaks_an_own_property_is_named():
+    survival = report_of(workers=2, properties=[all_workers_are_up]).survival
+    assert "all-workers-are-up is violated after: w1 dies" in survival.sentence
+    assert survival.tolerated == {"host": 0, "partition": 1}
+    assert survival.table
+
+
+@pytest.mark.slow
+def test_the_outage_says_from_whom_the_member_is_cut_off():
+    cluster = Cluster(EXTERNAL, workers=2)
+    cluster.partition(["db1"])
+    cluster.settle()
+    assert cluster.outcomes("write") == {"acknowledged"}
+    assert report_of(EXTERNAL, workers=2).survival.outage == ("db1 is cut off from the other etcd members",)
+
+
+@pytest.mark.slow
+def test_four_members_bear_one_isolated_host():
+    assert "any 1 isolated host" in report_of(control_planes=4, workers=2).survival.sentence
+
+
+@pytest.mark.slow
+def test_an_unfinished_first_event_has_no_table():
+    report = check_sequences(STACKED, {"control-planes": 1}, events=1, limits=Limits(states=1))
+    assert report.survival.table == ()
+
+
+@pytest.mark.slow
+def test_given_first_nodes_are_the_only_start():
+    report = report_of(first_nodes="w2,w2", **TINY)
+    assert row_of(report, "w1 dies")["web"].status == "ok"
+    assert row_of(report, "w2 dies")["web"].status == "down"
+
+
+@pytest.mark.parametrize("nodes", ["w1", "w1,w9", "cp1,w1", -1, 1.5])
+def test_invalid_first_nodes_are_refused(nodes):
+    with pytest.raises(WrongUsage, match="one of w1, w2, w3 per replica, 2 in all"):
+        Cluster(STACKED, first_nodes=nodes)
+
+
+@pytest.mark.slow
+def test_control_planes_that_run_the_pods_and_zones_with_any_names():
+    report = report_of(workers=0, control_plane_zones="1,w1,eu-west", cuts=0)
+    assert statuses(report, "cp3 dies") == ["pause", "pause", "reduced"]
+    assert statuses(report, "the zone w1 is lost") == ["pause", "pause", "reduced"]
+    assert "eu-west" in str(report)
+
+
+@pytest.mark.deep
+def test_the_answer_covers_every_first_placement():
+    """When three of zone c's five nodes are dead, the node controller stops evicting."""
+    hosts = {"control_planes": 7, "control_plane_zones": "a,a,b,b,c,c,c", "workers": 4, "replicas": 1}
+    cluster = Cluster(STACKED, worker_zones="c,c,a,b", **hosts)
+    cluster.settle()
+    for host in ("cp5", "cp6", "w1"):
+        cluster.crash(host)
+        cluster.settle()
+    assert not cluster.running
+    report = report_of(worker_zones="a,b,c,c", events=3, cuts=0, host_recoveries=0, **hosts)
+    assert report.survival.tolerated["host"] == 2
+
+
+@pytest.mark.slow
+def test_resume_is_named(tmp_path):
+    command = [sys.executable, "-m", "seatrial", "check", STACKED, "--events=1", "--resume", str(tmp_path)]
+    assert "--resume" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
