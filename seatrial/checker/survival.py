@@ -106,7 +106,10 @@ class Survival:
             parts.append(
                 self._for_goals(list(self.tolerated_by_goal), survived) if self.left_out else survived
             )
-        return joined("; ", [*parts, *(list(self._findings()) or [self._absence()]), *self._other_goals()])
+        parts += self._findings()
+        if self.outage is None and self.violation is None:
+            parts += self._remainder()
+        return joined("; ", [*parts, *self._other_goals()])
 
     def _findings(self) -> Iterator[str]:
         if self.violation is not None:
@@ -122,14 +125,16 @@ class Survival:
             events = joined(", ", found.events) or say("no event")
             yield say("the application is interrupted after: {} ({})", events, found.cause)
 
-    def _absence(self) -> str:
+    def _remainder(self) -> Iterator[str]:
+        """Yield what can be said although no outage was found."""
         if not self.tolerated or not self.events:
-            return say("an outage is not ruled out")
-        if self.left_out:
-            return say("not judged: {}", [*map(Identifier, self.left_out)])
-        return say(
-            "no outage within {} event" if self.events == 1 else "no outage within {} events", self.events
-        )
+            yield say("an outage is not ruled out")
+        elif self.left_out:
+            yield say("not judged: {}", [*map(Identifier, self.left_out)])
+        elif self.interruption is None:
+            yield say(
+                "no outage within {} event" if self.events == 1 else "no outage within {} events", self.events
+            )
 
     def _other_goals(self) -> Iterator[str]:
         """Yield the answers of the goals that tolerate more than all together."""

@@ -161,7 +161,8 @@ def test_no_pod_runs_without_a_quorum_even_if_writes_need_not_succeed():
 @pytest.mark.slow
 def test_the_sentence_claims_only_what_was_checked():
     report = search(STACKED, {"control-planes": 1, **SMALL}, events=1, property="election-safety")
-    assert report.survival.sentence == "an outage is not ruled out"
+    assert report.survival.sentence.endswith("an outage is not ruled out")
+    assert "survives" not in report.survival.sentence
     assert "zone" not in search(STACKED, {"zones": 3, "deaths": 0}, events=1).survival.sentence
 
 
