@@ -18,21 +18,17 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], verdict: Verdic
         is_met = first_outage(graph, [goal]) is None
         statuses[goal] = ("holds" if covered == events else "unchecked") if is_met else "violated"
     outage = first_outage(graph, goals)
-    interim_goal = model.interim_goal.name
-    interrupted = first_outage(graph, [interim_goal])
-    unsafe = next((state for state in graph.states if state.violation), None)
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
-        outage and _incidents(outage),
-        outage and outage.outage,
+        None if outage is None else _incidents(outage),
+        None if outage is None else outage.outage,
         statuses,
         table=table_of(graph) if covered else (),
         tolerated_by_goal={goal: _tolerated(graph, covered, [goal]) for goal in goals},
         left_out=tuple(goal for goal in model.goals if goal not in goals),
-        interruption=interrupted
-        and Finding(interim_goal, _incidents(interrupted), interrupted.failures[interim_goal].message),
-        violation=_violation(unsafe),
+        interruption=_interruption(graph, model.interim_goal.name),
+        violation=_violation(graph),
         assumptions=tuple(
             model.assumptions(case.scenario.with_defaults(case.parameters), is_new=case.start is None)
         ),
@@ -53,7 +49,13 @@ def _incidents(state: Settled) -> tuple[str, ...]:
     return tuple(incident.text for _, incident in state.run.incidents)
 
 
-def _violation(state: Settled | None) -> Finding | None:
+def _interruption(graph: Graph, goal: str) -> Finding | None:
+    state = first_outage(graph, [goal])
+    return None if state is None else Finding(goal, _incidents(state), state.failures[goal].message)
+
+
+def _violation(graph: Graph) -> Finding | None:
+    state = next((state for state in graph.states if state.violation), None)
     if state is None or state.violation is None:
         return None
     return Finding(state.violation.property, _incidents(state), state.violation.message)
