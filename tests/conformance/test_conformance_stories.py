@@ -33,13 +33,9 @@ KNOWN_DISAGREEMENTS = {
     1003: NO_EXECUTE_RACE,
     1004: NO_EXECUTE_RACE,
     1007: [
-        *(
-            f"step 5, {kind} via cp1: really unreachable; predicted timeout"
-            for kind in ("write", "read", "cached-read", "readyz")
-        ),
-        "step 7, readyz via cp3: really ok and refused; predicted ok",
+        f"step 5, {kind} via cp1: really unreachable; predicted timeout"
+        for kind in ("write", "read", "cached-read", "readyz")
     ],
-    1008: [f"step 7, readyz via {via}: really ok and refused; predicted ok" for via in ("cp2", "balancer")],
 }
 """Real observations that the model does not allow. docs/development/conformance.md explains them."""
 
