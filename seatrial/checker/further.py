@@ -10,9 +10,9 @@ from typing import Any
 from attrs import Factory, define, evolve
 
 from seatrial.checker.case import Case
-from seatrial.checker.further_plan import Job, plan_jobs
 from seatrial.checker.further_plan import MAX_REFERENCE_STATES as MAX_REFERENCE_STATES  # noqa: PLC0414  # released here
 from seatrial.checker.further_plan import MAX_STATES as MAX_STATES  # noqa: PLC0414
+from seatrial.checker.further_plan import Job, plan_jobs
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.budget import requested_limit, time_limit
 from seatrial.checker.search.verdict import Limits, Result, Verdict, not_started

@@ -80,7 +80,7 @@ class ViewCheck:
     def __init__(
         self, function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str]
     ) -> None:
-        self.name, self._function = property_name(function), function
+        self.name, self.function = property_name(function), function
         self._view, self._project, self._processes = view, _projection(view), processes  # type: ignore[arg-type]  # a class is hashable
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
@@ -113,7 +113,7 @@ class ViewCheck:
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
 
     def _count_views(self) -> int:
-        parameters = signature(self._function).parameters.values()
+        parameters = signature(self.function).parameters.values()
         count = sum(p.default is p.empty and p.kind <= p.POSITIONAL_OR_KEYWORD for p in parameters)
         if self._test is not None:
             if count:
@@ -141,7 +141,7 @@ class ViewCheck:
             if is_plain or self._interpreter.is_satisfied(result):
                 return True, ""
         except ModelError as error:
-            raise WrongUsage(located(self.name, self._function, error)) from None
+            raise WrongUsage(located(self.name, self.function, error)) from None
         except WrongUsage:
             raise
         except AssertionError as error:
@@ -159,7 +159,7 @@ class ViewCheck:
             problem = _NOT_IN_HYPOTHESIS
         else:
             return
-        raise WrongUsage(located(self.name, self._function, problem)) from None
+        raise WrongUsage(located(self.name, self.function, problem)) from None
 
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
@@ -170,7 +170,7 @@ class ViewCheck:
             problem = str(error)
         except Exception as error:  # noqa: BLE001  # the user's code
             problem = f"its precondition raised {describe_exception(error)}; make it return a bool"
-        raise WrongUsage(located(self.name, self._function, problem))
+        raise WrongUsage(located(self.name, self.function, problem))
 
     def evaluate(self, *states: tuple[Any, ...]) -> Any:
         """Return the function's own result, or raise its exception."""

@@ -8,9 +8,11 @@ import pytest
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.search import check_sequences
 from seatrial.checker.trace.file import serialize
 from seatrial.properties.kubernetes.whole import timers
+from seatrial.properties.kubernetes.whole.settled_key import COARSE_FIELDS
 
 STACKED = "kubernetes-stacked"
 EXTERNAL = "kubernetes-external"
@@ -214,3 +216,48 @@ def test_the_answer_covers_every_first_placement():
 def test_resume_is_named(tmp_path):
     command = [sys.executable, "-m", "seatrial", "check", STACKED, "--events=1", "--resume", str(tmp_path)]
     assert "--resume" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
+
+
+@pytest.mark.slow
+def test_the_pods_of_one_workload_may_start_together():
+    given = {"control-planes": 1, "workers": 2, "cuts": 0, "replicas": 2, "stateful-replicas": 2}
+    report = check_sequences(STACKED, given, events=1, property="keeps-serving")
+    assert ("violated", 0) == (report.verdict, row_of(report, "w1 dies")["web"].serving)
+
+
+@pytest.mark.slow
+def test_a_zone_that_is_cut_off_from_the_balancer_does_not_serve():
+    layout = {"control_plane_zones": "a,b,c", "worker_zones": "b,b", "api_endpoint": "balancer"}
+    assert "down" == row_of(report_of(**layout, deaths=0), "the zone b is cut off")["web"].status
+
+
+@pytest.mark.slow
+def test_a_dead_host_joins_no_sides():
+    cluster = Cluster(STACKED, control_plane_zones="a,b,c", worker_zones="a,b")
+    cluster.crash_zone("c")
+    cluster.settle()
+    assert 1 == row_of(report_of(start_from=cluster), "the zones a and b lose their link")["web"].serving
+
+
+@pytest.mark.slow
+def test_writes_pause_when_the_balancer_loses_a_working_backend():
+    layout = {"control_plane_zones": "a,b", "member_zones": "c", "worker_zones": "c", "replicas": 1}
+    report = report_of(EXTERNAL, **layout, api_endpoint="balancer", deaths=0)
+    assert "pause" == row_of(report, "the zones a and b lose their link")["writes"].status
+
+
+@pytest.mark.slow
+def test_evicted_replicas_are_not_said_to_serve_as_usual():
+    row = row_of(report_of(api_endpoint="balancer", **TINY), "the load balancer dies")
+    assert "serves, on stale routes" == row["web"].text
+
+
+def test_the_source_of_a_property_must_be_that_of_its_code(tmp_path):
+    path = tmp_path / "mine.py"
+    counts = "def mine(cluster):\n    return len(cluster.running) < 5\n"
+    names = "def mine(cluster):\n    return cluster['w2'].is_up\n"
+    for compiled, stored, expected in ((counts, counts, {"running"}), (names, counts, None)):
+        path.write_text(stored, encoding="utf-8")
+        namespace = {}
+        exec(compile(compiled, path, "exec"), namespace)  # noqa: S102
+        assert expected == fields_read(namespace["mine"], COARSE_FIELDS)

@@ -5,6 +5,7 @@ from collections import defaultdict
 from operator import attrgetter
 
 import pytest
+from cluster_properties import a_pod_is_running, hosts_are_up, replicas_are_spread
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.case import make_case
@@ -221,11 +222,6 @@ def test_a_settled_property_is_judged_neither_during_a_story_nor_during_a_replay
     assert replay(report.trace).seen_after == len(report.trace.actions)
 
 
-def replicas_are_spread(cluster):
-    nodes = [pod.node for pod in cluster.pods if pod.phase == "Running"]
-    assert len(nodes) == len(set(nodes))
-
-
 def cp3_never_leads(cluster):
     assert ("etcd", "cp3") not in leaders(cluster)
 
@@ -239,17 +235,6 @@ def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop):
 
 def few_pods_run(cluster):
     return len(cluster.running) <= 3
-
-
-def a_pod_is_running(cluster):
-    """Counts through a variable and a comprehension."""
-    running = [pod for pod in cluster.pods if pod.phase == "Running"]
-    assert len(running) >= 1 or not cluster.etcd.has_quorum, cluster
-
-
-def hosts_are_up(cluster):
-    for host in cluster.workers:
-        assert host.is_up
 
 
 def w2_stays_empty(cluster):

@@ -8,7 +8,7 @@ import ast
 import builtins
 import linecache
 from collections.abc import Mapping, Sequence
-from types import FunctionType
+from types import CodeType, FunctionType
 
 from seatrial.core.incidents import FieldKind
 from seatrial.objects.inspection.bytecode import enclosing_variables
@@ -36,9 +36,13 @@ def fields_read(function: object, kinds: Mapping[str, FieldKind]) -> set[str] | 
     if not isinstance(function, FunctionType) or function.__code__.co_argcount != 1:
         return None
     code = function.__code__
+    linecache.checkcache(code.co_filename)
     try:
         module = ast.parse("".join(linecache.getlines(code.co_filename)))
-    except SyntaxError:  # the file has changed
+        compiled = compile(module, code.co_filename, "exec", dont_inherit=True)
+    except SyntaxError:
+        return None
+    if not _contains(compiled, code):  # the file has changed, or pytest has rewritten an assertion
         return None
     definitions = [
         node
@@ -56,6 +60,11 @@ def fields_read(function: object, kinds: Mapping[str, FieldKind]) -> set[str] | 
     except _Unsupported:
         return None
     return reader.fields
+
+
+def _contains(outer: CodeType, code: CodeType) -> bool:
+    inner = (constant for constant in outer.co_consts if isinstance(constant, CodeType))
+    return outer == code or any(_contains(constant, code) for constant in inner)
 
 
 class _Reader:

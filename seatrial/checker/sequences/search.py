@@ -126,7 +126,7 @@ def merging_for(case: Case) -> Merging:
     model = failure_model_of(case)
     fields: set[str] = set()
     for prop in (prop for prop in case.checked if prop.source is not None):
-        function = prop.check._function if isinstance(prop.check, ViewCheck) else None  # noqa: SLF001  # read only
+        function = prop.check.function if isinstance(prop.check, ViewCheck) else None
         read = fields_read(function, model.detailed_fields) if needs_settling(prop) else None
         if read is None:
             return Merging.NONE

@@ -134,7 +134,9 @@ class KubernetesView(ClusterView):
             return say("the load balancer reaches no API server that works")
         if not self.balancer:
             return say("no host holds the virtual IP")
-        return say("clients use only {}, whose API server they cannot use", self.balancer[0])
+        if self.api_endpoint == Endpoint.VIP.value:
+            return say("the virtual IP is on {}, whose API server is unusable", self.balancer[0])
+        return say("clients use only {}, whose API server is unusable", self.balancer[0])
 
     @staticmethod
     def project(local: Any) -> Hashable:  # noqa: C901, PLR0911  # one return per case

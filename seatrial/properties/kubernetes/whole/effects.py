@@ -42,7 +42,7 @@ def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
     wait = timers.NO_WAIT
     if during.members < before.members or during.endpoints < before.endpoints:
         wait += timers.ETCD_FAILOVER
-    if during.apiservers < before.apiservers:
+    if during.apiservers < before.apiservers or during.backends < before.backends:
         wait += timers.ENDPOINT_FAILOVER[endpoint]
     return wait
 
@@ -89,7 +89,9 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     finally_serving = min(course.after.workloads[index].serving for course in courses)
     serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
     if serving >= replicas:
-        return Effect(heading, "ok", say("serves"), serving=replicas)
+        is_restored = all(course.after.workloads[index].is_restored for course in courses)
+        text = say("serves") if is_restored else say("serves, on stale routes")
+        return Effect(heading, "ok", text, serving=replicas)
     status: Literal["reduced", "down"] = "reduced" if serving else "down"
     share = say("{some} of {all}", some=serving, all=replicas) if serving else say("DOWN")
     if finally_serving == serving:

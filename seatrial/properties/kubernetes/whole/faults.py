@@ -146,6 +146,8 @@ class RandomFault:
 def _isolated(situation: Situation, host: str) -> str:
     if situation.has_peers(host):
         return say("{} is cut off from the other etcd members", host)
+    if situation.view[host].api is not None:
+        return say("{} is cut off from the other hosts, but not from users", host)
     return say("{} is cut off", host)
 
 

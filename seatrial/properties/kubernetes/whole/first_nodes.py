@@ -63,7 +63,7 @@ def _pod_hosts(values: Values) -> list[str]:
 
 
 def _encode(nodes: Sequence[object], hosts: Sequence[object]) -> int:
-    return int("".join(f"{hosts.index(node) + 1:x}" for node in nodes), BASE)
+    return int("".join(f"{hosts.index(node) + 1:x}" for node in nodes) or "0", BASE)
 
 
 def _decode(value: int, hosts: Sequence[str]) -> list[str]:
@@ -99,7 +99,7 @@ def with_first_nodes(layout: Layout, values: Values) -> Layout:
 
 
 def other_placements(layout: Layout, values: Values, *, by_host: bool, by_ordinal: bool) -> Iterator[int]:
-    """Yield the other values of the parameter with which each pod goes to one of the emptiest nodes.
+    """Yield the other values of the parameter that spread the pods evenly, in any order of creation.
 
     Args:
         layout: The cluster with the default placement.
@@ -119,6 +119,7 @@ def other_placements(layout: Layout, values: Values, *, by_host: bool, by_ordina
             zones.setdefault(layout.zones.get(host), []).append((role, str(host in layout.spec.dead), *own))
         return tuple(sorted(tuple(sorted(zone)) for zone in zones.values()))
 
+    fewest, fuller_hosts = divmod(len(pods), len(hosts))
     seen = {key([pod.node for pod in pods])}
 
     def extend(nodes: tuple[str, ...]) -> Iterator[int]:
@@ -128,8 +129,9 @@ def other_placements(layout: Layout, values: Values, *, by_host: bool, by_ordina
         if len(nodes) == len(pods):
             yield _encode(nodes, hosts)
             return
+        may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
         for host in hosts:
-            if nodes.count(host) == min(map(nodes.count, hosts)):
+            if nodes.count(host) < fewest + may_exceed:
                 yield from extend((*nodes, host))
 
     return extend(())

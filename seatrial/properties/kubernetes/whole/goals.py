@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.properties.kubernetes.display.explanation import Locals, view_of
-from seatrial.properties.kubernetes.whole.health import health_of
+from seatrial.properties.kubernetes.whole.health import health_of, restored_replicas
 from seatrial.support.text import Identifier, say
 
 
@@ -54,13 +54,7 @@ def keeps_serving(states: Locals) -> PropertyResult:
 
 def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:
     """Describe the first of some workloads that does not have its replicas running on Ready nodes."""
-    view = view_of(states)
-    ready = {node.name for node in view.nodes if node.is_ready}
-    owners = [
-        STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT
-        for pod in view.pods
-        if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
-    ]
+    owners = restored_replicas(view_of(states))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     for scale in store.latest.values(Scale):
         count = owners.count(scale.name)

@@ -7,7 +7,7 @@ from attrs import frozen
 from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
-from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.writes import endpoints_of
@@ -18,11 +18,15 @@ from seatrial.support.text import Identifier, say
 
 @frozen
 class Workload:
-    """A Deployment or a StatefulSet, with the number of its replicas that serve."""
+    """A Deployment or a StatefulSet, with the number of its replicas that serve.
+
+    It `is_restored` if the API shows all of them running on Ready nodes.
+    """
 
     name: str
     replicas: int
     serving: int
+    is_restored: bool
 
 
 @frozen
@@ -33,6 +37,7 @@ class Health:
         members: The etcd members that are connected.
         endpoints: The fewest members that a serving API server reaches.
         apiservers: The API servers that serve.
+        backends: Those of them that are linked to the API endpoint.
         nodes: The kubelets that reach one of those.
         is_full: Whether there are Ready nodes for pods, and none has room for another.
         workloads: Those that should have replicas.
@@ -41,6 +46,7 @@ class Health:
     members: int
     endpoints: int
     apiservers: int
+    backends: int
     nodes: int
     is_full: bool
     workloads: tuple[Workload, ...]
@@ -58,6 +64,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     clients = connected_clients(view, network)
     sides = [_serving_replicas(view, side, clients) for side in main_sides(view, network)]
+    restored = restored_replicas(view)
     room = [
         node.capacity - sum(pod.node == node.name for pod in view.pods)
         for node in view.nodes
@@ -67,14 +74,30 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
         members=len(view.etcd.connected),
         endpoints=min((len(endpoints_of(store, network, host)) for host in view.serving), default=0),
         apiservers=len(view.serving),
+        backends=sum(network.are_linked(BALANCER, host) for host in view.serving),
         nodes=sum(kubelet_on(host.name) in clients for host in view.hosts),
         is_full=bool(room) and max(room) <= 0,
         workloads=tuple(
-            Workload(scale.name, scale.replicas, min(side.count(scale.name) for side in sides))
+            Workload(
+                scale.name,
+                scale.replicas,
+                min(side.count(scale.name) for side in sides),
+                restored.count(scale.name) == scale.replicas,
+            )
             for scale in sorted(store.latest.values(Scale), key=lambda scale: scale.name != DEPLOYMENT)
             if scale.replicas
         ),
     )
+
+
+def restored_replicas(view: KubernetesView) -> list[str]:
+    """Return the workload of each replica that runs on a Ready node."""
+    ready = {node.name for node in view.nodes if node.is_ready}
+    return [
+        STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT
+        for pod in view.pods
+        if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
+    ]
 
 
 def connected_clients(view: KubernetesView, network: Network) -> set[str]:
@@ -93,18 +116,24 @@ def connected_clients(view: KubernetesView, network: Network) -> set[str]:
 def main_sides(view: KubernetesView, network: Network) -> list[set[str]]:
     """Return the sides of a partition on which users may be: the largest that they are not cut off from."""
     sides: list[set[str]] = []
-    for host in view.hosts:
+    for host in (host for host in view.hosts if host.is_up):
         linked = [side for side in sides if any(network.are_linked(host.name, other) for other in side)]
         sides = [side for side in sides if side not in linked]
         sides.append({host.name}.union(*linked))
+    if not sides:
+        return [set()]
 
     def rank(side: set[str]) -> tuple[bool, int]:
-        is_open = any(frozenset((BALANCER, host)) not in network.links for host in side)
-        # A load balancer on one host is cut off with its zone, so its links say nothing about users.
-        return is_open or network.endpoint is Endpoint.BALANCER, len(side)
+        return any(frozenset((BALANCER, host)) not in network.links for host in side), len(side)
 
     best = max(map(rank, sides))
-    return [side for side in sides if rank(side) == best]
+    main = [side for side in sides if rank(side) == best]
+    zone_of = dict(network.zones)
+    if BALANCER in zone_of and all(zone_of[host] == zone_of[BALANCER] for side in main for host in side):
+        # A load balancer on one host may have been cut off from the users, with its zone.
+        others = [side for side in sides if side not in main]
+        main += [side for side in others if len(side) == max(map(len, others))]
+    return main
 
 
 def _serving_replicas(view: KubernetesView, side: Collection[str], clients: Collection[str]) -> Sequence[str]:

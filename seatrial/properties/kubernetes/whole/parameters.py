@@ -248,6 +248,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
             "toleration",
             "seconds for which pods stay on an unreachable node; only sets the durations of --events",
             300,
+            maximum=86_400,
         ),
         off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
         off("stops", "stops of one program, such as an API server", is_fault=True),

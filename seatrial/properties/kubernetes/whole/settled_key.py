@@ -137,6 +137,9 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
     for local in states:
         for process, fact in _process_facts(local, pods, routes):
             facts[host_of(process)].append(fact)
+    live = {sandbox.address for local in states if isinstance(local, Kubelet) for sandbox in local.sandboxes}
+    for proxy in (local for local in states if isinstance(local, Proxy)):
+        facts[host_of(proxy.id)].append(f"routes {len(live & proxy.backends)}")
     if network.endpoint is Endpoint.BALANCER:
         facts[BALANCER].append("load balancer")
     else:
