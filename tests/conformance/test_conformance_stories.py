@@ -32,10 +32,6 @@ NO_EXECUTE_RACE = [
 KNOWN_DISAGREEMENTS = {
     1003: NO_EXECUTE_RACE,
     1004: NO_EXECUTE_RACE,
-    1007: [
-        f"step 5, {kind} via cp1: really unreachable; predicted timeout"
-        for kind in ("write", "read", "cached-read", "readyz")
-    ],
 }
 """Real observations that the model does not allow. docs/development/conformance.md explains them."""
 

@@ -126,7 +126,7 @@ def test_the_first_host_back_does_not_answer(kind):
     cluster.crash("cp1", "cp2", "cp3")
     cluster.restart("cp2")
     cluster.settle()
-    assert {"timeout"} == cluster.outcomes(kind, via="cp2")
+    assert {"timeout", "unreachable"} == cluster.outcomes(kind, via="cp2")
     cluster.restart("cp3")
     cluster.settle()
     cluster.crash("cp3")

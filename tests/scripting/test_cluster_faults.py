@@ -64,12 +64,16 @@ def everything():
 
 def test_every_kind_of_fault_is_searched_or_disclosed():
     budgets = {"stops": 1, "restores": 1, "member-changes": 1, "operations": 1, "forced-deletions": 1}
-    system = make_case("kubernetes-stacked", budgets).system
+    case = make_case("kubernetes-stacked", budgets)
+    system = case.system
+    disclosed = " ".join(
+        ClusterFailures.assumptions(case.scenario.with_defaults(case.parameters), is_new=True)
+    )
     searched = {verb.kind for verb in VERBS}
     random = {fault.kind for fault in RANDOM_FAULTS}
     assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return"}) | random
     assert {verb.budget for verb in VERBS} <= {*ClusterFailures.budgets}
-    assert all(fault.omission in " ".join(ClusterFailures.limitations) for fault in RANDOM_FAULTS)
+    assert all(fault.omission in disclosed for fault in RANDOM_FAULTS)
 
 
 def test_every_fault_of_the_model_alone_is_an_incident(everything):

@@ -97,6 +97,7 @@ class ClusterFailures(StagedVerbs):
             assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
         if is_new and not values[FIRST_NODES.name]:
             assumed.append(say("pods start evenly spread (--first-nodes places them)"))
+        assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, and a toleration of {} s (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
         return say("assumed: {}", joined("; ", assumed)), say(

@@ -14,7 +14,7 @@ ELECTION_TIMEOUT = 1
 ELECTION_ROUNDS = 2  # one split vote
 REQUEST_TIMEOUT = 5 + 2 * ELECTION_TIMEOUT
 
-# haproxy: DEF_CHKINTR and DEF_FALLTIME, and "timeout check" in kubeadm's docs/ha-considerations.md.
+# haproxy: DEF_CHKINTR and DEF_FALLTIME, and "timeout check" in kubeadm's High Availability Considerations.
 CHECK_INTERVAL = 2
 FAILED_CHECKS = 3
 CHECK_TIMEOUT = 10

@@ -62,6 +62,8 @@ class RequestVerbs(WholeRoutine):
             or (via is None and uses_readyz and {*hosts} <= {*self._view.degraded})
         ):
             results.add("unreachable")  # every backend has failed its latest check
+        if "timeout" in results and any(map(self._is_booting, hosts)):
+            results.add("unreachable")  # it gives up after a while, and is started again
         self.script.rewind(start)
         return outcomes_of(request, results)
 
