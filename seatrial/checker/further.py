@@ -156,7 +156,12 @@ def _with_cited_trace(
         return found
     searches.on_found()
     report = run(_at_most(limits, CITED_STATES))
-    return found if report.trace is None else report
+    if report.trace is not None:
+        return report
+    if _is_reduced(found):
+        return found
+    _, *others = found.other_searches  # the first search has now gone further
+    return evolve(found, other_searches=(_summary(FIRST_PURPOSE, report), *others))
 
 
 def search_further(

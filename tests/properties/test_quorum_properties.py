@@ -7,12 +7,14 @@ from attrs import evolve
 
 from seatrial import CheckFailed, Cluster, check, replay
 from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature
+from seatrial.model.raft.group import group_from_rules, servers_of
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Configuration
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft import safety
 from seatrial.properties.raft.combined.properties import properties_for
-from seatrial.properties.raft.parameters import membership_builder, validate_raft
+from seatrial.properties.raft.parameters import make_membership_bounds, membership_builder, validate_raft
 from seatrial.properties.raft.raft_scenario import RaftScenario
 from seatrial.properties.raft.scenarios import CHANGE
 from seatrial.registry.catalogue import scenarios
@@ -116,6 +118,17 @@ def test_a_scenario_may_fix_its_initial_voters():
     assert (["v1"], ["n1"]) == (cluster["n1"].committed, cluster.voters)
     with pytest.raises(CheckFailed, match="committed-on-majority"):
         led_by_n1(without_members(CHANGE.protocol, 2), mutant=OneCopyIsEnough)
+
+
+def test_the_voters_are_those_of_the_initial_configuration():
+    def build(values, protocol=None):
+        bounds = make_membership_bounds(values)
+        servers = servers_of(bounds)
+        initial = Configuration(frozenset({servers[0]}), learners=frozenset(servers) - {servers[0]})
+        return group_from_rules((protocol or CHANGE.protocol)(servers, 1, initial=initial), bounds)
+
+    cluster = Cluster(evolve(without_members(CHANGE.protocol, 3), build=build))
+    assert ["n1"] == cluster.voters
 
 
 def test_a_voter_that_never_campaigns_counts():

@@ -261,3 +261,15 @@ def test_the_source_of_a_property_must_be_that_of_its_code(tmp_path):
         namespace = {}
         exec(compile(compiled, path, "exec"), namespace)  # noqa: S102
         assert expected == fields_read(namespace["mine"], COARSE_FIELDS)
+
+
+@pytest.mark.slow
+def test_a_cluster_that_is_cut_off_from_its_users_does_not_serve():
+    report = report_of(control_plane_zones="a", worker_zones="a,a", deaths=0)
+    assert "down" == row_of(report, "the zone a is cut off")["web"].status
+
+
+@pytest.mark.slow
+def test_an_isolated_worker_is_not_on_the_users_side():
+    report = report_of(control_plane_zones="a", worker_zones="a,a", api_endpoint="balancer", deaths=0)
+    assert "reduced" == row_of(report, "w1 is cut off")["web"].status

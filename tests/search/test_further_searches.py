@@ -151,7 +151,7 @@ def test_small_searches_run_before_a_large_first_one(monkeypatch):
     monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
     report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
     (first,) = report.other_searches
-    assert "the limit of 100 states" == first.result.stopped_by
+    assert "the limit of 1,000 states" == first.result.stopped_by
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ from seatrial.model.raft.events import (
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.timing import TimedActions, Timing, subsets
-from seatrial.model.raft.variants.membership import JointConsensus, Membership
+from seatrial.model.raft.variants.membership import JointConsensus, Membership, initial_configuration
 from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
@@ -107,7 +107,7 @@ def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
         kinds=tuple(_kinds(servers, bounds, timeouts, cuttable)),
         symmetries=() if severed or bounds.cuttable else (servers,),
         trusts_symmetry=True,
-        constants={"voters": len(rules.servers)},
+        constants={"voters": len(initial_configuration(rules).voters)},
         network=Network(bag=bounds.copies != 1, capacity=bounds.in_flight, copies=bounds.copies),
         bounds=(
             Bound("terms", bounds.terms, Server, lambda server: int(server.durable.current_term)),

@@ -33,10 +33,13 @@ class RaftScenario(Scenario):
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
         """Tell the view and the properties the initial voters, which no server's state records."""
-        members = self._count_voters(values)
+        known = self._count_voters(values)
+        members = _members(values) if known is None else known
         sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
         listed = (*membership_properties(3), commit_property(3))
         properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
+        if known is None:  # a guess could make this property fail for a correct protocol
+            properties = tuple(prop for prop in properties if prop is not commit_property(members))
         description = self.description
         if description.cluster_view is RaftView and members != values.get("servers", members):
             description = copy(description)
@@ -64,9 +67,8 @@ class RaftScenario(Scenario):
         has_servers = any(isinstance(local, Server) for local in system.initial_locals)
         if has_own_goals or not has_servers or self.description.cuts(system.initial_locals):
             return None  # links that are cut from the start never heal
-        return recovery_of(
-            system, self.protocol or Raft, self._count_voters(values), forwards=values.get("forwarding") != 0
-        )
+        members = values.get("members", system.constants.get("voters", _members(values)))
+        return recovery_of(system, self.protocol or Raft, members, forwards=values.get("forwarding") != 0)
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         from seatrial.properties.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it
@@ -77,13 +79,16 @@ class RaftScenario(Scenario):
         has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
         return with_removed_leaders(self) if has_membership else None
 
-    def _count_voters(self, values: Mapping[str, Any]) -> int:
-        """Return the number of initial voters. Without a parameter for it, only the built system knows."""
-        stated = int(values.get("members", values.get("servers", 3)))
+    def _count_voters(self, values: Mapping[str, Any]) -> int | None:
+        """Return the number of initial voters, if a parameter or the built system states it."""
         has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
         if "members" in values or not (has_membership or commit_property(3) in self.properties):
-            return stated
-        return self.build(values, None).constants.get("voters", stated)
+            return _members(values)
+        return self.build(values, None).constants.get("voters")
+
+
+def _members(values: Mapping[str, Any]) -> int:
+    return int(values.get("members", values.get("servers", 3)))
 
 
 def _is_variant(cls: type) -> bool:

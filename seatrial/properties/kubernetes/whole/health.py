@@ -120,20 +120,18 @@ def main_sides(view: KubernetesView, network: Network) -> list[set[str]]:
         linked = [side for side in sides if any(network.are_linked(host.name, other) for other in side)]
         sides = [side for side in sides if side not in linked]
         sides.append({host.name}.union(*linked))
-    if not sides:
-        return [set()]
-
-    def rank(side: set[str]) -> tuple[bool, int]:
-        return any(frozenset((BALANCER, host)) not in network.links for host in side), len(side)
-
-    best = max(map(rank, sides))
-    main = [side for side in sides if rank(side) == best]
+    cut_off = {host for link in network.links if BALANCER in link for host in link}
+    main = _largest([side for side in sides if not side <= cut_off]) or [set()]
     zone_of = dict(network.zones)
     if BALANCER in zone_of and all(zone_of[host] == zone_of[BALANCER] for side in main for host in side):
         # A load balancer on one host may have been cut off from the users, with its zone.
-        others = [side for side in sides if side not in main]
-        main += [side for side in others if len(side) == max(map(len, others))]
+        own = {host for host, zone in zone_of.items() if zone == zone_of[BALANCER]}
+        main += _largest([side for side in sides if side.isdisjoint(own)])
     return main
+
+
+def _largest(sides: Sequence[set[str]]) -> list[set[str]]:
+    return [side for side in sides if len(side) == max(map(len, sides))]
 
 
 def _serving_replicas(view: KubernetesView, side: Collection[str], clients: Collection[str]) -> Sequence[str]:
