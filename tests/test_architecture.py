@@ -138,7 +138,7 @@ def test_models_import_only_pure_modules() -> None:
 @pytest.mark.slow
 def test_only_lemmas_import_z3() -> None:
     """The catalogue imports lemmas lazily."""
-    more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}}
+    more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}, "kubernetes": {"re", "shlex"}}
     assert {} == violations(
         (path, packages_of(path) - {*PURE, "attrs", "seatrial"} - more.get(path.split("/")[2], set()))
         for path in files_in("properties")

@@ -18,7 +18,7 @@ class Row:
     Attributes:
         failure: Its label, such as "w1 or w2 dies".
         events: Each of its failures, such as "w1 dies".
-        effects: The cells, under ``"writes"``, ``"new_pods"`` and the name of each workload.
+        effects: The cells, by the name of their column.
     """
 
     failure: str
@@ -79,7 +79,7 @@ class Survival:
         table: The effects of each single failure. It is empty unless all of them were searched.
         tolerated_by_goal: Like `tolerated`, for each selected goal alone.
         left_out: The usual goals that are not selected.
-        interruption: When a workload first has no replica that serves, even for a while.
+        interruption: When a workload first stops serving, even for a while.
         violation: When a property is first violated, which ends the search.
         assumptions: What the answer assumes, and what the search leaves out.
     """

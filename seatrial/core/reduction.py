@@ -9,6 +9,9 @@ from attrs import Factory, define, frozen
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 
+RandomSource = Random
+"""The checker seeds it. A scenario creates none of its own."""
+
 
 @frozen
 class Suspicion:

@@ -32,14 +32,14 @@ from seatrial.model.kubernetes.store.state import Events
 class Apiserver(ProcessState):
     """An API server's state. `watches` is true while watch events are in flight to it.
 
-    In a whole cluster, it `is_booting` from its start until it first fills its cache.
+    In a whole cluster, it `is_booting_` from its start until it first fills its cache.
     """
 
     is_up: bool = True
     is_hung: bool = False
     cache: Data | None = None
     watches: bool = False
-    is_booting: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
+    is_booting_: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
     @property
     def answers(self) -> bool:

@@ -30,13 +30,13 @@ def on_set_cache(rules: Kubernetes, server: Apiserver, event: SetCache) -> Outco
         return None
     if server.cache is not None and event.data is not None and event.data.revision < server.cache.revision:
         return None
-    return Outcome(replace(server, cache=event.data, is_booting=False))
+    return Outcome(replace(server, cache=event.data, is_booting_=False))
 
 
 def on_restart(rules: Kubernetes, server: Apiserver, event: Restart) -> Outcome | None:
     """An API server opens its port at once, but serves nothing until it has read from etcd."""
     outcome = apiserver.on_restart(rules, server, event)
-    return outcome and Outcome(replace(outcome.local, is_booting=True))
+    return outcome and Outcome(replace(outcome.local, is_booting_=True))
 
 
 def on_has_cache(rules: Kubernetes, server: Apiserver, event: HasCache) -> Outcome | None:

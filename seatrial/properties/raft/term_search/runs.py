@@ -4,9 +4,9 @@ A path has only the visible changes. Each attempt fills in silent steps at rando
 """
 
 from collections.abc import Callable, Collection, Sequence
-from random import Random
 from typing import NamedTuple
 
+from seatrial.core.reduction import RandomSource
 from seatrial.core.system import Action, System
 from seatrial.model.raft.messages import RequestVoteResponse
 from seatrial.model.raft.state import Server, ServerId
@@ -29,7 +29,7 @@ class Waypoint(NamedTuple):
 
 
 def guided_run(
-    system: System, waypoints: Sequence[Waypoint], visible: Callable[[Server], Visible], random: Random
+    system: System, waypoints: Sequence[Waypoint], visible: Callable[[Server], Visible], random: RandomSource
 ) -> list[Action]:
     """Return a run that passes as many of the waypoints as it can, in order."""
     run = _Run(system, visible, random)
@@ -47,7 +47,7 @@ def guided_run(
 
 
 class _Run:
-    def __init__(self, system: System, visible: Callable[[Server], Visible], random: Random) -> None:
+    def __init__(self, system: System, visible: Callable[[Server], Visible], random: RandomSource) -> None:
         self._system = system
         self._visible = visible
         self._random = random

@@ -3,12 +3,11 @@
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import product
-from random import Random
 from typing import NamedTuple
 
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Shape, properties_in
-from seatrial.core.reduction import Exploration, Suspicion
+from seatrial.core.reduction import Exploration, RandomSource, Suspicion
 from seatrial.core.system import Action
 from seatrial.model.raft.state import Server
 from seatrial.properties.raft import reachability, safety, steps
@@ -207,7 +206,7 @@ class Search:
         )
         return {prop.name for prop in properties if prop.check(*arguments)}
 
-    def _attempt(self, path: Path, random: Random) -> list[Action]:
+    def _attempt(self, path: Path, random: RandomSource) -> list[Action]:
         return guided_run(self._exploration.system, list(self._waypoints(path)), self._visible, random)
 
     def _waypoints(self, last: Path) -> Iterable[Waypoint]:

@@ -155,4 +155,4 @@ class RequestVerbs(WholeRoutine):
         return "refused" if result == "timeout" and not self._is_booting(host) else result
 
     def _is_booting(self, host: str | None) -> bool:
-        return host is not None and bool(self._local(apiserver_on(host)).is_booting)
+        return host is not None and bool(self._local(apiserver_on(host)).is_booting_)
