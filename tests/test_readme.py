@@ -17,7 +17,7 @@ from prerequisites import require_build_backend
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 
-VIOLATED = ("seatrial audit", "seatrial check kubernetes")
+VIOLATED = ("seatrial audit", "seatrial check kubernetes", "seatrial check raft --mutant")
 """The commands that find a violation, and so exit with code 12."""
 
 
