@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache, partial
 from math import inf
+from weakref import ref
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure, failure_at
@@ -93,7 +94,8 @@ class _Hangs:
             return False
         if self._waits_for_leader(operation.task):
             return True
-        if not all(only_waits(*place) for place in _places(operation.task)):
+        handles_data = bool(operation.arguments) or hasattr(self._definition.specification, operation.name)
+        if not all(only_waits(*place, handles_data=handles_data) for place in _places(operation.task)):
             return False
         return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
 
@@ -160,7 +162,8 @@ class _Hangs:
         future = awaited_future(task) or task
 
         def has_ended() -> bool:
-            return not loop.is_alive or (wait.call.cr_frame is None if wait else future.done())
+            call = self._world.waits.pending.get(ref(task))
+            return not loop.is_alive or (call is not wait.call if wait else future.done())
 
         title = "a task waits forever for a lock" if wait else "tasks wait for each other in a cycle"
         return Suspect(self._failure(task, title, NO_HELP), has_ended, is_certain=is_certain)

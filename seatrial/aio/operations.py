@@ -17,7 +17,6 @@ from seatrial.aio.kernel.current import locate
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.plan import CLIENT
-from seatrial.aio.stacks import ACQUISITIONS
 from seatrial.aio.tolerance import Tolerance
 from seatrial.checker.recorded.check import check_history
 from seatrial.checker.recorded.history import RecordedHistory
@@ -29,6 +28,8 @@ MAX_STATES = 100_000
 
 MAX_TIMEOUTS = 10
 """The timeouts in a row after which a host seems stuck."""
+
+_ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
 
 _IS_NESTED = ContextVar("in an operation", default=False)
 
@@ -174,7 +175,7 @@ class Operations:
             return
         self._timeouts[host] = self._timeouts.get(host, 0) + 1
         frames = [*walk_tb((error.__cause__ or error).__traceback__)]
-        if any(frame.f_code in ACQUISITIONS for frame, _ in frames):
+        if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
             self.stalls[name] = f"{name} times out while it waits for a lock at {locate(reversed(frames))}"
         elif self._timeouts[host] >= MAX_TIMEOUTS:
             self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")

@@ -19,8 +19,6 @@ from seatrial.support.text import plural
 MAX_PLACES = 8
 """The places that are listed for one machine."""
 
-ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
-
 _LINKS = {
     CoroutineType: attrgetter("cr_frame", "cr_await"),
     GeneratorType: attrgetter("gi_frame", "gi_yieldfrom"),

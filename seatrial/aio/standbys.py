@@ -1,6 +1,7 @@
 """Tell from its source whether a function takes a lock in order to keep it, as a leader does."""
 
 import ast
+import re
 from functools import lru_cache
 from linecache import getlines
 
@@ -8,18 +9,22 @@ from seatrial.aio.records import statements
 from seatrial.aio.source_loops import service_loop_at
 
 _LOGGING = frozenset({"print", "debug", "info", "warning"})
+_IDENTITY = re.compile(r"([\w.]*[._])?(self|host|node|name|id|address)")
 _ENDLESS_WAITS = frozenset({"await asyncio.Event().wait()", "await asyncio.Future()"})
 
 
 @lru_cache(maxsize=1024)
-def only_waits(filename: str, line: int) -> bool:
-    """Return whether a function does no work after the wait at a line. One that does may leak a lock."""
+def only_waits(filename: str, line: int, *, handles_data: bool) -> bool:
+    """Return whether a function does no work after the wait at a line. One that does may leak a lock.
+
+    Storing or returning a name is work if the operation `handles_data`. Otherwise, it is the leader's name.
+    """
     functions = [node for node in _nodes_around(filename, line) if isinstance(node, ast.AsyncFunctionDef)]
     if not functions:
         return False
     match [node for node in functions[-1].body if (node.end_lineno or 0) >= line]:
         case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            return all(map(_is_announcement, rest))
+            return all(_is_announcement(node) or (not handles_data and _names_leader(node)) for node in rest)
     return False
 
 
@@ -31,9 +36,8 @@ def endless_lines(filename: str, line: int) -> range:
             last = node.body[-1]
             loop = service_loop_at(filename, last.lineno)
             is_inside = service_loop_at(filename, line) is None
-            if (is_inside and loop and loop.is_endless and loop.sleeps) or ast.unparse(
-                last
-            ) in _ENDLESS_WAITS:
+            is_periodic = is_inside and loop and loop.is_endless and loop.sleeps
+            if is_periodic or ast.unparse(last) in _ENDLESS_WAITS:
                 return range(last.lineno, (last.end_lineno or 0) + 1)
     return range(0)
 
@@ -45,6 +49,13 @@ def _nodes_around(filename: str, line: int) -> list[ast.stmt]:
         for node in ast.walk(statement)
         if isinstance(node, ast.stmt) and node.lineno <= line <= (node.end_lineno or 0)
     ]
+
+
+def _names_leader(statement: ast.stmt) -> bool:
+    match statement:
+        case ast.Return(value) | ast.Assign([ast.Name() | ast.Attribute()], value):
+            return value is not None and _IDENTITY.fullmatch(ast.unparse(value)) is not None
+    return False
 
 
 def _is_announcement(statement: ast.stmt) -> bool:

@@ -3,19 +3,14 @@
 import asyncio
 from collections.abc import Iterable
 from math import inf
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, assert_never
+from weakref import ref
 
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.kernel.waits import LockRecord
+from seatrial.aio.kernel.waits import Acquisition, Join, LockRecord
 from seatrial.aio.kernel.world import World
-from seatrial.aio.stacks import (
-    ACQUISITIONS,
-    awaited_coroutines,
-    awaited_future,
-    pending_timeouts,
-    waiting_frames,
-)
+from seatrial.aio.stacks import awaited_future, pending_timeouts, waiting_frames
 
 Task = asyncio.Task[Any]
 
@@ -23,7 +18,7 @@ Task = asyncio.Task[Any]
 class LockWait(NamedTuple):
     """A call of ``acquire``. It `is_scoped` if a caller releases the lock, as ``async with`` does."""
 
-    call: Any
+    call: Acquisition
     record: LockRecord
     is_scoped: bool
 
@@ -80,22 +75,21 @@ class WaitGraph:
         return stuck.isdisjoint(targets) or not (needs_all or stuck.issuperset(targets))
 
     def _follow(self, task: Task) -> _Edges:
-        for call, frame in awaited_coroutines(task):
-            if frame.f_code in ACQUISITIONS:
-                record = self._waits.record_of(frame.f_locals["self"])
+        call = self._waits.pending.get(ref(task))
+        match call:
+            case None:
+                return _Edges([awaited_future(task)])
+            case Join(targets, needs_all):
+                return _Edges([target() for target in targets], needs_all)
+            case Acquisition(record):
                 wait = LockWait(call, record, _is_scoped(task))
                 self.lock_waits[task] = wait
                 holders: list[object] = [hold.task() for hold in record.holds]
                 if not wait.is_scoped and (record.is_signal or task in holders):
                     holders.append(None)  # something else releases it, as in a window of requests
                 return _Edges(holders, needs_all=False)
-            if frame.f_code is asyncio.TaskGroup.__aexit__.__code__:
-                return _Edges([frame.f_locals["self"]])
-            if frame.f_code is asyncio.wait.__code__ and frame.f_locals["timeout"] is None:
-                return _Edges(
-                    [*frame.f_locals["fs"]], frame.f_locals["return_when"] != asyncio.FIRST_COMPLETED
-                )
-        return _Edges([awaited_future(task)])
+            case _:
+                assert_never(call)
 
 
 def _is_scoped(task: Task) -> bool:

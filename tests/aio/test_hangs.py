@@ -411,6 +411,35 @@ def test_a_standby_in_the_program_gets_a_warning(function, never):
     assert 1 == len(passing(writing(function, never=never), WRITES[0], WRITES[0]).warnings)
 
 
+def test_a_standby_may_record_its_name():
+    class Standby(writing(None)):
+        @operation
+        async def write(self, host):
+            await host.app.acquire()
+            host.app.leader = host.name
+            return host.name
+
+    assert 1 == len(passing(Standby, WRITES[0], WRITES[0]).warnings)
+
+
+@pytest.mark.parametrize("call", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
+def test_an_operation_that_handles_data_is_no_standby(call):
+    class Leak(writing(None)):
+        stored = 0
+
+        @operation
+        async def write(self, host, name):
+            await host.app.acquire()
+            self.stored = name
+
+        @operation
+        async def read(self, host):
+            await host.app.acquire()
+            return self.stored
+
+    assert f"the operation {call.operation} never finishes" == run(Leak, call, call).failure.title
+
+
 def test_a_deadlock_lists_only_the_tasks_in_its_cycle():
     bystander = Call(2, "transfer", "n1", {"source": "0"})
     cycle, _, others = run(Transfers, *CROSSING, bystander).failure.message.partition("It has waited")

@@ -1,13 +1,33 @@
 """Observe how hosts acquire locks and combine futures."""
 
 import asyncio
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from functools import wraps
 from typing import Any
 from weakref import ref
 
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
-from seatrial.aio.kernel.waits import Hold
+from seatrial.aio.kernel.waits import Acquisition, Hold, Join
+
+
+def _running_task(loop: HostLoop) -> ref[asyncio.Task[Any]] | None:
+    task = asyncio.current_task(loop)
+    return None if task is None else ref(task)
+
+
+@contextmanager
+def _joining(join: Join) -> Iterator[None]:
+    loop = current.loop
+    if loop is None or (task := _running_task(loop)) is None:
+        yield
+        return
+    loop.world.waits.pending[task] = join
+    try:
+        yield
+    finally:
+        loop.world.waits.pending.pop(task, None)
 
 
 def _watch_lock(patches: Patches, cls: Any) -> None:
@@ -17,10 +37,17 @@ def _watch_lock(patches: Patches, cls: Any) -> None:
 
     @wraps(original_acquire)
     async def acquire(lock: object) -> Any:
-        result = await original_acquire(lock)
         loop = current.loop
-        if loop is not None and (task := asyncio.current_task(loop)):
-            loop.world.waits.record_of(lock).holds.append(Hold(ref(task), loop.world.now))
+        if loop is None or (task := _running_task(loop)) is None:
+            return await original_acquire(lock)
+        waits = loop.world.waits
+        record = waits.record_of(lock)
+        waits.pending[task] = Acquisition(record)
+        try:
+            result = await original_acquire(lock)
+        finally:
+            waits.pending.pop(task, None)
+        record.holds.append(Hold(task, loop.world.now))
         return result
 
     @wraps(original_release)
@@ -58,10 +85,30 @@ def _create_task(loop: HostLoop, original: Any, group: object, *args: Any, **opt
     return task
 
 
+async def _exit_group(_loop: HostLoop, original: Any, group: object, *exception: Any) -> Any:
+    try:
+        with _joining(Join([ref(group)])):
+            return await original(group, *exception)
+    finally:
+        del exception  # its traceback may lead back to this call
+
+
+async def _wait(_loop: HostLoop, original: Any, fs: Any, **options: Any) -> Any:
+    if isinstance(fs, Iterator):
+        fs = [*fs]
+    is_valid = isinstance(fs, Collection) and all(map(asyncio.isfuture, fs))
+    if not is_valid or options.get("timeout") is not None:
+        return await original(fs, **options)
+    with _joining(Join([*map(ref, fs)], options.get("return_when") != asyncio.FIRST_COMPLETED)):
+        return await original(fs, **options)
+
+
 def watch_waits(patches: Patches) -> None:
     """Keep the `Waits` of each run up to date."""
     _watch_lock(patches, asyncio.Lock)
     _watch_lock(patches, asyncio.Semaphore)
     patches.function(asyncio, "gather", _gather)
     patches.function(asyncio, "shield", _shield)
+    patches.function(asyncio, "wait", _wait)
+    patches.method(asyncio.TaskGroup, "__aexit__", _exit_group)
     patches.method(asyncio.TaskGroup, "create_task", _create_task)

@@ -1,4 +1,4 @@
-"""The holders of locks, and the parts of combined futures, which asyncio does not record.
+"""The holders of locks, and the waits of tasks, which asyncio does not record.
 
 References to tasks are weak, because asyncio reports an exception when its task is released.
 """
@@ -38,15 +38,30 @@ class LockRecord:
             del self.holds[0]
 
 
+class Acquisition(NamedTuple):
+    """An unfinished call of ``acquire``."""
+
+    record: LockRecord
+
+
+class Join(NamedTuple):
+    """An unfinished call of ``asyncio.wait``, or the end of a task group's block."""
+
+    targets: list[ref[Any]]
+    needs_all: bool = True
+
+
 class Waits:
     """The records of one run.
 
     Attributes:
+        pending: The call in which each task waits.
         parts: The futures of each ``gather``, ``shield`` and task group.
         successes: The name of each operation that has returned, and a reference to its task.
     """
 
     def __init__(self) -> None:
+        self.pending: dict[ref[Task[Any]], Acquisition | Join] = {}
         self.parts: WeakKeyDictionary[object, list[ref[Future[Any]]]] = WeakKeyDictionary()
         self.successes: list[tuple[str, object]] = []
         self._locks: dict[int, LockRecord] = {}
