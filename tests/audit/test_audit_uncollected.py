@@ -137,3 +137,25 @@ def test_mutating_policies_in_discovery(tmp_path, text):
     assert passes(tmp_path, "resources", text.replace("v1beta1", "v1"))
     assert not passes(tmp_path, "resources", text)
     assert passes(tmp_path, "mutatingadmissionpolicies.json", json.dumps(as_list([])))
+
+
+def test_debug_file_of_a_must_gather(tmp_path):
+    text = "[openshift-must-gather-x/10.0.0.1/must-gather-y]\n" + json.dumps(two_nodes()[-1], indent=4)
+    assert passes(tmp_path, "nodes/debug", text)
+
+
+@pytest.mark.parametrize(
+    ("name", "form"), [("podresources.json", '{"pod_resources": [POD]}'), ("pods_info.json", "[POD]")]
+)
+@pytest.mark.parametrize(
+    ("namespace", "is_whole"), [("default", True), ("openshift-must-gather-x", True), ("shop", False)]
+)
+def test_node_inventory_of_a_must_gather(tmp_path, name, form, namespace, is_whole):
+    text = form.replace("POD", json.dumps({"name": "cart", "namespace": namespace}))
+    assert is_whole == passes(tmp_path, f"nodes/a/{name}", text)
+
+
+@pytest.mark.parametrize(("namespace", "is_partial"), [("openshift-dns", True), ("shop", False)])
+def test_only_the_namespaces_of_openshift(tmp_path, namespace, is_partial):
+    objects = [*two_nodes(namespace="openshift-console"), *workload("api", "b", namespace=namespace)]
+    assert is_partial == ("only the nodes and pods that were" in str(audit(tmp_path, objects, drain="a")))

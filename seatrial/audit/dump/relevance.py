@@ -86,6 +86,8 @@ def is_ignored(file: BundleFile) -> bool:
         return True  # a support bundle's redaction can leave these unreadable
     if "insights-data" in file.path.parts and file.path.match("insights-*.tar.gz"):
         return True  # a must-gather includes these earlier samples of the cluster
+    if file.path.match("nodes/debug"):
+        return True  # a must-gather describes its own pod here
     is_container_log = file.path.suffix == ".log" and {"pods", "logs"}.issubset(file.path.parts)
     return bool(_IGNORED.search(file.path.name)) or is_container_log or file.path.name == "logs.txt"
 

@@ -11,6 +11,7 @@ from seatrial.audit.dump.sources import Dump
 from seatrial.audit.listing import some_of
 from seatrial.support.text import plural
 
+_INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
 _REFUSING_KINDS = frozenset(
     {"PodDisruptionBudget", "ResourceQuota", "LimitRange", "Namespace", *WEBHOOK_KINDS, *POLICY_KINDS}
 )
@@ -75,8 +76,11 @@ def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
 
 def _signs_of_a_part(cluster: Cluster) -> Iterator[str]:
     namespaces = sorted({pod.namespace for pod in cluster.pods})
+    added = set(namespaces) - _INITIAL_NAMESPACES
     if namespaces and (len(namespaces) == 1 or namespaces == ["default", "kube-system"]):
         yield f"it has only the pods of {' and '.join(namespaces)}; if there are more, add -A to kubectl"
+    elif added and all(name.startswith("openshift-") for name in added):
+        yield "it has only OpenShift's own namespaces, like a must-gather"
     occupied = {pod.node for pod in cluster.pods}
     if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:
         yield f"no pod runs on {some_of(empty)}"

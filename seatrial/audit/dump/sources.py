@@ -18,7 +18,8 @@ from seatrial.audit.dump.objects import (
     kind_named,
 )
 from seatrial.audit.dump.packed import may_hold_objects
-from seatrial.audit.dump.tables import bare_names, named_objects, shows_enabled_policies
+from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
+from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
 
 _COMPRESSED = frozenset({".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip", ".7z", ".rar"})
@@ -39,6 +40,7 @@ class Dump:
         has_manifests: Whether a file was skipped because its objects have no uid.
         manifests: Those objects, with their kinds.
         mentioned: For the kind, namespace and name in each row of a table, the file of that table.
+        running: The namespaces that have pods according to the inventories of nodes.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
     """
 
@@ -51,6 +53,7 @@ class Dump:
     has_manifests: bool = False
     manifests: _Items = Factory(list)
     mentioned: dict[tuple[str, str, str], str] = Factory(dict)
+    running: set[str] = Factory(set)
     enables_policies: bool = False
 
     def has(self, kind: str) -> bool:
@@ -91,6 +94,9 @@ def _compare_tables(dump: Dump) -> None:
     for (kind, namespace, name), file in dump.mentioned.items():
         if not ((namespace, name) in dump.objects[kind] if namespace else (kind, name) in names):
             dump.add_damage(f"{file} lists a {kind} that no file has as JSON or YAML")
+    # Single pods come and go in the minutes that a must-gather takes.
+    if missing := sorted(dump.running - {namespace for namespace, _ in dump.objects["Pod"]}):
+        dump.add_damage(f"its nodes run pods of {some_of(missing)}, which were not collected; {DUMP_AGAIN}")
 
 
 def _parse(dump: Dump, text: str, file: str) -> list[object]:
@@ -132,6 +138,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.listed |= layer.listed
         dump.described |= layer.described
         dump.mentioned |= layer.mentioned
+        dump.running |= layer.running
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
             dump.add_damage(warning)
@@ -210,6 +217,7 @@ def _content(file: BundleFile) -> bytes | None:
 def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
     subject = relevance.kind_in_path(file)
     dump.enables_policies |= shows_enabled_policies(text)
+    dump.running.update(running_namespaces(file.path, text))
     if relevance.is_data(file) or relevance.looks_collected(text):
         kind = kind_named(relevance.resource_name(file.path))
         listed = {kind}

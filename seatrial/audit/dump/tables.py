@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from itertools import takewhile
+from pathlib import PurePath
 
 from seatrial.audit.dump.objects import GROUPS
 from seatrial.audit.dump.relevance import kind_of_resource
@@ -12,6 +13,7 @@ _HEADER = re.compile(r"(NAMESPACE\s+)?NAME(?:\s|$)")
 _ROW = re.compile(r"([a-z0-9][a-z0-9./-]*)(?:\s+([a-z0-9][a-z0-9./-]*))?(?:\s|$)")
 _AGE = re.compile(r"\s\s(?:\d+[smhdy])+(?:\s|$)|\s\d+[smhdy]$")
 _NAME = re.compile(r"(?:([a-z0-9.-]+)/)?(?!\d+$)([a-z0-9][a-z0-9.-]*)")
+_NAMESPACE = re.compile(r'"namespace":\s*"([a-z0-9-]+)"')
 _UNSTABLE_POLICIES = re.compile(
     r"^mutatingadmissionpolicies +\S+/v1(?:alpha|beta)"
     r'|"groupVersion": ?"[\w.]+/v1(?:alpha|beta)(?:(?!"groupVersion").)*"mutatingadmissionpolicies"',
@@ -37,6 +39,13 @@ def bare_names(text: str, kind: str) -> Iterator[tuple[str, str, str]]:
     names = [name for word in words if (name := _NAME.fullmatch(word))]
     if len(names) == len(words):
         yield from ((kind, name[1] or "", name[2]) for name in names)
+
+
+def running_namespaces(path: PurePath, text: str) -> list[str]:
+    """Return the namespaces in a must-gather's inventory of a node, except for that of the collector."""
+    if not (path.match("nodes/*/podresources.json") or path.match("nodes/*/pods_info.json")):
+        return []
+    return [name for name in _NAMESPACE.findall(text) if not name.startswith("openshift-must-gather-")]
 
 
 def shows_enabled_policies(text: str) -> bool:
