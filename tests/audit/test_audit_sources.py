@@ -371,7 +371,8 @@ def test_skipped_manifest_is_an_assumption(tmp_path):
     objects[0]["metadata"]["uid"] = "1"
     write_dump(tmp_path, objects)
     write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "manifest.json")
-    assert "without a uid" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["assumptions"])
+    assumptions = audit_cluster(tmp_path, drain="a").as_json()["assumptions"]
+    assert "the skipped objects without a uid were not applied: PodDisruptionBudget web" in assumptions
 
 
 def test_errors_of_a_collector_under_a_short_name(tmp_path):

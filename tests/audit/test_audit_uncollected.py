@@ -159,3 +159,29 @@ def test_node_inventory_of_a_must_gather(tmp_path, name, form, namespace, is_who
 def test_only_the_namespaces_of_openshift(tmp_path, namespace, is_partial):
     objects = [*two_nodes(namespace="openshift-console"), *workload("api", "b", namespace=namespace)]
     assert is_partial == ("only the nodes and pods that were" in str(audit(tmp_path, objects, drain="a")))
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["service-monitors", "all_pod_monitors", "cron-jobs", "node-pools", "api-services", "deployment-configs"],
+)
+def test_table_of_a_kind_with_a_similar_name(tmp_path, name):
+    assert passes(tmp_path, f"{name}.txt", "NAME   AGE\nshop   1d\n")
+    assert not passes(tmp_path, f"{name}.txt", "NAME   CLUSTER-IP   AGE\nshop   None   1d\n")
+
+
+def test_description_of_a_pod_that_is_named_like_a_kind(tmp_path):
+    text = "Name:  {}\nNamespace:  default\nNode:  a/10.0.0.1\n"
+    assert passes(tmp_path, "pod_service-proxy.txt", text.format("web-0"))
+    assert not passes(tmp_path, "pod_service-proxy.txt", text.format("proxy"))
+
+
+@pytest.mark.parametrize("text", ['{"kind": "PodList", "items": null}', "[]"])
+def test_namespaces_without_pods(tmp_path, text):
+    write_dump(tmp_path, two_nodes(namespace="kube-system"))
+    warned = []
+    for namespace in ("default", "kube-public", "kube-node-lease"):
+        (tmp_path / namespace).mkdir()
+        (tmp_path / namespace / "pods.json").write_text(text)
+        warned.append("add -A" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["notes"]))
+    assert [True, True, False] == warned

@@ -37,6 +37,16 @@ _NAMES = {
 _COMMON_WORDS = frozenset({"deploy", "deployment", "job", "limits", "node", "pod", "quota", "service"})
 """Names of kinds that the files of other programs also have."""
 
+_OTHER_KINDS = re.compile(
+    r"""\b(?:
+        (?:service|pod)\ monitor | service\ (?:entry|entries|cidr|export|import|binding|profile|version)
+        | (?:api|virtual)\ service | cron\ job | deployment\ config | machine\ deployment
+        | pod\ (?:autoscaler|template|security\ polic(?:y|ies)) | node\ (?:pool|claim|class|classes|feature)
+    )s?\b""",
+    re.VERBOSE,
+)
+"""Kinds that are not read, but whose names contain that of one that is."""
+
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
@@ -193,6 +203,7 @@ def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
 def _kind_word(name: str) -> str:
     """Return the longest name of a kind that consecutive words spell, as in ``all-replica-sets``, or ""."""
     words = re.findall(r"[a-z]+", name[:255].lower())  # a name in an archive may have any length
+    words = _OTHER_KINDS.sub("other", " ".join(words)).split()
     runs = ("".join(words[start:end]) for start, end in combinations(range(len(words) + 1), 2))
     return max((run for run in runs if run in _NAMES), key=len, default="")
 

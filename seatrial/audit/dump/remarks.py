@@ -18,7 +18,7 @@ _REFUSING_KINDS = frozenset(
 
 
 def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) -> Iterator[str]:
-    for warning in dict.fromkeys((*dump.warnings, *_signs_of_a_part(cluster))):
+    for warning in dict.fromkeys((*dump.warnings, *_signs_of_a_part(dump, cluster))):
         yield f"The dump looks partial: {warning}."
     if manifests := list(unrefuted_manifests(dump)):
         yield (
@@ -39,10 +39,11 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
 
 def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
     """Yield the assumptions about a dump that are listed below the verdict."""
-    if not dump.is_damaged and any(_signs_of_a_part(cluster)):
+    if not dump.is_damaged and any(_signs_of_a_part(dump, cluster)):
         yield "the cluster has only the nodes and pods that were dumped"
     if dump.has_manifests:
-        yield "the skipped objects without a uid are not in the cluster"
+        names = [f"{kind} {item['metadata'].text('name')}" for kind, item in dump.manifests]
+        yield f"the skipped objects without a uid were not applied: {some_of(names, 3)}"
     # The documented command gives one list, which cannot show an empty kind. These two are never empty.
     is_other_format = "Pod" in dump.listed or not dump.has("Namespace") or not dump.has("PriorityClass")
     if is_other_format and any(_absent_kinds(dump)):
@@ -74,10 +75,13 @@ def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
     return not dump.objects[Kind.JOB] and any(workload.kind == Kind.JOB for workload in cluster.workloads)
 
 
-def _signs_of_a_part(cluster: Cluster) -> Iterator[str]:
+def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
     namespaces = sorted({pod.namespace for pod in cluster.pods})
     added = set(namespaces) - _INITIAL_NAMESPACES
-    if namespaces and (len(namespaces) == 1 or namespaces == ["default", "kube-system"]):
+    # One empty list is not enough: kubectl cluster-info dump lists the default namespace even without -A.
+    expected = max(len(_INITIAL_NAMESPACES), len(dump.objects["Namespace"]))
+    lacks_lists = len(namespaces) + dump.empty_pod_lists < expected
+    if lacks_lists and (len(namespaces) == 1 or namespaces == ["default", "kube-system"]):
         yield f"it has only the pods of {' and '.join(namespaces)}; if there are more, add -A to kubectl"
     elif added and all(name.startswith("openshift-") for name in added):
         yield "it has only OpenShift's own namespaces, like a must-gather"

@@ -39,6 +39,7 @@ class Dump:
         is_damaged: Whether they show that it lacks whole lists.
         has_manifests: Whether a file was skipped because its objects have no uid.
         manifests: Those objects, with their kinds.
+        empty_pod_lists: The number of namespaces that it shows to have no pods.
         mentioned: For the kind, namespace and name in each row of a table, the file of that table.
         running: The namespaces that have pods according to the inventories of nodes.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
@@ -52,6 +53,7 @@ class Dump:
     is_damaged: bool = False
     has_manifests: bool = False
     manifests: _Items = Factory(list)
+    empty_pod_lists: int = 0
     mentioned: dict[tuple[str, str, str], str] = Factory(dict)
     running: set[str] = Factory(set)
     enables_policies: bool = False
@@ -99,11 +101,19 @@ def _compare_tables(dump: Dump) -> None:
         dump.add_damage(f"its nodes run pods of {some_of(missing)}, which were not collected; {DUMP_AGAIN}")
 
 
-def _parse(dump: Dump, text: str, file: str) -> list[object]:
+def _parse(dump: Dump, text: str, file: str, implied_kind: str = "") -> list[object]:
     text, is_cut_short = without_logs(text)
     if is_cut_short:
         dump.add_damage(f"{Path(file).name} ends inside a log, so later namespaces may be missing")
-    return parse_documents(text, file)
+    parsed = parse_documents(text, file)
+    dump.empty_pod_lists += sum(_is_empty_pod_list(document, implied_kind) for document in parsed)
+    return parsed
+
+
+def _is_empty_pod_list(document: object, implied_kind: str) -> bool:
+    if not isinstance(document, dict):
+        return implied_kind == "Pod" and document == []
+    return (implied_kind == "Pod" or document.get("kind") == "PodList") and not document.get("items", True)
 
 
 def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
@@ -139,6 +149,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.described |= layer.described
         dump.mentioned |= layer.mentioned
         dump.running |= layer.running
+        dump.empty_pod_lists += layer.empty_pod_lists
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
             dump.add_damage(warning)
@@ -222,7 +233,7 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
         kind = kind_named(relevance.resource_name(file.path))
         listed = {kind}
         try:
-            parsed = [[]] if subject and text.strip() == "null" else _parse(dump, text, file.label)
+            parsed = [[]] if subject and text.strip() == "null" else _parse(dump, text, file.label, kind)
             items = list(built_in_items(parsed, file.label, listed, kind))
         except WrongUsage as error:
             if relevance.is_damaged_part(file, text, error):
@@ -243,7 +254,7 @@ def _note_other_text(dump: Dump, file: BundleFile, text: str, subject: str) -> N
     is_failure = not rows and relevance.reports_failure(text)
     if not (rows or is_failure) and relevance.promised_kind(file):
         dump.mentioned |= dict.fromkeys(bare_names(text, subject), file.name)
-    if is_failure or rows or relevance.promised_kind(file):
+    if is_failure or any(kind == subject for kind, _, _ in rows) or relevance.promised_kind(file):
         dump.described[subject] = file.label
     if is_failure and (relevance.promised_kind(file) or relevance.is_data(file)):
         raise WrongUsage(f"{file.label} holds an error in place of objects; dump it again")

@@ -19,13 +19,20 @@ _UNSTABLE_POLICIES = re.compile(
     r'|"groupVersion": ?"[\w.]+/v1(?:alpha|beta)(?:(?!"groupVersion").)*"mutatingadmissionpolicies"',
     re.MULTILINE | re.DOTALL,
 )
-_COLUMNS = {"ALLOWED DISRUPTIONS": "PodDisruptionBudget", "RESTARTS": "Pod"}
+_COLUMNS = {
+    "ALLOWED DISRUPTIONS": "PodDisruptionBudget",
+    "RESTARTS": "Pod",
+    "CLUSTER-IP": "Service",
+    "COMPLETIONS": "Job",
+}
+_DESCRIBED_FIELDS = {"\nNode: ": "Pod", "\nDesired Number of Nodes Scheduled: ": "DaemonSet"}
 
 
 def named_objects(text: str, subject: str) -> Iterator[tuple[str, str, str]]:
     """Yield each kind, namespace (or "") and name. `subject` is the kind unless the text gives one."""
     if subject and (described := _DESCRIBED.findall(text)):
-        yield from ((subject, namespace, name) for name, namespace in described)
+        kind = next((owner for field, owner in _DESCRIBED_FIELDS.items() if field in text), subject)
+        yield from ((kind, namespace, name) for name, namespace in described)
     elif subject or "NAME " in text or re.match(r"[a-z0-9.]+/[a-z0-9.-]+\s", text):
         yield from (row for row in _rows(text, subject) if row[0] in GROUPS)
 
