@@ -8,7 +8,7 @@ import sys
 from collections import OrderedDict, deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache, lru_cache, partial, wraps
 from importlib.metadata import Distribution
 from inspect import unwrap
 from itertools import chain, count
@@ -115,6 +115,19 @@ class BoundedCache(Cell):
     def __init__(self, path: str, owner: Any) -> None:
         super().__init__(f"{path}.cache", owner)  # the cached objects have the function's path
         self._variable = path
+        self._held = {id(item): item for item in gc.get_referents(owner) if owner.cache_info().currsize}
+
+    def copy(self) -> Callable[..., Any]:
+        """Return a function with a cache of its own, which shares only the initial entries."""
+
+        @wraps(self.owner.__wrapped__)
+        def compute(*args: Any, **kwargs: Any) -> Any:
+            if self._held and id(value := self.owner(*args, **kwargs)) in self._held:
+                return value
+            return self.owner.__wrapped__(*args, **kwargs)
+
+        copy: Callable[..., Any] = lru_cache(**self.owner.cache_parameters())(compute)
+        return copy
 
     def read(self) -> Content:
         return [self.owner.cache_info().misses]
@@ -322,7 +335,6 @@ class CellFinder:
         modules: Where the search starts.
         is_exempt: Tells by a variable's path that its object is left out, under any other name too.
         is_skipped: Tells by a variable's path and value that only this name is left out.
-        with_private: Whether the private variables and caches of libraries are searched too.
     """
 
     def __init__(
@@ -330,14 +342,9 @@ class CellFinder:
         modules: list[ModuleType],
         is_exempt: Callable[[str], bool],
         is_skipped: Callable[[str, object], bool] = lambda _path, _value: False,
-        *,
-        with_private: bool = False,
     ) -> None:
         self._modules = modules
         self._names = {module.__name__ for module in modules}
-        self._libraries = {
-            _package(module.__name__) for module in modules if is_library(module) and not with_private
-        }
         self._is_exempt = is_exempt
         self._is_skipped = is_skipped
 
@@ -386,11 +393,10 @@ class CellFinder:
         return package not in _TOOLS and not issubclass(cls, Random)  # each run seeds generators itself
 
     def _is_of_user(self, function: Any) -> bool:
-        return function.__module__ in self._names and _package(function.__module__) not in self._libraries
+        return function.__module__ in self._names
 
     def _is_watched(self, path: str, variables: dict[str, Any], name: object) -> bool:
-        """A library's private variables are left out, since they are nearly always caches."""
-        if not isinstance(name, str) or (name.startswith("_") and _package(path) in self._libraries):
+        if not isinstance(name, str):
             return False
         value = variables.get(name)
         if name.startswith("__") and name.endswith("__") and type(value) not in {FunctionType, staticmethod}:

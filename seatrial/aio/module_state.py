@@ -1,6 +1,6 @@
 """Undo the changes of a run to the user's modules, so that every run begins with the same state."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from enum import Enum
 from functools import cached_property
@@ -11,7 +11,7 @@ from weakref import WeakKeyDictionary
 from seatrial.aio.cells import BoundedCache, Cell, CellFinder, Content, is_library, pairs, program_modules
 from seatrial.aio.definition import Definition
 from seatrial.aio.isolation.imports import imports
-from seatrial.aio.records import Records, is_within, source_of, statements
+from seatrial.aio.records import Records, is_within, source_of, split_path, statements
 from seatrial.aio.totals import Total, overwritten_names
 
 _PLAIN_MODULES = frozenset({"abc", "argparse", "builtins", "collections", "types"})
@@ -28,18 +28,17 @@ class ModuleState:
         self._records = Records(definition)
         self._cells: dict[tuple[type, int], Cell] = {}
         self._totals: dict[Cell, Total] = {}
+        self._undone: set[str] = set()
         self._last_run: dict[Cell, Content] = {}
-        self._is_counting = False
         self._continued: dict[Cell, Content] = {}
-        self._is_continuing = False
+        self._on_run_end: Callable[[list[Cell]], None] | None = None
         self._hides_results = False
         self._libraries: set[ModuleType] = set()
-        self._library_cells: list[Cell] = []
         self._hidden = self._hide_leftovers() if _leftovers else []
         modules = self._modules()
         self._with_results = CellFinder(modules, self._records.is_listed).cells()
         self._add_cells(modules)
-        self._watch_libraries()
+        self._add_libraries()
 
     def _hide_leftovers(self) -> list[tuple[Cell, Content, Content]]:
         """Undo the totals of earlier tests. Return each cell with its contents before and after that."""
@@ -78,7 +77,7 @@ class ModuleState:
         """Begin a run with the variables and results that the last such run has left."""
         with self.keeping_results(are_hidden=True):
             _write_changed(self._continued)
-            self._is_continuing = True
+            self._on_run_end = self._keep_for_next_run
             yield
 
     def hide_results(self) -> None:
@@ -96,13 +95,18 @@ class ModuleState:
         """Return the variables whose state cannot be restored."""
         return {name for cell in self._cells.values() for name in cell.unrestored()}
 
-    def changed_in_libraries(self) -> set[str]:
-        """Return the changed variables of installed packages. Restoring them could corrupt a package."""
-        return {name for cell in self._library_cells for name in cell.changes_since(cell.initial)}
+    def is_inspected(self) -> bool:
+        """Return whether runs were undone, and another test or a fixture names what they have changed."""
+        if not self._totals:
+            return False
+        paths = {path for cell in self._with_results for path in cell.changes_since(cell.initial)}
+        paths |= self._undone
+        names = {name for path in paths for name in path.removeprefix(split_path(path)[0]).split(".") if name}
+        return not names.isdisjoint(self._records.named_after_test([*self._modules(), *self._libraries]))
 
     def count_next_run(self) -> None:
         """Add the changes of the next run to the totals. Repetitions of a plan do not count."""
-        self._is_counting = True
+        self._on_run_end = self._add_to_totals
 
     @contextmanager
     def leaving_totals(self) -> Iterator[None]:
@@ -118,6 +122,7 @@ class ModuleState:
         """An object of a library, such as a lock, gets its state of the last run: a sum may be invalid."""
         plain = _PLAIN_MODULES | {module.__name__ for module in self._modules()}
         opaque = {cell.path for cell in self._cells.values() if type(cell.owner).__module__ not in plain}
+        opaque |= {module.__name__ for module in self._libraries}
         for cell, total in self._totals.items():
             before = cell.read()
             is_reset = cell.path.rpartition(".")[2] in self._records.named_by_before_run
@@ -138,18 +143,22 @@ class ModuleState:
     def restore(self) -> None:
         """Return to the state before the first run."""
         changed = [cell for cell in self._cells.values() if cell.changes_since(cell.initial)]
-        if self._is_continuing:
-            self._is_continuing = False
-            self._continued = {cell: cell.read() for cell in (*changed, *self._with_results)}
-        if self._is_counting:
-            self._is_counting = False
-            self._last_run = {cell: cell.read() for cell in changed if not isinstance(cell, BoundedCache)}
-            for cell, content in self._last_run.items():
-                if cell not in self._totals:
-                    self._totals[cell] = Total(cell, cell.initial, self._overwritten)
-                self._totals[cell].add(content)
+        if self._on_run_end is not None:
+            self._on_run_end(changed)
+            self._on_run_end = None
         for cell in changed:
             cell.write(cell.initial)
+
+    def _keep_for_next_run(self, changed: list[Cell]) -> None:
+        self._continued = {cell: cell.read() for cell in (*changed, *self._with_results)}
+
+    def _add_to_totals(self, changed: list[Cell]) -> None:
+        self._last_run = {cell: cell.read() for cell in changed if not isinstance(cell, BoundedCache)}
+        for cell, content in self._last_run.items():
+            self._undone.update(cell.changes_since(cell.initial))
+            if cell not in self._totals:
+                self._totals[cell] = Total(cell, cell.initial, self._overwritten)
+            self._totals[cell].add(content)
 
     @contextmanager
     def restoring(self) -> Iterator[None]:
@@ -173,22 +182,24 @@ class ModuleState:
         self._add_cells(
             [item for item in self._modules() if item.__name__.partition(".")[0] not in imports.private]
         )
-        self._watch_libraries()
+        self._add_libraries()
 
-    def _watch_libraries(self) -> None:
+    def _add_libraries(self) -> None:
         modules = [
             module
             for module in filter(is_library, program_modules(self._test, imports.late))
             if module not in self._libraries and module.__name__.partition(".")[0] not in imports.private
         ]
         self._libraries.update(modules)
-        self._library_cells += CellFinder(modules, self._records.is_listed, with_private=True).cells()
+        self._add_found(CellFinder(modules, self._records.is_listed))
 
     def _modules(self) -> list[ModuleType]:
         return [module for module in program_modules(self._test, imports.late) if not is_library(module)]
 
     def _add_cells(self, modules: list[ModuleType]) -> None:
-        finder = CellFinder(modules, self._records.is_listed, self._records.result_filter(modules))
+        self._add_found(CellFinder(modules, self._records.is_listed, self._records.result_filter(modules)))
+
+    def _add_found(self, finder: CellFinder) -> None:
         for cell in finder.cells():
             self._cells.setdefault((type(cell), id(cell.owner)), cell)
 

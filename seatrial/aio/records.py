@@ -7,7 +7,7 @@ from functools import cache
 from linecache import getlines
 from types import FunctionType, ModuleType
 
-from seatrial.aio.cells import method_codes, names_in
+from seatrial.aio.cells import is_library, method_codes, names_in
 from seatrial.aio.definition import Definition
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
@@ -27,6 +27,17 @@ def split_path(path: str) -> tuple[str, str]:
 def is_within(path: str, variables: Iterable[str]) -> bool:
     """Return whether a dotted path leads to one of some variables, or into one."""
     return any(f"{path}.".startswith(f"{name}.") for name in variables)
+
+
+def is_in_library(path: str) -> bool:
+    """Return whether a path begins with a module of an installed package."""
+    module = split_path(path)[0]
+    return bool(module) and is_library(sys.modules[module])
+
+
+def is_library_internal(path: str) -> bool:
+    """Return whether a path leads to private state of such a package, which may fake a service."""
+    return is_in_library(path) and "._" in path.removeprefix(split_path(path)[0])
 
 
 class Records:
@@ -113,10 +124,19 @@ class Records:
 
     def named_by_fixtures(self) -> set[str]:
         """Return the names that the test's fixtures and set-up functions may assign."""
+        return self._named_in_tests(_is_set_up)
+
+    def named_after_test(self, modules: list[ModuleType]) -> set[str]:
+        """Return the names that other tests and fixtures use, also through a function of some modules."""
+        names = self._named_in_tests(_is_called_by_pytest)
+        values = (vars(module).get(name) for module in modules for name in names)
+        return names.union(*(names_in(value.__code__) for value in values if type(value) is FunctionType))
+
+    def _named_in_tests(self, is_wanted: Callable[[ast.AST], bool]) -> set[str]:
         conftests = [name for name in [*sys.modules] if name.endswith("conftest")]
         sources = (source_of(sys.modules[name]) for name in (*self.modules, *conftests))
         nodes = (node for source in sources for item in statements(source) for node in ast.walk(item))
-        return {name for node in nodes if _is_set_up(node) for name, _ in _accesses_in(node)}
+        return {name for node in nodes if is_wanted(node) for name, _ in _accesses_in(node)}
 
     def _add_with_helpers(self, found: set[str], names: Iterable[str]) -> None:
         for name in set(names) - found:

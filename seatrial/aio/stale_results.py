@@ -51,8 +51,12 @@ class StaleResults:
         return fresh
 
     def finish(self) -> None:
-        """Complete the test's records, since each excused run has stopped early."""
-        if self._has_excused:
+        """Leave the state of runs that continue each other, if sums of restored runs will not do.
+
+        Each excused run has stopped early, and code that reads a variable later may need its exact value.
+        """
+        is_needed = self._has_excused or (len(self._pending) < MAX_PLANS and self._state.is_inspected())
+        if is_needed and not self._fail_without_restoring():
             self._state.adopt_continued()
 
     def _fail_without_restoring(self) -> Result | None:

@@ -293,13 +293,73 @@ def count():
     assert 7 == module.program.LEADER
 
 
-def test_private_state_of_a_package_from_an_index_is_named(load, tmp_path, monkeypatch):
-    site = tmp_path / "site-packages"
-    site.mkdir()
-    (site / "state_installed.py").write_text(COUNTERS["global"].replace("N", "_N"))
-    monkeypatch.syspath_prepend(site)
-    test = "    @after_recovery\n    def counts(self): assert count()\nfrom state_installed import count"
-    assert "outlive a run (see host.import_private): state_installed._N" in fuzzed(load("", test).Test, 2)
+@pytest.fixture
+def load_installed(load, tmp_path, monkeypatch):
+    """Load a program that is installed as from an index."""
+
+    def load_installed(program, test):
+        site = tmp_path / "site-packages"
+        site.mkdir()
+        (site / "state_installed.py").write_text(IMPORTS + program)
+        monkeypatch.syspath_prepend(site)
+        return load("", test + "import state_installed as program")
+
+    return load_installed
+
+
+def test_private_state_of_an_installed_package_is_restored(load_installed):
+    module = load_installed(COUNTERS["global"].replace("N", "_N"), COUNTING)
+    assert "3 runs" in fuzzed(module.Test, 3)
+    assert "2 runs" in fuzzed(module.Test, 2)
+
+
+@pytest.mark.slow
+def test_an_installed_cache_does_not_hide_a_leak(load_installed):
+    test = load_installed((CLIENT + LEAK).replace("CACHE", "_CACHE"), ASKING).Test
+    fuzzed(test, 10)
+    with pytest.raises(CheckFailed, match="never finishes"):
+        fuzzed(test, 50, faults=["partition"])
+
+
+@pytest.mark.slow
+def test_an_installed_singleton_is_no_replicated_store(load_installed):
+    test = load_installed(SINGLETONS, STORING.format(reset="pass", store="program.store()")).Test
+    with pytest.raises(WrongUsage, match=r"share state_installed\.store, .*not linearizable"):
+        fuzzed(test)
+
+
+@pytest.mark.slow
+def test_a_private_store_of_an_installed_package_may_be_a_fake(load_installed):
+    program = "_DATA = {}\ndef connect(): return _DATA"
+    test = load_installed(program, STORING.format(reset="pass", store="program.connect()")).Test
+    with pytest.warns(ModelWarning, match=r"share state_installed\._DATA, which an installed package"):
+        fuzzed(test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("expression", "expected"),
+    [("IDS", [0, 1, 2]), ("program.STATS", {"a": {"orders": 3}}), ("program.size()", 3)],
+)
+def test_a_later_test_reads_exact_values(load, expression, expected):
+    program = """
+ORDERS = {}
+STATS = {}
+def size(): return len(ORDERS)
+def order():
+    stats = STATS.setdefault("a", {"orders": 0})
+    stats["orders"] += 1
+    return ORDERS.setdefault(size(), size())
+"""
+    test = f"""
+    @after_recovery
+    def orders(self): IDS.append(program.order())
+IDS = []
+def test_later(): return {expression}
+"""
+    module = load(program, test)
+    fuzzed(module.Test, 3)
+    assert expected == module.test_later()
 
 
 def test_a_maximum_covers_all_runs(load):
@@ -386,3 +446,23 @@ FUEL = [1]
 SEEN ="""
     with pytest.raises(CheckFailed, match="runs_out fails"):
         fuzzed(load(COUNTERS["global"], UNIQUE.replace("SEEN =", test)).Test, 3)
+
+
+@pytest.mark.slow
+def test_each_host_keeps_what_a_bounded_cache_held_before_the_test(load):
+    program = "@functools.lru_cache\ndef section(name): return {}\nsection('server')['port'] = 80"
+    test = """
+    @operation
+    async def connect(self, host):
+        assert 80 == program.section(host.name).get("port", program.section("server")["port"])
+"""
+    assert "3 runs" in fuzzed(load(program, test).Test, 3)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("key", ["'early'", "'late'"])
+def test_a_bounded_cache_in_use_is_no_replicated_store(load, key):
+    program = "@functools.lru_cache\ndef store(name): return {}\nstore('early')"
+    store = f"program.store({key})"
+    with pytest.raises(WrongUsage, match=r"share state_program\.store"):
+        fuzzed(load(program, STORING.format(reset=f"{store}.clear()", store=store)).Test)

@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from importlib.machinery import ExtensionFileLoader, SourceFileLoader, SourcelessFileLoader
 from inspect import getattr_static
 from types import FunctionType, ModuleType
@@ -56,13 +56,11 @@ class _Imports:
 
         def exec_module(loader: object, module: ModuleType) -> None:
             name = getattr(module, "__name__", "")
-            if current.loop is None:
+            # The patches of the callbacks are effects of the import, which outlast a run.
+            with nullcontext() if current.loop is None else self._importing(name, module):
                 original(loader, module)
-            else:
-                with self._importing(name, module):
-                    original(loader, module)
-            for callback in self._callbacks.get(name, ()):
-                callback(module)
+                for callback in self._callbacks.get(name, ()):
+                    callback(module)
 
         patches.set(cls, "exec_module", exec_module)
 

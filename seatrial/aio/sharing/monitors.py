@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection
-from functools import lru_cache
 from typing import Any
 
 from seatrial.aio.cells import PRIMITIVES, BoundedCache, Cell, Content, attributes
@@ -102,22 +101,28 @@ class PrimitiveObserver(Observer):
 class Separator:
     """Swaps the content of some cells at each switch, as if every program had a process of its own."""
 
-    def __init__(self, find_cells: Callable[[], list[Cell]], paths: Collection[str]) -> None:
+    def __init__(
+        self, find_cells: Callable[[], list[Cell]], paths: Collection[str], first_cells: list[Cell]
+    ) -> None:
         self._find_cells = find_cells
         self._paths = paths
+        self._first_cells = first_cells
         self._cells: list[Cell] = []
-        self._caches: list[Cell] = []
+        self._caches: dict[int, BoundedCache] = {}
         self._contents: dict[HostLoop | None, list[Content]] = {}
         self._owner: HostLoop | None = None
 
     def start(self, world: World[HostLoop]) -> None:
         """Take the state with which every program starts."""
         cells = self._find_cells()
-        self._caches = [cell for cell in cells if type(cell) is BoundedCache and cell.path in self._paths]
-        cached = {id(cell.owner) for cell in self._caches}
+        self._caches = {
+            id(cell.owner): cell
+            for cell in (*cells, *self._first_cells)  # the latter lack the entries that runs have added
+            if type(cell) is BoundedCache and cell.path in self._paths
+        }
         for cell in cells:
-            holds_cache = any(id(_function(item)) in cached for item in cell.initial)
-            if holds_cache or (cell.path in self._paths and cell not in self._caches):
+            holds_cache = any(id(_function(item)) in self._caches for item in cell.initial)
+            if holds_cache or (cell.path in self._paths and type(cell) is not BoundedCache):
                 self._cells.append(cell)
         world.on_switch.append(self._switch)
         world.on_inspect = self._on_inspect
@@ -145,10 +150,7 @@ class Separator:
 
     def _new_contents(self) -> list[Content]:
         """The entries of a bounded cache cannot be swapped, so each program gets a new cached function."""
-        copies = {
-            id(cell.owner): lru_cache(**cell.owner.cache_parameters())(cell.owner.__wrapped__)
-            for cell in self._caches
-        }
+        copies = {key: cell.copy() for key, cell in self._caches.items()}
 
         def replace(item: Any) -> object:
             copy = copies.get(id(_function(item)))

@@ -12,14 +12,14 @@ from functools import partial
 from pathlib import Path
 from warnings import warn
 
-from seatrial.aio.cells import Cell, CellFinder, program_modules
+from seatrial.aio.cells import BoundedCache, Cell, CellFinder, program_modules
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.module_state import module_state
 from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.records import Records, is_within, split_path
+from seatrial.aio.records import Records, is_in_library, is_library_internal, is_within, split_path
 from seatrial.aio.run import run_plan
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.stale_results import StaleResults
@@ -28,6 +28,9 @@ from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30
 """The runs that are repeated with separate variables."""
+
+REPEATED_FOR_CACHES = 5
+"""The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
 
 
 class SharedGlobals:
@@ -38,8 +41,7 @@ class SharedGlobals:
         self._definition = definition
         self._stale = stale
         self._runs = 0
-        self._plans: list[Plan] = []
-        self._succeeded: set[str] = set()
+        self._plans: list[tuple[Plan, set[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
         self._shared: set[str] = set()
         self._written: set[str] = set()
@@ -56,8 +58,7 @@ class SharedGlobals:
         observer = Observer(self._find_cells, self._changed) if self._runs.bit_count() == 1 else None
         result = run_plan(self._directory, self._definition, plan, monitor=observer)
         if len(self._plans) < REPEATED_RUNS:
-            self._plans.append(plan)
-            self._succeeded |= _successes(result)
+            self._plans.append((plan, _successes(result)))
         if observer is not None:
             for path, variables in observer.changed.items():
                 self._changed[path] |= variables
@@ -75,10 +76,6 @@ class SharedGlobals:
             notes.append(f"globals that hosts share (see host.import_private): {_listed(self._written)}")
         if unrestored := module_state(self._definition).unrestored():
             notes.append(f"globals that outlive a run unless before_run resets them: {_listed(unrestored)}")
-        if lasting := module_state(self._definition).changed_in_libraries() - self._written:
-            notes.append(
-                f"globals of packages that outlive a run (see host.import_private): {_listed(lasting)}"
-            )
         return "; ".join(notes)
 
     def require_independence(self) -> None:
@@ -91,13 +88,17 @@ class SharedGlobals:
             changed = set[str]().union(*self._changed.values())
             fakes = self._fakes | set(filter(self._records.is_fake, changed))
             self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
-            if not self._excused:
+            origin = "the test resets" if self._excused else "an installed package keeps private"
+            internals = set(filter(is_library_internal, changed))
+            named = sorted(self._excused or internals)
+            if not named:
                 raise
+            self._excused |= internals
             self._judge()
             warn(
-                f"{self._definition.name} passes only because its hosts share {_listed(self._excused)}, "
-                f"which the test resets. If it stands for an external service, set shared_globals = "
-                f"{sorted(self._excused)!r}. Otherwise load the program in boot with host.import_private",
+                f"{self._definition.name} passes only because its hosts share {_listed(named)}, "
+                f"which {origin}. If it stands for an external service, set shared_globals = "
+                f"{named!r}. Otherwise load the program in boot with host.import_private",
                 ModelWarning,
                 stacklevel=1,
             )
@@ -126,8 +127,10 @@ class SharedGlobals:
 
     def _repeat(self, *, with_records: bool) -> None:
         """Repeat the first plans. If the test's records are separate too, only the history is judged."""
+        expected: set[str] = set()
         succeeded: set[str] = set()
-        for plan in self._plans:
+        for plan, successes in self._plans[: self._repetitions()]:
+            expected |= successes
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
             succeeded |= _successes(result)
@@ -136,14 +139,23 @@ class SharedGlobals:
                 culprits = [path for path in self._changed if run([path]).failure]
                 reason = f"If each has its own copy, as on real machines, {result.failure.title}"
                 raise self._refusal(culprits or self._changed, reason)
-        if not with_records and (missing := sorted(self._succeeded - succeeded)):
+        if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
+
+    def _repetitions(self) -> int:
+        caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
+        are_caches = (
+            is_in_library(path) if path in caches else all(map(is_library_internal, variables))
+            for path, variables in self._changed.items()
+        )
+        return REPEATED_FOR_CACHES if all(are_caches) else REPEATED_RUNS
 
     def _run_separately(self, plan: Plan, paths: Collection[str], *, with_records: bool) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
-        separator = Separator(partial(self._find_cells, with_records=with_records), paths)
+        first_cells = self._first_cells or []
+        separator = Separator(partial(self._find_cells, with_records=with_records), paths, first_cells)
         with ExitStack() as cleanup:
-            for cell in self._first_cells or ():
+            for cell in first_cells:
                 if cell.path in self._changed:
                     cleanup.callback(cell.write, cell.read())
                     cell.write(cell.initial)
