@@ -307,7 +307,13 @@ async def lock_in_a_subtask(lock):
         await asyncio.create_task(lock_in_a_subtask(lock))
 
 
+class Pool:
+    def __iter__(self):
+        yield asyncio.current_task()
+
+
 JOINS = {
+    "iterable": lambda task: asyncio.wait(Pool()),
     "task": lambda task: asyncio.create_task(join(task)),
     "shield": asyncio.shield,
     "gather": lambda task: asyncio.gather(join(task), asyncio.sleep(0)),
@@ -438,6 +444,38 @@ def test_an_operation_that_handles_data_is_no_standby(call):
             return self.stored
 
     assert f"the operation {call.operation} never finishes" == run(Leak, call, call).failure.title
+
+
+def test_returning_another_id_is_no_standby():
+    class Leak(writing(None)):
+        next_id = 0
+
+        @operation
+        async def write(self, host):
+            await host.app.acquire()
+            return self.next_id
+
+    assert "the operation write never finishes" == run(Leak, WRITES[0], WRITES[0]).failure.title
+
+
+def test_a_cycle_through_a_condition_from_before_the_run():
+    condition = asyncio.Condition()
+    test = writing(lambda _: relock(condition))
+    assert "a task waits forever for a lock" == run(test, WRITES[0], LOSS).failure.title
+
+
+def test_wait_accepts_a_generator_only_if_asyncio_does():
+    async def accepts_generator():
+        with suppress(TypeError):
+            return bool(await asyncio.wait(asyncio.create_task(asyncio.sleep(0)) for _ in range(2)))
+        return False
+
+    expected = asyncio.run(accepts_generator())
+
+    async def compare(lock):
+        assert expected == await accepts_generator()
+
+    passing(writing(compare), WRITES[0])
 
 
 def test_a_deadlock_lists_only_the_tasks_in_its_cycle():

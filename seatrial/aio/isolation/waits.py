@@ -1,9 +1,8 @@
 """Observe how hosts acquire locks and combine futures."""
 
 import asyncio
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
-from functools import wraps
 from typing import Any
 from weakref import ref
 
@@ -30,35 +29,24 @@ def _joining(join: Join) -> Iterator[None]:
         loop.world.waits.pending.pop(task, None)
 
 
-def _watch_lock(patches: Patches, cls: Any) -> None:
-    """Unlike `Patches.method`, this keeps ``acquire`` a coroutine function."""
-    original_acquire = cls.acquire
-    original_release = cls.release
+async def _acquire(loop: HostLoop, original: Any, lock: object) -> Any:
+    task = _running_task(loop)
+    if task is None:
+        return await original(lock)
+    waits = loop.world.waits
+    record = waits.record_of(lock)
+    waits.pending[task] = Acquisition(record)
+    try:
+        result = await original(lock)
+    finally:
+        waits.pending.pop(task, None)
+    record.holds.append(Hold(task, loop.world.now))
+    return result
 
-    @wraps(original_acquire)
-    async def acquire(lock: object) -> Any:
-        loop = current.loop
-        if loop is None or (task := _running_task(loop)) is None:
-            return await original_acquire(lock)
-        waits = loop.world.waits
-        record = waits.record_of(lock)
-        waits.pending[task] = Acquisition(record)
-        try:
-            result = await original_acquire(lock)
-        finally:
-            waits.pending.pop(task, None)
-        record.holds.append(Hold(task, loop.world.now))
-        return result
 
-    @wraps(original_release)
-    def release(lock: object) -> None:
-        original_release(lock)
-        loop = current.loop
-        if loop is not None:
-            loop.world.waits.record_of(lock).release(asyncio.current_task(loop))
-
-    patches.set(cls, "acquire", acquire)
-    patches.set(cls, "release", release)
+def _release(loop: HostLoop, original: Any, lock: object) -> None:
+    original(lock)
+    loop.world.waits.record_of(lock).release(asyncio.current_task(loop))
 
 
 def _gather(loop: HostLoop, original: Any, *awaitables: Any, **options: Any) -> Any:
@@ -94,7 +82,8 @@ async def _exit_group(_loop: HostLoop, original: Any, group: object, *exception:
 
 
 async def _wait(_loop: HostLoop, original: Any, fs: Any, **options: Any) -> Any:
-    if isinstance(fs, Iterator):
+    is_refused = asyncio.isfuture(fs) or asyncio.iscoroutine(fs)  # in Python 3.11, so is a generator
+    if isinstance(fs, Iterable) and not (is_refused or isinstance(fs, Collection)):
         fs = [*fs]
     is_valid = isinstance(fs, Collection) and all(map(asyncio.isfuture, fs))
     if not is_valid or options.get("timeout") is not None:
@@ -105,8 +94,12 @@ async def _wait(_loop: HostLoop, original: Any, fs: Any, **options: Any) -> Any:
 
 def watch_waits(patches: Patches) -> None:
     """Keep the `Waits` of each run up to date."""
-    _watch_lock(patches, asyncio.Lock)
-    _watch_lock(patches, asyncio.Semaphore)
+    for cls in (
+        asyncio.Lock,
+        asyncio.Semaphore,
+    ):  # in place, since a Condition keeps its lock's bound methods
+        patches.function(cls, "acquire", _acquire)
+        patches.function(cls, "release", _release)
     patches.function(asyncio, "gather", _gather)
     patches.function(asyncio, "shield", _shield)
     patches.function(asyncio, "wait", _wait)
