@@ -11,7 +11,7 @@ import pytest
 from audit_helpers import audit, two_nodes
 from audit_objects import as_list, budget, workload, write_dump
 
-from seatrial import audit_cluster
+from seatrial import WrongUsage, audit_cluster
 
 STRICT = budget("web", {"app": "web"}, minAvailable=1)
 BUDGETS = json.dumps(as_list([STRICT]))
@@ -185,3 +185,41 @@ def test_namespaces_without_pods(tmp_path, text):
         (tmp_path / namespace / "pods.json").write_text(text)
         warned.append("add -A" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["notes"]))
     assert [True, True, False] == warned
+
+
+@pytest.mark.parametrize("name", ["pod-monitor-0", "deployment-config-server", "api-service", "node-pool-1"])
+def test_object_that_is_named_like_another_kind(tmp_path, name):
+    write_dump(tmp_path, two_nodes())
+    (tmp_path / f"{name}.json").touch()
+    with pytest.raises(WrongUsage, match=name):
+        audit_cluster(tmp_path, drain="a")
+
+
+@pytest.mark.parametrize(("name", "is_dumped"), [("lax", True), ("web-0", False)])
+def test_descriptions_of_a_budget_and_a_pod(tmp_path, name, is_dumped):
+    pod = "Name:  web-0\nNamespace:  default\nNode:  a/10.0.0.1\n"
+    text = f"Name:  {name}\nNamespace:  default\nMin available:  1\n\n{pod}"
+    assert is_dumped == passes(tmp_path, "pdb.txt", text)
+
+
+@pytest.mark.parametrize(
+    ("namespace", "inventories", "is_pass", "is_partial"),
+    [
+        ("openshift-dns", "", False, True),
+        ("openshift-dns", "a", False, True),
+        ("openshift-dns", "ab", True, False),
+        ("shop", "", True, True),
+    ],
+)
+def test_must_gather_without_inventories(tmp_path, namespace, inventories, is_pass, is_partial):
+    directory = tmp_path / "cluster-scoped-resources"
+    directory.mkdir()
+    write_dump(
+        directory, [*two_nodes(namespace="openshift-console"), *workload("api", "b", namespace=namespace)]
+    )
+    for node in inventories:
+        (tmp_path / "nodes" / node).mkdir(parents=True)
+        (tmp_path / "nodes" / node / "pods_info.json").write_text(json.dumps([{"namespace": namespace}]))
+    report = audit_cluster(tmp_path, drain="a")
+    assert is_pass == bool(report)
+    assert is_partial == ("looks partial" in " ".join(report.as_json()["notes"]))

@@ -39,13 +39,13 @@ _COMMON_WORDS = frozenset({"deploy", "deployment", "job", "limits", "node", "pod
 
 _OTHER_KINDS = re.compile(
     r"""\b(?:
-        (?:service|pod)\ monitor | service\ (?:entry|entries|cidr|export|import|binding|profile|version)
-        | (?:api|virtual)\ service | cron\ job | deployment\ config | machine\ deployment
-        | pod\ (?:autoscaler|template|security\ polic(?:y|ies)) | node\ (?:pool|claim|class|classes|feature)
-    )s?\b""",
+        (?:service|pod)\ monitors | service\ (?:entries|cidrs|exports|imports|bindings|profiles|versions)
+        | (?:api|virtual)\ services | cron\ jobs | deployment\ configs | machine\ deployments
+        | pod\ (?:autoscalers|templates|security\ policies) | node\ (?:pools|claims|classes|features)
+    )\b""",
     re.VERBOSE,
 )
-"""Kinds that are not read, but whose names contain that of one that is."""
+"""Unread kinds whose names contain that of a read one. A singular, like ``api-service``, may be an object."""
 
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})

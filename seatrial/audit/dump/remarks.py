@@ -7,11 +7,10 @@ from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.dump.jobs import DEFAULT_BACKOFF_LIMIT
 from seatrial.audit.dump.objects import POLICY_KINDS, WEBHOOK_KINDS
 from seatrial.audit.dump.pod_spec import PACKING_SCHEDULER
-from seatrial.audit.dump.sources import Dump
+from seatrial.audit.dump.sources import INITIAL_NAMESPACES, Dump, has_only_openshift
 from seatrial.audit.listing import some_of
 from seatrial.support.text import plural
 
-_INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
 _REFUSING_KINDS = frozenset(
     {"PodDisruptionBudget", "ResourceQuota", "LimitRange", "Namespace", *WEBHOOK_KINDS, *POLICY_KINDS}
 )
@@ -77,13 +76,14 @@ def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
 
 def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
     namespaces = sorted({pod.namespace for pod in cluster.pods})
-    added = set(namespaces) - _INITIAL_NAMESPACES
     # One empty list is not enough: kubectl cluster-info dump lists the default namespace even without -A.
-    expected = max(len(_INITIAL_NAMESPACES), len(dump.objects["Namespace"]))
+    expected = max(len(INITIAL_NAMESPACES), len(dump.objects["Namespace"]))
     lacks_lists = len(namespaces) + dump.empty_pod_lists < expected
     if lacks_lists and (len(namespaces) == 1 or namespaces == ["default", "kube-system"]):
         yield f"it has only the pods of {' and '.join(namespaces)}; if there are more, add -A to kubectl"
-    elif added and all(name.startswith("openshift-") for name in added):
+    elif dump.lacks_inventories() and not dump.is_damaged:
+        yield "a must-gather has only selected namespaces"
+    elif has_only_openshift(namespaces) and not dump.is_must_gather:
         yield "it has only OpenShift's own namespaces, like a must-gather"
     occupied = {pod.node for pod in cluster.pods}
     if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:

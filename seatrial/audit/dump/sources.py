@@ -22,6 +22,8 @@ from seatrial.audit.dump.tables import bare_names, named_objects, running_namesp
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
 
+INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
+
 _COMPRESSED = frozenset({".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip", ".7z", ".rar"})
 
 _Items = list[tuple[str, Fields]]
@@ -41,7 +43,8 @@ class Dump:
         manifests: Those objects, with their kinds.
         empty_pod_lists: The number of namespaces that it shows to have no pods.
         mentioned: For the kind, namespace and name in each row of a table, the file of that table.
-        running: The namespaces that have pods according to the inventories of nodes.
+        running: The node and namespace of each pod in the inventories of nodes.
+        is_must_gather: Whether it has the layout of OpenShift's collector.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
     """
 
@@ -55,12 +58,18 @@ class Dump:
     manifests: _Items = Factory(list)
     empty_pod_lists: int = 0
     mentioned: dict[tuple[str, str, str], str] = Factory(dict)
-    running: set[str] = Factory(set)
+    running: set[tuple[str, str]] = Factory(set)
+    is_must_gather: bool = False
     enables_policies: bool = False
 
     def has(self, kind: str) -> bool:
         """Return whether a kind was dumped."""
         return kind in self.listed or bool(self.objects[kind])
+
+    def lacks_inventories(self) -> bool:
+        """Return whether it is a must-gather that does not show which pods run on some node."""
+        nodes = {name for _, name in self.objects["Node"]}
+        return self.is_must_gather and not nodes.issubset(node for node, _ in self.running)
 
     def add_damage(self, warning: str) -> None:
         """Record that objects may be missing, which prevents a pass."""
@@ -88,6 +97,7 @@ def read_dump(sources: Iterable[Source]) -> Dump:
                 f"{DUMP_AGAIN}, or remove the file if it is unrelated"
             )
     _compare_tables(dump)
+    _compare_inventories(dump)
     return dump
 
 
@@ -96,9 +106,21 @@ def _compare_tables(dump: Dump) -> None:
     for (kind, namespace, name), file in dump.mentioned.items():
         if not ((namespace, name) in dump.objects[kind] if namespace else (kind, name) in names):
             dump.add_damage(f"{file} lists a {kind} that no file has as JSON or YAML")
+
+
+def _compare_inventories(dump: Dump) -> None:
+    collected = {namespace for namespace, _ in dump.objects["Pod"]}
     # Single pods come and go in the minutes that a must-gather takes.
-    if missing := sorted(dump.running - {namespace for namespace, _ in dump.objects["Pod"]}):
+    if missing := sorted({namespace for _, namespace in dump.running} - collected):
         dump.add_damage(f"its nodes run pods of {some_of(missing)}, which were not collected; {DUMP_AGAIN}")
+    elif dump.lacks_inventories() and has_only_openshift(collected):
+        dump.add_damage(f"a must-gather omits the namespaces of applications; {DUMP_AGAIN}")
+
+
+def has_only_openshift(namespaces: Iterable[str]) -> bool:
+    """Return whether OpenShift, and nothing else, has added namespaces to those of Kubernetes."""
+    added = set(namespaces) - INITIAL_NAMESPACES
+    return bool(added) and all(name.startswith("openshift-") for name in added)
 
 
 def _parse(dump: Dump, text: str, file: str, implied_kind: str = "") -> list[object]:
@@ -140,6 +162,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
                     "name its files or subdirectories one by one"
                 )
     with_nodes = [file for file, items in found.items() if any(kind == "Node" for kind, _ in items)]
+    dump.is_must_gather |= any("cluster-scoped-resources" in file.path.parts for file in with_nodes)
     depth = min(map(_hidden_depth, with_nodes), default=max(layers))
     for file, refusal in errors.items():
         if _hidden_depth(file) <= depth:

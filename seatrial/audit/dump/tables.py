@@ -30,9 +30,10 @@ _DESCRIBED_FIELDS = {"\nNode: ": "Pod", "\nDesired Number of Nodes Scheduled: ":
 
 def named_objects(text: str, subject: str) -> Iterator[tuple[str, str, str]]:
     """Yield each kind, namespace (or "") and name. `subject` is the kind unless the text gives one."""
-    if subject and (described := _DESCRIBED.findall(text)):
-        kind = next((owner for field, owner in _DESCRIBED_FIELDS.items() if field in text), subject)
-        yield from ((kind, namespace, name) for name, namespace in described)
+    if subject and _DESCRIBED.search(text):
+        for part in re.split(r"\n(?=Name:)", text):
+            kind = next((owner for field, owner in _DESCRIBED_FIELDS.items() if field in part), subject)
+            yield from ((kind, namespace, name) for name, namespace in _DESCRIBED.findall(part))
     elif subject or "NAME " in text or re.match(r"[a-z0-9.]+/[a-z0-9.-]+\s", text):
         yield from (row for row in _rows(text, subject) if row[0] in GROUPS)
 
@@ -48,11 +49,12 @@ def bare_names(text: str, kind: str) -> Iterator[tuple[str, str, str]]:
         yield from ((kind, name[1] or "", name[2]) for name in names)
 
 
-def running_namespaces(path: PurePath, text: str) -> list[str]:
-    """Return the namespaces in a must-gather's inventory of a node, except for that of the collector."""
-    if not (path.match("nodes/*/podresources.json") or path.match("nodes/*/pods_info.json")):
-        return []
-    return [name for name in _NAMESPACE.findall(text) if not name.startswith("openshift-must-gather-")]
+def running_namespaces(path: PurePath, text: str) -> Iterator[tuple[str, str]]:
+    """Yield the node and namespace of each pod in a must-gather's inventory, except for the collector."""
+    if path.match("nodes/*/podresources.json") or path.match("nodes/*/pods_info.json"):
+        for namespace in _NAMESPACE.findall(text):
+            if not namespace.startswith("openshift-must-gather-"):
+                yield path.parent.name, namespace
 
 
 def shows_enabled_policies(text: str) -> bool:
