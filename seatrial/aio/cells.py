@@ -11,7 +11,7 @@ from contextlib import suppress
 from functools import cache, lru_cache, partial, wraps
 from importlib.metadata import Distribution
 from inspect import unwrap
-from itertools import chain, count
+from itertools import chain, count, islice
 from operator import is_
 from pathlib import Path
 from random import Random
@@ -55,6 +55,7 @@ class Cell:
 
     def __init__(self, path: str, owner: Any) -> None:
         self.path = path
+        self.variable = path
         self.owner = owner
         # The methods of a subclass may read a clock, or change attributes that have cells of their own.
         self._base: Any = next((base for base in _COLLECTIONS if issubclass(type(owner), base)), None)
@@ -80,7 +81,9 @@ class Cell:
 
     def changes_since(self, content: Content) -> list[str]:
         """Return the paths of the variables that differ from an earlier content."""
-        return [] if _is_same(self.read(), content) else [self.path]
+        if not content and not self._base.__len__(self.owner):
+            return []
+        return [] if is_same(self.read(), content) else [self.path]
 
     def keep_changes_since(self, content: Content) -> None:
         """Make the changes since an earlier content part of the initial one."""
@@ -90,7 +93,7 @@ class Cell:
     def undo(self, before: Content, after: Content) -> None:
         """Take back a change, and keep those that have followed it."""
         now = self.read()
-        if _is_same(now, after):
+        if is_same(now, after):
             self.write(before)
         elif self.has_keys:
             newer = {*_changed_keys(after, now)}
@@ -100,7 +103,7 @@ class Cell:
         elif isinstance(self.owner, set):
             added = {*after} - {*before}
             self.write([item for item in now if item not in added])
-        elif len(before) < len(after) and _is_same(now[: len(after)], after):
+        elif len(before) < len(after) and is_same(now[: len(after)], after):
             self.write(before + now[len(after) :])
 
     def unrestored(self) -> list[str]:
@@ -114,19 +117,35 @@ class BoundedCache(Cell):
 
     def __init__(self, path: str, owner: Any) -> None:
         super().__init__(f"{path}.cache", owner)  # the cached objects have the function's path
-        self._variable = path
-        self._held = {id(item): item for item in gc.get_referents(owner) if owner.cache_info().currsize}
+        self.variable = path
+        self._entries = _cache_entries(owner)
 
     def copy(self) -> Callable[..., Any]:
-        """Return a function with a cache of its own, which shares only the initial entries."""
+        """Return a function with an empty cache of its own, in front of the initial entries."""
+        function = self.owner.__wrapped__
+        parameters = self.owner.cache_parameters()
 
-        @wraps(self.owner.__wrapped__)
-        def compute(*args: Any, **kwargs: Any) -> Any:
-            if self._held and id(value := self.owner(*args, **kwargs)) in self._held:
-                return value
-            return self.owner.__wrapped__(*args, **kwargs)
+        @lru_cache(maxsize=None, typed=parameters["typed"])
+        @wraps(function)
+        def look_up(*_args: Any, **_kwargs: Any) -> Any:
+            raise KeyError
 
-        copy: Callable[..., Any] = lru_cache(**self.owner.cache_parameters())(compute)
+        @lru_cache(maxsize=parameters["maxsize"], typed=parameters["typed"])
+        @wraps(function)
+        def copy(*args: Any, **kwargs: Any) -> Any:
+            with suppress(KeyError):
+                return look_up(*args, **kwargs)
+            return function(*args, **kwargs)
+
+        def cache_clear() -> None:
+            look_up.cache_clear()
+            _CACHED_FUNCTION.cache_clear(copy)
+            if clear_inner := vars(self.owner).get("cache_clear"):  # the owner is a copy too
+                clear_inner()
+
+        entries = next(item for item in gc.get_referents(look_up) if type(item) is dict and not item)
+        entries.update(self._entries)
+        vars(copy).update(vars(self.owner) | vars(copy), cache_clear=cache_clear)
         return copy
 
     def read(self) -> Content:
@@ -134,26 +153,76 @@ class BoundedCache(Cell):
 
     def write(self, content: Content) -> None:
         if content == [0]:
-            self.owner.cache_clear()
+            _CACHED_FUNCTION.cache_clear(self.owner)
 
     def changes_since(self, content: Content) -> list[str]:
-        return [] if self.read() == content else [self._variable]
+        return [] if self.read() == content else [self.variable]
 
     def unrestored(self) -> list[str]:
         return self.changes_since(self.initial)
+
+
+class Variable(Cell):
+    """One variable of a module. It is quicker to swap than the whole `Namespace`."""
+
+    def __init__(self, path: str, owner: ModuleType, name: str) -> None:
+        self._name = name
+        super().__init__(path, owner)
+
+    def read(self) -> Content:
+        return [vars(self.owner).get(self._name)]
+
+    def write(self, content: Content) -> None:
+        (vars(self.owner)[self._name],) = content
+
+
+def _cache_entries(function: Any) -> dict[Any, Any]:
+    """The collector lists the key, the value and the class of each link of a bounded cache."""
+    parts = gc.get_referents(function)
+    links = {type(link) for index in filter(_is_cache_index, parts) for link in index.values()}
+    triples = zip(parts, parts[1:], parts[2:], strict=False)
+    entries = ((key, value) for key, value, cls in triples if type(cls) is type and cls in links)
+    return dict(islice(entries, function.cache_info().currsize))
+
+
+def with_copies(content: Content, copies: dict[int, Callable[..., Any]]) -> Content:
+    """Replace the functions in a content, which are given by their ids."""
+
+    def replace(item: Any) -> object:
+        if type(item) in {staticmethod, classmethod} and id(item.__func__) in copies:
+            return type(item)(copies[id(item.__func__)])
+        if type(item) is property and id(item.fget) in copies:
+            return item.getter(copies[id(item.fget)])
+        return copies.get(id(item), item)
+
+    return [*map(replace, content)]
+
+
+def write_changed(contents: dict[Cell, Content]) -> None:
+    """Give each cell a content, unless it has that already."""
+    for cell, content in contents.items():
+        if cell.changes_since(content):
+            cell.write(content)
 
 
 class Namespace(Cell):
     """The variables of a module, a class, an instance or a closure."""
 
     def __init__(self, path: str, owner: Any, is_watched: Callable[[str], bool]) -> None:
-        self._is_watched = cache(is_watched)
+        self._is_watched = is_watched
+        self._watched: dict[str, bool] = {}
         super().__init__(path, owner)
+        variables = attributes(owner)
+        self._variables = [*variables, *variables.values()]
+        # While no variable is rebound, the content stays this one. A count advances without that.
+        self._unchanged = None if any(type(item) is _Position for item in self.initial) else self.initial
 
     def read(self) -> Content:
         content = []
         for name, value in attributes(self.owner).items():
-            if type(value) is not ModuleType and self._is_watched(name):
+            if name not in self._watched:
+                self._watched[name] = self._is_watched(name)
+            if type(value) is not ModuleType and self._watched[name]:
                 content += [name, _stored(value)]
         return content
 
@@ -167,6 +236,10 @@ class Namespace(Cell):
                 base.__delattr__(self.owner, name)
 
     def changes_since(self, content: Content) -> list[str]:
+        if content is self._unchanged:
+            variables = attributes(self.owner)
+            if is_same([*variables, *variables.values()], self._variables):
+                return []
         if _is_one_variable(self.owner):
             return [self.path] if self._changed_names(content) else []
         return [f"{self.path}.{name}" for name in self._changed_names(content)]
@@ -184,7 +257,7 @@ class Namespace(Cell):
 
 
 def _changed_keys(before: Content, after: Content) -> list[Any]:
-    if _is_same(before, after):
+    if is_same(before, after):
         return []
     old = dict(pairs(before))
     new = dict(pairs(after))
@@ -198,7 +271,8 @@ class _Position(NamedTuple):
     step: int
 
 
-def _is_same(first: Content, second: Content) -> bool:
+def is_same(first: Content, second: Content) -> bool:
+    """Return whether two contents have identical items."""
     return len(first) == len(second) and all(map(is_, first, second))
 
 
@@ -255,11 +329,12 @@ def method_codes(cls: type) -> Iterator[CodeType]:
     """Yield the code of the methods that a class defines or inherits."""
     for base in cls.__mro__:
         for member in vars(base).values():
-            if isinstance(member, FunctionType) and _package(base.__module__) not in _TOOLS:
+            if isinstance(member, FunctionType) and package_of(base.__module__) not in _TOOLS:
                 yield getattr(unwrap(member), "__code__", member.__code__)
 
 
-def _package(module: object) -> str:
+def package_of(module: object) -> str:
+    """Return the first part of a dotted name."""
     return str(module).partition(".")[0]
 
 
@@ -289,7 +364,8 @@ def _locally_installed(site: Path) -> set[Path]:
     return files
 
 
-def _modules_used_by(module: ModuleType) -> Iterator[str]:
+def modules_used_by(module: ModuleType) -> Iterator[str]:
+    """Yield the names that may be those of modules which a module imports."""
     for value in [*vars(module).values()]:
         if issubclass(type(value), ModuleType):
             yield value.__name__
@@ -307,8 +383,11 @@ def _modules_used_by(module: ModuleType) -> Iterator[str]:
             yield type(value).__module__
 
 
-def program_modules(test: type, late: Iterable[str] = ()) -> list[ModuleType]:
-    """Return the modules that a test uses, and then its own. Libraries of libraries are left out."""
+def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = False) -> list[ModuleType]:
+    """Return a test's libraries, other modules and own modules. Libraries of libraries are left out.
+
+    With `is_direct`, so are the libraries that only the user's other modules import.
+    """
     own = [base.__module__ for base in test.__mro__]
     direct = [name for code in method_codes(test) for name in sorted(names_in(code))]
     queue = deque((name, True) for name in (*own, *direct))
@@ -317,15 +396,16 @@ def program_modules(test: type, late: Iterable[str] = ()) -> list[ModuleType]:
     while queue:
         name, may_be_library = queue.popleft()
         module = sys.modules.get(name) if isinstance(name, str) else None
-        package = _package(name)
+        package = package_of(name)
         if name in found or not isinstance(module, ModuleType):
             continue
         if package in _TOOLS or package in sys.stdlib_module_names:
             continue
         if may_be_library or not is_library(module):
             found[name] = module
-            queue += [(used, name in own or _package(used) == package) for used in _modules_used_by(module)]
-    return sorted(found.values(), key=lambda module: module.__name__ in own)
+            is_followed = name in own or not (is_direct or is_library(module))
+            queue += [(used, is_followed or package_of(used) == package) for used in modules_used_by(module)]
+    return sorted(found.values(), key=lambda module: (module.__name__ in own, not is_library(module)))
 
 
 class CellFinder:
@@ -348,14 +428,18 @@ class CellFinder:
         self._is_exempt = is_exempt
         self._is_skipped = is_skipped
 
-    def cells(self) -> list[Cell]:
-        """Return the cells, with their present content."""
+    def cells(self, known: Iterable[Cell] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
+        """Return the cells as they are now. The search also starts at `roots`, and skips `known` cells."""
+        skipped = {id(cell.owner) for cell in known}
         seen = {id(sys.modules)}
         for module in self._modules:
             variables = vars(module).items()
-            seen |= {id(value) for name, value in variables if self._is_exempt(f"{module.__name__}.{name}")}
+            unknown = ((name, value) for name, value in variables if id(value) not in skipped)
+            seen |= {id(value) for name, value in unknown if self._is_exempt(f"{module.__name__}.{name}")}
         queue = deque[tuple[str, Any]]((module.__name__, module) for module in self._modules)
         seen -= {id(module) for module in self._modules}
+        seen |= skipped
+        queue += [(cell.variable, cell.owner) for cell in roots]
         cells = []
         while queue:
             path, value = queue.popleft()
@@ -383,7 +467,7 @@ class CellFinder:
 
     def _has_variables(self, value: Any) -> bool:
         cls = type(value)
-        package = _package(cls.__module__)
+        package = package_of(cls.__module__)
         if issubclass(cls, type):
             return value.__module__ in self._names and not issubclass(value, FuzzTest)
         if issubclass(cls, ModuleType):

@@ -1,15 +1,27 @@
 """Undo the changes of a run to the user's modules, so that every run begins with the same state."""
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import ExitStack, contextmanager, nullcontext
 from enum import Enum
 from functools import cached_property
 from itertools import chain
 from types import ModuleType
 from weakref import WeakKeyDictionary
 
-from seatrial.aio.cells import BoundedCache, Cell, CellFinder, Content, is_library, pairs, program_modules
+from seatrial.aio.cells import (
+    BoundedCache,
+    Cell,
+    CellFinder,
+    Content,
+    is_library,
+    package_of,
+    pairs,
+    program_modules,
+    with_copies,
+    write_changed,
+)
 from seatrial.aio.definition import Definition
+from seatrial.aio.installed import InstalledPackages
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.records import Records, is_within, source_of, split_path, statements
 from seatrial.aio.totals import Total, overwritten_names
@@ -18,6 +30,9 @@ _PLAIN_MODULES = frozenset({"abc", "argparse", "builtins", "collections", "types
 
 _leftovers: list[tuple[Cell, Content]] = []
 """The contents that earlier tests have left for inspection. The runs of later tests do not see them."""
+
+_filled_caches: list[Cell] = []
+"""The same for bounded caches, which the next test clears."""
 
 
 class ModuleState:
@@ -33,12 +48,57 @@ class ModuleState:
         self._continued: dict[Cell, Content] = {}
         self._on_run_end: Callable[[list[Cell]], None] | None = None
         self._hides_results = False
-        self._libraries: set[ModuleType] = set()
+        self._packages: set[str] = set()
+        self._used_caches: set[Cell] = set()
+        while _filled_caches:
+            cache = _filled_caches.pop()
+            cache.write(cache.initial)
         self._hidden = self._hide_leftovers() if _leftovers else []
         modules = self._modules()
         self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._warm_caches = [
+            cell for cell in self._with_results if isinstance(cell, BoundedCache) and cell.initial != [0]
+        ]
         self._add_cells(modules)
+
+    @cached_property
+    def installed(self) -> InstalledPackages:
+        """The installed packages, which are not restored until `add_packages` names them."""
+        return InstalledPackages(self._test, self._records.is_listed)
+
+    def add_packages(self, packages: set[str]) -> None:
+        """Restore some installed packages, now and after all further runs."""
+        self._packages |= packages
         self._add_libraries()
+        self.count_next_run()
+        self.restore()
+
+    def _replace_warm_caches(self, cleanup: ExitStack) -> None:
+        """A bounded cache can only be emptied, so a test uses copies of those that have entries."""
+        copies = {id(cell.owner): cell.copy() for cell in self._warm_caches}
+        for cell in self._with_results:
+            content = with_copies(cell.initial, copies)
+            if cell.changes_since(content):
+                cell.write(content)
+                cleanup.callback(cell.undo, cell.initial, content)
+        modules = self._modules()
+        self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._cells.clear()
+        self._add_cells(modules)
+
+    def growing_caches(self) -> set[str]:
+        """Return the bounded caches to which runs have added entries that could not be removed."""
+        caches = [cell for cell in self._cells.values() if isinstance(cell, BoundedCache)]
+        return {name for cell in (*caches, *self._warm_caches) for name in cell.unrestored()}
+
+    def keep_counted_caches(self) -> bool:
+        """Stop clearing bounded caches if another test reads their statistics. Return whether it does."""
+        if not self._used_caches or "cache_info" not in self._records.named_after_test(self._modules()):
+            return False
+        self._cells = {key: cell for key, cell in self._cells.items() if cell not in self._used_caches}
+        self._with_results = [cell for cell in self._with_results if not isinstance(cell, BoundedCache)]
+        _filled_caches.extend(self._used_caches)
+        return True
 
     def _hide_leftovers(self) -> list[tuple[Cell, Content, Content]]:
         """Undo the totals of earlier tests. Return each cell with its contents before and after that."""
@@ -66,17 +126,17 @@ class ModuleState:
         """Undo what a run adds to the test's results. It may also begin without those of earlier runs."""
         contents = {cell: cell.read() for cell in self._with_results}
         if are_hidden:
-            _write_changed({cell: cell.initial for cell in contents})
+            write_changed({cell: cell.initial for cell in contents})
         try:
             yield
         finally:
-            _write_changed(contents)
+            write_changed(contents)
 
     @contextmanager
     def continuing(self) -> Iterator[None]:
         """Begin a run with the variables and results that the last such run has left."""
         with self.keeping_results(are_hidden=True):
-            _write_changed(self._continued)
+            write_changed(self._continued)
             self._on_run_end = self._keep_for_next_run
             yield
 
@@ -86,7 +146,7 @@ class ModuleState:
 
     def adopt_continued(self) -> None:
         """Replace the results and totals with those of the runs that have continued each other."""
-        _write_changed(self._continued)
+        write_changed(self._continued)
         self._totals.clear()
         self.count_next_run()
         self.restore()
@@ -102,7 +162,9 @@ class ModuleState:
         paths = {path for cell in self._with_results for path in cell.changes_since(cell.initial)}
         paths |= self._undone
         names = {name for path in paths for name in path.removeprefix(split_path(path)[0]).split(".") if name}
-        return not names.isdisjoint(self._records.named_after_test([*self._modules(), *self._libraries]))
+        return not names.isdisjoint(
+            self._records.named_after_test([*self._modules(), *self.installed.modules])
+        )
 
     def count_next_run(self) -> None:
         """Add the changes of the next run to the totals. Repetitions of a plan do not count."""
@@ -111,18 +173,19 @@ class ModuleState:
     @contextmanager
     def leaving_totals(self) -> Iterator[None]:
         """At the end of a test, write the changes of its runs on top of those of earlier tests."""
-        try:
+        with ExitStack() as cleanup:
+            if self._warm_caches:
+                self._replace_warm_caches(cleanup)
+            cleanup.callback(self._write_totals)
+            for cell, before, after in reversed(self._hidden):
+                cleanup.callback(cell.undo, before, after)
             yield
-        finally:
-            for cell, before, after in self._hidden:
-                cell.undo(before, after)
-            self._write_totals()
 
     def _write_totals(self) -> None:
         """An object of a library, such as a lock, gets its state of the last run: a sum may be invalid."""
         plain = _PLAIN_MODULES | {module.__name__ for module in self._modules()}
         opaque = {cell.path for cell in self._cells.values() if type(cell.owner).__module__ not in plain}
-        opaque |= {module.__name__ for module in self._libraries}
+        opaque |= self._packages
         for cell, total in self._totals.items():
             before = cell.read()
             is_reset = cell.path.rpartition(".")[2] in self._records.named_by_before_run
@@ -153,7 +216,8 @@ class ModuleState:
         self._continued = {cell: cell.read() for cell in (*changed, *self._with_results)}
 
     def _add_to_totals(self, changed: list[Cell]) -> None:
-        self._last_run = {cell: cell.read() for cell in changed if not isinstance(cell, BoundedCache)}
+        self._used_caches.update(cell for cell in changed if isinstance(cell, BoundedCache))
+        self._last_run = {cell: cell.read() for cell in changed if cell not in self._used_caches}
         for cell, content in self._last_run.items():
             self._undone.update(cell.changes_since(cell.initial))
             if cell not in self._totals:
@@ -174,7 +238,8 @@ class ModuleState:
     @contextmanager
     def _keeping_import(self) -> Iterator[None]:
         """A module is imported only once, so its effects, such as registering a plugin, must last."""
-        contents = {cell: cell.read() for cell in (*self._cells.values(), *self._with_results)}
+        cells = (*self._cells.values(), *self._with_results, *self.installed.cells)
+        contents = {cell: cell.read() for cell in cells}
         yield
         for cell, content in contents.items():
             cell.keep_changes_since(content)
@@ -182,32 +247,23 @@ class ModuleState:
         self._add_cells(
             [item for item in self._modules() if item.__name__.partition(".")[0] not in imports.private]
         )
+        self.installed.add_imported()
         self._add_libraries()
 
     def _add_libraries(self) -> None:
-        modules = [
-            module
-            for module in filter(is_library, program_modules(self._test, imports.late))
-            if module not in self._libraries and module.__name__.partition(".")[0] not in imports.private
-        ]
-        self._libraries.update(modules)
-        self._add_found(CellFinder(modules, self._records.is_listed))
+        self._add_found([cell for cell in self.installed.cells if package_of(cell.path) in self._packages])
 
     def _modules(self) -> list[ModuleType]:
         return [module for module in program_modules(self._test, imports.late) if not is_library(module)]
 
     def _add_cells(self, modules: list[ModuleType]) -> None:
-        self._add_found(CellFinder(modules, self._records.is_listed, self._records.result_filter(modules)))
+        self._add_found(
+            CellFinder(modules, self._records.is_listed, self._records.result_filter(modules)).cells()
+        )
 
-    def _add_found(self, finder: CellFinder) -> None:
-        for cell in finder.cells():
+    def _add_found(self, cells: list[Cell]) -> None:
+        for cell in cells:
             self._cells.setdefault((type(cell), id(cell.owner)), cell)
-
-
-def _write_changed(contents: dict[Cell, Content]) -> None:
-    for cell, content in contents.items():
-        if cell.changes_since(content):
-            cell.write(content)
 
 
 _states = WeakKeyDictionary[Definition, ModuleState]()

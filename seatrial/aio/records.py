@@ -2,12 +2,12 @@
 
 import ast
 import sys
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
 from linecache import getlines
 from types import FunctionType, ModuleType
 
-from seatrial.aio.cells import is_library, method_codes, names_in
+from seatrial.aio.cells import is_library, method_codes, modules_used_by, names_in
 from seatrial.aio.definition import Definition
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
@@ -24,20 +24,19 @@ def split_path(path: str) -> tuple[str, str]:
     return module, name
 
 
-def is_within(path: str, variables: Iterable[str]) -> bool:
+def is_within(path: str, variables: Collection[str]) -> bool:
     """Return whether a dotted path leads to one of some variables, or into one."""
-    return any(f"{path}.".startswith(f"{name}.") for name in variables)
+    while variables and path:
+        if path in variables:
+            return True
+        path = path.rpartition(".")[0]
+    return False
 
 
 def is_in_library(path: str) -> bool:
     """Return whether a path begins with a module of an installed package."""
     module = split_path(path)[0]
     return bool(module) and is_library(sys.modules[module])
-
-
-def is_library_internal(path: str) -> bool:
-    """Return whether a path leads to private state of such a package, which may fake a service."""
-    return is_in_library(path) and "._" in path.removeprefix(split_path(path)[0])
 
 
 class Records:
@@ -128,13 +127,19 @@ class Records:
 
     def named_after_test(self, modules: list[ModuleType]) -> set[str]:
         """Return the names that other tests and fixtures use, also through a function of some modules."""
-        names = self._named_in_tests(_is_called_by_pytest)
+        used = {module.__name__ for module in modules if not is_library(module)} - self.modules
+        others = [
+            name
+            for name, module in [*sys.modules.items()]
+            if _is_test_module(name) and not used.isdisjoint(modules_used_by(module))
+        ]
+        names = self._named_in_tests(_is_called_by_pytest, others)
         values = (vars(module).get(name) for module in modules for name in names)
         return names.union(*(names_in(value.__code__) for value in values if type(value) is FunctionType))
 
-    def _named_in_tests(self, is_wanted: Callable[[ast.AST], bool]) -> set[str]:
+    def _named_in_tests(self, is_wanted: Callable[[ast.AST], bool], others: Iterable[str] = ()) -> set[str]:
         conftests = [name for name in [*sys.modules] if name.endswith("conftest")]
-        sources = (source_of(sys.modules[name]) for name in (*self.modules, *conftests))
+        sources = (source_of(sys.modules[name]) for name in {*self.modules, *conftests, *others})
         nodes = (node for source in sources for item in statements(source) for node in ast.walk(item))
         return {name for node in nodes if is_wanted(node) for name, _ in _accesses_in(node)}
 
@@ -172,6 +177,10 @@ def _accesses(source: str, *, is_test: bool) -> set[tuple[str, bool]]:
         elif not (is_test and _is_called_by_pytest(node)):
             found.update(_accesses_in(node))
     return found
+
+
+def _is_test_module(name: str) -> bool:
+    return name.rpartition(".")[2].startswith("test_") or name.endswith("_test")
 
 
 def _is_called_by_pytest(node: ast.AST) -> bool:

@@ -7,6 +7,7 @@ from seatrial.aio.module_state import module_state
 from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.run import run_plan
+from seatrial.testing.time_budget import TIME_BUDGET
 
 MAX_PLANS = 1000
 """The most plans that are kept for repetition. A first failure after more runs is never excused."""
@@ -54,10 +55,15 @@ class StaleResults:
         """Leave the state of runs that continue each other, if sums of restored runs will not do.
 
         Each excused run has stopped early, and code that reads a variable later may need its exact value.
+        A test with a time budget has no time left for the latter.
         """
-        is_needed = self._has_excused or (len(self._pending) < MAX_PLANS and self._state.is_inspected())
-        if is_needed and not self._fail_without_restoring():
-            self._state.adopt_continued()
+        may_repeat = TIME_BUDGET.get() is None and len(self._pending) < MAX_PLANS
+        is_read = may_repeat and (self._state.keep_counted_caches() or self._state.is_inspected())
+        if self._has_excused or is_read:
+            with self._state.installed.experiment():
+                failure = self._fail_without_restoring()
+            if not failure:
+                self._state.adopt_continued()
 
     def _fail_without_restoring(self) -> Result | None:
         """Return the first failure if the program remembers earlier runs too. A check may compare runs."""

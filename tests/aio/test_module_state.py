@@ -8,6 +8,7 @@ from prerequisites import required_module
 from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
+from seatrial.testing.time_budget import TIME_BUDGET
 
 IMPORTS = "import asyncio, collections, functools, itertools, time\n"
 
@@ -39,7 +40,7 @@ def load(tmp_path, monkeypatch):
         return import_module("state_test")
 
     yield load
-    for name in ("state_program", "state_test", "state_plugin", "state_installed"):
+    for name in ("state_program", "state_test", "state_plugin", "state_installed", "test_state_later"):
         sys.modules.pop(name, None)
 
 
@@ -64,6 +65,7 @@ COUNTERS = {
     "cache": "@functools.cache\ndef a(): return []\ndef count(): return grow(a())",
     "lru_cache": "@functools.lru_cache\ndef a(): return []\ndef count(): return grow(a())",
     "filled lru_cache": "@functools.lru_cache\ndef a(): return []\na()\ndef count(): return grow(a())",
+    "new key": "@functools.lru_cache\ndef a(key): return []\na(0)\ndef count(): return grow(a(1))",
     "queue": "Q = asyncio.Queue()\ndef count():\n Q.put_nowait(0)\n return Q.qsize()",
     "count": "IDS = itertools.count(1)\ndef count(): return next(IDS)",
 }
@@ -257,9 +259,8 @@ CACHE = {}
 
 
 def test_the_summary_names_state_that_cannot_be_restored(load):
-    program = "IDS = iter(range(99))\n@functools.lru_cache\ndef a(key): return key\na(-1)"
-    test = "    @after_recovery\n    def counts(self): assert program.a(next(program.IDS)) >= 0"
-    assert "resets them: state_program.IDS, state_program.a" in fuzzed(load(program, test).Test, 2)
+    test = "    @after_recovery\n    def counts(self): assert next(program.IDS) >= 0"
+    assert "resets them: state_program.IDS" in fuzzed(load("IDS = iter(range(99))", test).Test, 2)
 
 
 def test_a_program_that_pip_installed_from_a_directory_is_restored(load, tmp_path, monkeypatch):
@@ -297,11 +298,13 @@ def count():
 def load_installed(load, tmp_path, monkeypatch):
     """Load a program that is installed as from an index."""
 
-    def load_installed(program, test):
+    def load_installed(program, test, *, has_adapter=False):
         site = tmp_path / "site-packages"
         site.mkdir()
         (site / "state_installed.py").write_text(IMPORTS + program)
         monkeypatch.syspath_prepend(site)
+        if has_adapter:
+            return load("from state_installed import *", test)
         return load("", test + "import state_installed as program")
 
     return load_installed
@@ -314,8 +317,9 @@ def test_private_state_of_an_installed_package_is_restored(load_installed):
 
 
 @pytest.mark.slow
-def test_an_installed_cache_does_not_hide_a_leak(load_installed):
-    test = load_installed((CLIENT + LEAK).replace("CACHE", "_CACHE"), ASKING).Test
+@pytest.mark.parametrize("has_adapter", [False, True])
+def test_an_installed_cache_does_not_hide_a_leak(load_installed, has_adapter):
+    test = load_installed((CLIENT + LEAK).replace("CACHE", "_CACHE"), ASKING, has_adapter=has_adapter).Test
     fuzzed(test, 10)
     with pytest.raises(CheckFailed, match="never finishes"):
         fuzzed(test, 50, faults=["partition"])
@@ -466,3 +470,93 @@ def test_a_bounded_cache_in_use_is_no_replicated_store(load, key):
     store = f"program.store({key})"
     with pytest.raises(WrongUsage, match=r"share state_program\.store"):
         fuzzed(load(program, STORING.format(reset=f"{store}.clear()", store=store)).Test)
+
+
+CALLING = "    @after_recovery\n    def calls(self): program.call()\n"
+
+
+@pytest.mark.slow
+def test_an_installed_singleton_behind_an_adapter_is_named(load_installed):
+    test = STORING.format(reset="pass", store="program.store()")
+    with pytest.warns(ModelWarning, match=r"share state_installed\.store"):
+        fuzzed(load_installed(SINGLETONS, test, has_adapter=True).Test)
+
+
+@pytest.mark.slow
+def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
+    test = "    @after_recovery\n    def calls(self): SEEN.append(program.call())\nSEEN = []\n"
+    module = load_installed("_MEMO = {}\ndef call(): return _MEMO.setdefault(0, object())", test)
+    assert "outlive a run: state_installed._MEMO" in fuzzed(module.Test)
+    assert [module.program.call()] * 5 == module.SEEN
+
+
+@pytest.mark.slow
+def test_state_of_a_package_does_not_fail_a_later_run(load_installed):
+    program = "_CALLS = []\ndef call():\n _CALLS.append(0)\n assert len(_CALLS) < 4"
+    assert "6 runs" in fuzzed(load_installed(program, CALLING).Test, 6)
+
+
+WARM = """
+CALLS = []
+@functools.lru_cache(maxsize=2)
+def entry(key, kind=None):
+    CALLS.append(key)
+    return []
+FIRST = entry(0, kind="a")
+"""
+
+
+@pytest.mark.slow
+def test_a_cache_in_use_computes_once_and_keeps_its_entries(load):
+    call = """
+def call():
+    assert entry(0, kind="a") is FIRST
+    for key in (1, 1, 2, 3): entry(key)
+    assert [0, 1, 2, 3] == CALLS
+    entry.cache_clear()
+    assert entry(0, kind="a") is not FIRST
+"""
+    module = load(WARM + call, CALLING)
+    original = module.program.entry
+    fuzzed(module.Test, 3)
+    assert module.program.entry is original
+    assert original(0, kind="a") is module.program.FIRST
+
+
+@pytest.mark.slow
+def test_a_cache_in_use_that_cannot_be_replaced_gives_a_warning(load):
+    with pytest.warns(ModelWarning, match=r"state_program\.entry outlives a run"):
+        fuzzed(load(WARM + "call = functools.partial(entry, 1)", CALLING).Test, 2)
+
+
+@pytest.mark.slow
+def test_a_later_test_reads_the_statistics_of_a_cache(load):
+    program = "@functools.lru_cache\ndef call(): return []"
+    module = load(program, CALLING + "def test_later(): return program.call.cache_info().hits")
+    for runs in (3, 4):
+        fuzzed(module.Test, runs)
+        assert runs - 1 == module.test_later()
+
+
+NUMBERING = "IDS = []\ndef call(): IDS.append(len(IDS))\ndef last(): return IDS[-1]"
+
+
+@pytest.mark.slow
+def test_a_test_in_another_file_reads_exact_values(load, tmp_path):
+    source = "import state_program\ndef test_later(): return state_program.IDS"
+    (tmp_path / "test_state_later.py").write_text(source)
+    module = load(NUMBERING, CALLING)
+    later = import_module("test_state_later")
+    fuzzed(module.Test, 3)
+    assert [0, 1, 2] == later.test_later()
+
+
+@pytest.mark.slow
+def test_a_time_budget_leaves_no_time_to_repeat_all_runs(load, monkeypatch):
+    monkeypatch.setattr("seatrial.aio.stale_results.run_plan", lambda *_: pytest.fail("repeated"))
+    module = load(NUMBERING, CALLING + "def test_later(): return program.IDS")
+    token = TIME_BUDGET.set(1e-9)
+    try:
+        assert "1 run" in fuzzed(module.Test)
+    finally:
+        TIME_BUDGET.reset(token)

@@ -2,9 +2,19 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection
-from typing import Any
+from types import ModuleType
 
-from seatrial.aio.cells import PRIMITIVES, BoundedCache, Cell, Content, attributes
+from seatrial.aio.cells import (
+    PRIMITIVES,
+    BoundedCache,
+    Cell,
+    Content,
+    Variable,
+    attributes,
+    is_same,
+    pairs,
+    with_copies,
+)
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
@@ -20,6 +30,7 @@ class Observer:
         changed: The paths of the cells that have changed, with those of their variables.
         writers: For each variable, the programs that were seen to change it.
         aliases: The changed variables that are a ``host.app``, or an attribute of one, by that name.
+        schedule: The times at which programs ran.
     """
 
     def __init__(self, find_cells: Callable[[], list[Cell]], suspected: Collection[str]) -> None:
@@ -32,6 +43,7 @@ class Observer:
         self.changed = defaultdict[str, set[str]](set)
         self.writers = defaultdict[str, set[int]](set)
         self.aliases: dict[str, str] = {}
+        self.schedule: list[float] = []
 
     def start(self, world: World[HostLoop]) -> None:
         """Take the state before the hosts boot."""
@@ -60,6 +72,8 @@ class Observer:
         self._watched = {}
 
     def _on_switch(self, loop: HostLoop | None) -> None:
+        if loop is not None:
+            self.schedule.append(loop.world.now)
         previous = self._running
         if loop is previous:
             return
@@ -120,9 +134,14 @@ class Separator:
             for cell in (*cells, *self._first_cells)  # the latter lack the entries that runs have added
             if type(cell) is BoundedCache and cell.path in self._paths
         }
+        copies = {key: cell.copy() for key, cell in self._caches.items()}
         for cell in cells:
-            holds_cache = any(id(_function(item)) in self._caches for item in cell.initial)
-            if holds_cache or (cell.path in self._paths and type(cell) is not BoundedCache):
+            if cell.path in self._paths and type(cell) is not BoundedCache:
+                self._cells.append(cell)
+            elif type(cell.owner) is ModuleType:
+                names = (name for name, value in pairs(cell.initial) if id(value) in copies)
+                self._cells += [Variable(cell.path, cell.owner, name) for name in names]
+            elif copies and not is_same(cell.initial, with_copies(cell.initial, copies)):
                 self._cells.append(cell)
         world.on_switch.append(self._switch)
         world.on_inspect = self._on_inspect
@@ -143,23 +162,12 @@ class Separator:
             return
         self._contents[self._owner] = [cell.read() for cell in self._cells]
         contents = self._contents.get(loop) or self._new_contents()
-        for cell, content in zip(self._cells, contents, strict=True):
-            if cell.changes_since(content):
+        for cell, present, content in zip(self._cells, self._contents[self._owner], contents, strict=True):
+            if not is_same(present, content):
                 cell.write(content)
         self._owner = loop
 
     def _new_contents(self) -> list[Content]:
         """The entries of a bounded cache cannot be swapped, so each program gets a new cached function."""
         copies = {key: cell.copy() for key, cell in self._caches.items()}
-
-        def replace(item: Any) -> object:
-            copy = copies.get(id(_function(item)))
-            if copy is None:
-                return item
-            return copy if _function(item) is item else type(item)(copy)
-
-        return [[*map(replace, cell.initial)] for cell in self._cells]
-
-
-def _function(item: Any) -> object:
-    return item.__func__ if type(item) in {staticmethod, classmethod} else item
+        return [with_copies(cell.initial, copies) for cell in self._cells]

@@ -8,19 +8,20 @@ import sys
 from collections import defaultdict
 from collections.abc import Collection
 from contextlib import ExitStack
-from functools import partial
+from functools import cache, cached_property, partial
 from pathlib import Path
 from warnings import warn
 
-from seatrial.aio.cells import BoundedCache, Cell, CellFinder, program_modules
+from seatrial.aio.cells import BoundedCache, Cell, package_of, program_modules
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.module_state import module_state
 from seatrial.aio.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.records import Records, is_in_library, is_library_internal, is_within, split_path
+from seatrial.aio.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.run import run_plan
+from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.stale_results import StaleResults
 from seatrial.aio.watchdog import STALLED
@@ -31,6 +32,9 @@ REPEATED_RUNS = 30
 
 REPEATED_FOR_CACHES = 5
 """The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
+
+COMPARED_AFTER = frozenset({1, 8, 64, 512, 4096})
+"""The runs after which the first is repeated, if the state of installed packages has changed."""
 
 
 class SharedGlobals:
@@ -50,6 +54,9 @@ class SharedGlobals:
         self._aliases: dict[str, str] = {}
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
+        self._installed = module_state(definition).installed
+        self._carryover = Carryover(directory, definition)
+        self._first_run: tuple[Plan, Result, list[float]] | None = None
 
     def run(self, plan: Plan) -> Result:
         """Execute a plan. The first, second, fourth, eighth run and so on are observed."""
@@ -57,6 +64,12 @@ class SharedGlobals:
         module_state(self._definition).count_next_run()
         observer = Observer(self._find_cells, self._changed) if self._runs.bit_count() == 1 else None
         result = run_plan(self._directory, self._definition, plan, monitor=observer)
+        if self._first_run is None and observer is not None:
+            self._first_run = (plan, result, observer.schedule)
+        elif result.failure and result.failure.title != STALLED and self._carryover.explains_failure(plan):
+            result = run_plan(self._directory, self._definition, plan)
+        if self._first_run and self._runs in COMPARED_AFTER and not result.failure:
+            self._carryover.compare(*self._first_run)
         if len(self._plans) < REPEATED_RUNS:
             self._plans.append((plan, _successes(result)))
         if observer is not None:
@@ -76,20 +89,33 @@ class SharedGlobals:
             notes.append(f"globals that hosts share (see host.import_private): {_listed(self._written)}")
         if unrestored := module_state(self._definition).unrestored():
             notes.append(f"globals that outlive a run unless before_run resets them: {_listed(unrestored)}")
+        lasting = {name for cell in self._installed.changed() for name in cell.changes_since(cell.initial)}
+        lasting -= self._written
+        if lasting:
+            notes.append(f"globals of packages that outlive a run: {_listed(lasting)}")
         return "; ".join(notes)
 
     def require_independence(self) -> None:
         """Raise WrongUsage if the runs have passed only because of shared variables. Warn of fakes."""
         for path in self._definition.shared_globals:
             _require_variable(self._definition.name, path)
+        unrestored = module_state(self._definition).growing_caches() | self._carryover.unrestored
+        reset = self._records.named_by_before_run
+        if lasting := [path for path in unrestored if not {path.rpartition(".")[2], "cache_clear"} <= reset]:
+            warn(
+                f"{self._definition.name}: the state of {_listed(lasting)} outlives a run, which can hide "
+                "bugs. Reset it in before_run (a cache with cache_clear), or list it in shared_globals",
+                ModelWarning,
+                stacklevel=1,
+            )
         try:
             self._judge()
         except WrongUsage:
             changed = set[str]().union(*self._changed.values())
             fakes = self._fakes | set(filter(self._records.is_fake, changed))
             self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
-            origin = "the test resets" if self._excused else "an installed package keeps private"
-            internals = set(filter(is_library_internal, changed))
+            origin = "the test resets" if self._excused else "an installed package holds"
+            internals = set(filter(self._is_internal, changed))
             named = sorted(self._excused or internals)
             if not named:
                 raise
@@ -120,10 +146,23 @@ class SharedGlobals:
                 subject = "host.app" if name == "app" else f"host.app.{name}"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
         are_records = [self._records.has(name) for names in self._changed.values() for name in names]
-        if not all(are_records):
-            self._repeat(with_records=False)
-        if any(are_records) and self._definition.specification is not None:
-            self._repeat(with_records=True)
+        if not are_records:
+            return
+        with self._installed.experiment():
+            if not all(are_records):
+                self._repeat(with_records=False)
+            if any(are_records) and self._definition.specification is not None:
+                self._repeat(with_records=True)
+
+    def _is_internal(self, path: str) -> bool:
+        """Return whether a package's variable is out of the test's sight. It may fake a service."""
+        is_private = "._" in path.removeprefix(split_path(path)[0])
+        return is_in_library(path) and (is_private or package_of(path) not in self._direct_packages)
+
+    @cached_property
+    def _direct_packages(self) -> set[str]:
+        modules = program_modules(type(self._definition.test), imports.late, is_direct=True)
+        return {package_of(module.__name__) for module in modules}
 
     def _repeat(self, *, with_records: bool) -> None:
         """Repeat the first plans. If the test's records are separate too, only the history is judged."""
@@ -145,7 +184,7 @@ class SharedGlobals:
     def _repetitions(self) -> int:
         caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
         are_caches = (
-            is_in_library(path) if path in caches else all(map(is_library_internal, variables))
+            is_in_library(path) if path in caches else all(map(self._is_internal, variables))
             for path, variables in self._changed.items()
         )
         return REPEATED_FOR_CACHES if all(are_caches) else REPEATED_RUNS
@@ -153,6 +192,7 @@ class SharedGlobals:
     def _run_separately(self, plan: Plan, paths: Collection[str], *, with_records: bool) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
         first_cells = self._first_cells or []
+        paths = {path for path in paths if not is_within(path, self._excused)}
         separator = Separator(partial(self._find_cells, with_records=with_records), paths, first_cells)
         with ExitStack() as cleanup:
             for cell in first_cells:
@@ -175,11 +215,12 @@ class SharedGlobals:
         )
 
     def _find_cells(self, *, with_records: bool = True) -> list[Cell]:
+        @cache
         def is_exempt(path: str) -> bool:
-            is_listed = self._records.is_listed(path) or path in self._excused
+            is_listed = self._records.is_listed(path) or is_within(path, self._excused)
             return is_listed or (not with_records and self._records.has(path))
 
-        cells = CellFinder(program_modules(type(self._definition.test), imports.late), is_exempt).cells()
+        cells = self._installed.all_cells(is_exempt, self._changed)
         if self._first_cells is None:
             self._first_cells = cells
             self._fakes = {cell.path for cell in cells if self._records.is_fake(cell.path, cell.owner)}

@@ -1,0 +1,71 @@
+"""Find the installed packages through which one run affects another.
+
+Restoring a framework after every run is slow and may corrupt it. Runs are deterministic, so repeating a
+plan shows whether that is needed.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable
+from pathlib import Path
+
+from seatrial.aio.cells import Cell, package_of
+from seatrial.aio.definition import Definition
+from seatrial.aio.module_state import module_state
+from seatrial.aio.outcome import Result
+from seatrial.aio.plan import Plan
+from seatrial.aio.run import run_plan
+from seatrial.aio.sharing.monitors import Observer
+
+
+class Carryover:
+    """Has a package restored from the moment that its state is seen to change a run.
+
+    Attributes:
+        unrestored: The variables that may have changed a run, and cannot be restored.
+    """
+
+    def __init__(self, directory: Path, definition: Definition) -> None:
+        self._directory = directory
+        self._definition = definition
+        self._state = module_state(definition)
+        self.unrestored: set[str] = set()
+
+    def compare(self, plan: Plan, first: Result, schedule: list[float]) -> None:
+        """Repeat the first run, which has passed."""
+
+        def is_same() -> bool:
+            observer = Observer(list, ())
+            with self._state.keeping_results(are_hidden=True):
+                result = run_plan(self._directory, self._definition, plan, monitor=observer)
+            return not result.failure and result.counts == first.counts and observer.schedule == schedule
+
+        self._restore_cause(is_same)
+
+    def explains_failure(self, plan: Plan) -> bool:
+        """Return whether a plan fails only because of the state that earlier runs have left in packages."""
+
+        def passes() -> bool:
+            with self._state.keeping_results(are_hidden=False):
+                return not run_plan(self._directory, self._definition, plan).failure
+
+        return self._restore_cause(passes)
+
+    def _restore_cause(self, is_unaffected: Callable[[], bool]) -> bool:
+        installed = self._state.installed
+        changed = installed.changed()
+        if not changed:
+            return False
+        with installed.experiment():
+            if is_unaffected():
+                return False
+        by_package = defaultdict[str, list[Cell]](list)
+        for cell in changed:
+            by_package[package_of(cell.path)].append(cell)
+        for cells in (*by_package.values(), changed):
+            with installed.experiment(cells):
+                is_cause = is_unaffected()
+            if is_cause:
+                self._state.add_packages({package_of(cell.path) for cell in cells})
+                return True
+        self.unrestored.update(name for cell in changed for name in cell.unrestored())
+        return False
