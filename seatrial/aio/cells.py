@@ -124,13 +124,14 @@ class BoundedCache(Cell):
         """Return a function with an empty cache of its own, in front of the initial entries."""
         function = self.owner.__wrapped__
         parameters = self.owner.cache_parameters()
+        size: int = parameters["maxsize"]
 
         @lru_cache(maxsize=None, typed=parameters["typed"])
         @wraps(function)
         def look_up(*_args: Any, **_kwargs: Any) -> Any:
             raise KeyError
 
-        @lru_cache(maxsize=parameters["maxsize"], typed=parameters["typed"])
+        @lru_cache(maxsize=size, typed=parameters["typed"])
         @wraps(function)
         def copy(*args: Any, **kwargs: Any) -> Any:
             with suppress(KeyError):
