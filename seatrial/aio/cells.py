@@ -6,7 +6,7 @@ import json
 import re
 import sys
 from collections import OrderedDict, deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from functools import cache, lru_cache, partial, wraps
 from importlib.metadata import Distribution
@@ -19,6 +19,7 @@ from types import (
     CellType,
     CodeType,
     FunctionType,
+    MappingProxyType,
     MemberDescriptorType,
     MethodType,
     ModuleType,
@@ -53,18 +54,21 @@ Content = list[Any]
 class Cell:
     """A mutable collection, with a path that leads to it, such as ``store.Node.peers``."""
 
+    depth = 0
+    """The number of references that the search has followed to reach it."""
+
     def __init__(self, path: str, owner: Any) -> None:
         self.path = path
         self.variable = path
         self.owner = owner
         # The methods of a subclass may read a clock, or change attributes that have cells of their own.
-        self._base: Any = next((base for base in _COLLECTIONS if issubclass(type(owner), base)), None)
+        self._base: Any = next(filter(partial(issubclass, type(owner)), _COLLECTIONS), None)
         self.has_keys = isinstance(self, Namespace) or issubclass(type(owner), dict)
         self.initial = self.read()
 
     def read(self) -> Content:
         """Return a shallow copy of the content."""
-        if isinstance(self.owner, dict):
+        if self.has_keys:
             return [*chain.from_iterable(self._base.items(self.owner))]
         return [*self._base.__iter__(self.owner)]
 
@@ -81,14 +85,13 @@ class Cell:
 
     def changes_since(self, content: Content) -> list[str]:
         """Return the paths of the variables that differ from an earlier content."""
-        if not content and not self._base.__len__(self.owner):
-            return []
+        if not content:
+            return [self.path] if self._base.__len__(self.owner) else []
         return [] if is_same(self.read(), content) else [self.path]
 
-    def keep_changes_since(self, content: Content) -> None:
-        """Make the changes since an earlier content part of the initial one."""
-        if self.changes_since(content):
-            self.initial = self.read()
+    def keep_changes_since(self, _content: Content, /) -> None:
+        """Make the changes since an earlier, different content part of the initial one."""
+        self.initial = self.read()
 
     def undo(self, before: Content, after: Content) -> None:
         """Take back a change, and keep those that have followed it."""
@@ -118,7 +121,8 @@ class BoundedCache(Cell):
     def __init__(self, path: str, owner: Any) -> None:
         super().__init__(f"{path}.cache", owner)  # the cached objects have the function's path
         self.variable = path
-        self._entries = _cache_entries(owner)
+        self._entries = _cache_entries(owner) if _has_known_cache_layout() else {}
+        self.can_copy = not owner.cache_info().currsize or _has_known_cache_layout()
 
     def copy(self) -> Callable[..., Any]:
         """Return a function with an empty cache of its own, in front of the initial entries."""
@@ -144,8 +148,7 @@ class BoundedCache(Cell):
             if clear_inner := vars(self.owner).get("cache_clear"):  # the owner is a copy too
                 clear_inner()
 
-        entries = next(item for item in gc.get_referents(look_up) if type(item) is dict and not item)
-        entries.update(self._entries)
+        _add_cache_entries(look_up, self._entries)
         vars(copy).update(vars(self.owner) | vars(copy), cache_clear=cache_clear)
         return copy
 
@@ -186,6 +189,23 @@ def _cache_entries(function: Any) -> dict[Any, Any]:
     return dict(islice(entries, function.cache_info().currsize))
 
 
+def _add_cache_entries(function: Any, entries: dict[Any, Any]) -> None:
+    """Fill a new cache that has no maximum size."""
+    for part in gc.get_referents(function):
+        if type(part) is dict and not part:
+            part.update(entries)
+
+
+@cache
+def _has_known_cache_layout() -> bool:
+    """Try to copy a cache, since Python does not document how its entries are stored."""
+    source = lru_cache(maxsize=2)(lambda *_key: object())
+    target = cache(source.__wrapped__)
+    expected = [source(1), source(1, 2)]
+    _add_cache_entries(target, _cache_entries(source))
+    return expected == [target(1), target(1, 2)]
+
+
 def with_copies(content: Content, copies: dict[int, Callable[..., Any]]) -> Content:
     """Replace the functions in a content, which are given by their ids."""
 
@@ -209,22 +229,23 @@ def write_changed(contents: dict[Cell, Content]) -> None:
 class Namespace(Cell):
     """The variables of a module, a class, an instance or a closure."""
 
-    def __init__(self, path: str, owner: Any, is_watched: Callable[[str], bool]) -> None:
+    def __init__(self, path: str, owner: Any, is_watched: Callable[[str, str, object], bool]) -> None:
         self._is_watched = is_watched
         self._watched: dict[str, bool] = {}
+        self._slots = _slots_of(type(owner))
+        self._variables = _attributes(owner, self._slots)
         super().__init__(path, owner)
-        variables = attributes(owner)
-        self._variables = [*variables, *variables.values()]
         # While no variable is rebound, the content stays this one. A count advances without that.
-        self._unchanged = None if any(type(item) is _Position for item in self.initial) else self.initial
+        self._unchanged = None if _Position in map(type, self.initial) else self.initial
 
     def read(self) -> Content:
-        content = []
-        for name, value in attributes(self.owner).items():
-            if name not in self._watched:
-                self._watched[name] = self._is_watched(name)
-            if type(value) is not ModuleType and self._watched[name]:
-                content += [name, _stored(value)]
+        content: Content = []
+        watched = self._watched
+        for name, value in _attributes(self.owner, self._slots).items():
+            if name not in watched:
+                watched[name] = self._is_watched(self.path, name, self._variables.get(name))
+            if watched[name] and type(value) is not ModuleType:
+                content += (name, _stored(value) if type(value) is count else value)
         return content
 
     def write(self, content: Content) -> None:
@@ -238,8 +259,8 @@ class Namespace(Cell):
 
     def changes_since(self, content: Content) -> list[str]:
         if content is self._unchanged:
-            variables = attributes(self.owner)
-            if is_same([*variables, *variables.values()], self._variables):
+            now = _attributes(self.owner, self._slots)
+            if [*now] == [*self._variables] and all(map(is_, now.values(), self._variables.values())):
                 return []
         if _is_one_variable(self.owner):
             return [self.path] if self._changed_names(content) else []
@@ -286,7 +307,7 @@ def _is_one_variable(owner: object) -> bool:
 
 
 def _stored(value: object) -> object:
-    match = type(value) is count and re.fullmatch(r"count\((-?\d+)(?:, (-?\d+))?\)", repr(value))
+    match = re.fullmatch(r"count\((-?\d+)(?:, (-?\d+))?\)", repr(value))
     return _Position(int(match[1]), int(match[2] or 1)) if match else value
 
 
@@ -306,17 +327,27 @@ def pairs(content: Content) -> Iterator[tuple[Any, Any]]:
 
 def attributes(owner: Any) -> dict[str, Any]:
     """Return the attributes of an object, without running any code of its class."""
-    found: dict[str, Any] = {}
-    with suppress(AttributeError):
-        found.update(object.__getattribute__(owner, "__dict__"))
-    if type(owner) is CellType:
-        with suppress(ValueError):
-            found["cell_contents"] = owner.cell_contents
-    for cls in type(owner).__mro__:
-        for name, member in vars(cls).items() if "__slots__" in vars(cls) else ():
-            if type(member) is MemberDescriptorType:
-                with suppress(AttributeError):
-                    found[name] = member.__get__(owner)
+    return _attributes(owner, _slots_of(type(owner)))
+
+
+def _slots_of(cls: type) -> tuple[tuple[str, Any], ...]:
+    if cls is CellType:
+        return (("cell_contents", vars(cls)["cell_contents"]),)
+    members = [item for base in cls.__mro__ if "__slots__" in vars(base) for item in vars(base).items()]
+    return tuple(item for item in members if type(item[1]) is MemberDescriptorType)
+
+
+def _attributes(owner: Any, slots: Iterable[tuple[str, Any]]) -> dict[str, Any]:
+    try:
+        variables = {} if type(owner) is CellType else object.__getattribute__(owner, "__dict__")
+    except AttributeError:
+        variables = {}
+    found = variables.copy() if type(variables) is MappingProxyType else {**variables}
+    for name, slot in slots:
+        try:
+            found[name] = slot.__get__(owner)
+        except (AttributeError, ValueError):  # it is empty
+            continue
     return found
 
 
@@ -385,7 +416,7 @@ def modules_used_by(module: ModuleType) -> Iterator[str]:
 
 
 def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = False) -> list[ModuleType]:
-    """Return a test's libraries, other modules and own modules. Libraries of libraries are left out.
+    """Return the modules that a test uses, and then its own. Libraries of libraries are left out.
 
     With `is_direct`, so are the libraries that only the user's other modules import.
     """
@@ -397,16 +428,17 @@ def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = F
     while queue:
         name, may_be_library = queue.popleft()
         module = sys.modules.get(name) if isinstance(name, str) else None
-        package = package_of(name)
         if name in found or not isinstance(module, ModuleType):
             continue
+        package = package_of(name)
         if package in _TOOLS or package in sys.stdlib_module_names:
             continue
         if may_be_library or not is_library(module):
             found[name] = module
             is_followed = name in own or not (is_direct or is_library(module))
-            queue += [(used, is_followed or package_of(used) == package) for used in modules_used_by(module)]
-    return sorted(found.values(), key=lambda module: (module.__name__ in own, not is_library(module)))
+            used = [item for item in modules_used_by(module) if isinstance(item, str) and item in sys.modules]
+            queue += [(item, is_followed or package_of(item) == package) for item in dict.fromkeys(used)]
+    return sorted(found.values(), key=lambda module: module.__name__ in own)
 
 
 class CellFinder:
@@ -429,31 +461,43 @@ class CellFinder:
         self._is_exempt = is_exempt
         self._is_skipped = is_skipped
 
-    def cells(self, known: Iterable[Cell] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
-        """Return the cells as they are now. The search also starts at `roots`, and skips `known` cells."""
-        skipped = {id(cell.owner) for cell in known}
-        seen = {id(sys.modules)}
-        for module in self._modules:
-            variables = vars(module).items()
-            unknown = ((name, value) for name, value in variables if id(value) not in skipped)
-            seen |= {id(value) for name, value in unknown if self._is_exempt(f"{module.__name__}.{name}")}
-        queue = deque[tuple[str, Any]]((module.__name__, module) for module in self._modules)
-        seen -= {id(module) for module in self._modules}
-        seen |= skipped
-        queue += [(cell.variable, cell.owner) for cell in roots]
+    def exempt_objects(self, modules: Iterable[ModuleType]) -> dict[int, object]:
+        """Return the values of the exempt variables of some modules, by their ids."""
+        return {
+            id(value): value
+            for module in modules
+            for name, value in vars(module).items()
+            if self._is_exempt(f"{module.__name__}.{name}") and type(value) is not ModuleType
+        }
+
+    def cells(self, known: Collection[int] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
+        """Return the cells as they are now. The search also starts at `roots`, and skips the `known` ids."""
+        modules = [module for module in self._modules if id(module) not in known]
+        seen = {id(sys.modules), *self.exempt_objects(modules)}
+        queue = deque[tuple[str, Any, int]]()
+
+        def add(path: str, values: Iterable[object], depth: int = 0) -> None:
+            for value in values:
+                if type(value) not in _ATOMS and id(value) not in seen and id(value) not in known:
+                    seen.add(id(value))
+                    queue.append((path, value, depth))
+
+        for module in modules:
+            add(module.__name__, [module])
+        for cell in roots:
+            add(cell.variable, [cell.owner])
         cells = []
         while queue:
-            path, value = queue.popleft()
-            if type(value) in _ATOMS or id(value) in seen:
-                continue
-            seen.add(id(value))
-            for cell in self._cells_of(path, value):
+            path, value, depth = queue.popleft()
+            for cell in () if type(value) in {FunctionType, tuple} else self._cells_of(path, value):
+                cell.depth = depth
                 cells.append(cell)
                 if isinstance(cell, Namespace) and not _is_one_variable(value):
-                    queue += [(f"{path}.{name}", item) for name, item in pairs(cell.initial)]
+                    for name, item in pairs(cell.initial):
+                        add(f"{path}.{name}", [item], depth + 1)
                 else:
-                    queue += [(path, item) for item in cell.initial]
-            queue += [(path, item) for item in self._parts(value)]
+                    add(path, cell.initial, depth + 1)
+            add(path, self._parts(value), depth + 1)
         return cells
 
     def _cells_of(self, path: str, value: Any) -> Iterator[Cell]:
@@ -461,10 +505,10 @@ class CellFinder:
         is_globals = cls is dict and "__builtins__" in value
         if issubclass(cls, _COLLECTIONS) and not is_globals:
             yield Cell(path, value)
-        if cls is _CACHED_FUNCTION and self._is_of_user(value) and value.cache_info().maxsize:
+        if cls is _CACHED_FUNCTION and self._is_searched(value) and value.cache_info().maxsize:
             yield BoundedCache(path, value)
         if self._has_variables(value):
-            yield Namespace(path, value, partial(self._is_watched, path, attributes(value)))
+            yield Namespace(path, value, self._is_watched)
 
     def _has_variables(self, value: Any) -> bool:
         cls = type(value)
@@ -477,27 +521,27 @@ class CellFinder:
             return cls is SimpleNamespace or _is_one_variable(value) or package in _PLAIN_PACKAGES
         return package not in _TOOLS and not issubclass(cls, Random)  # each run seeds generators itself
 
-    def _is_of_user(self, function: Any) -> bool:
+    def _is_searched(self, function: Any) -> bool:
         return function.__module__ in self._names
 
-    def _is_watched(self, path: str, variables: dict[str, Any], name: object) -> bool:
+    def _is_watched(self, path: str, name: object, value: object) -> bool:
         if not isinstance(name, str):
             return False
-        value = variables.get(name)
         if name.startswith("__") and name.endswith("__") and type(value) not in {FunctionType, staticmethod}:
             return False
-        return not self._is_exempt(f"{path}.{name}") and not self._is_skipped(f"{path}.{name}", value)
+        variable = f"{path}.{name}"
+        return not self._is_exempt(variable) and not self._is_skipped(variable, value)
 
     def _parts(self, value: Any) -> list[Any]:
         """Return the objects that a function or an immutable object holds."""
         if issubclass(type(value), _WRAPPERS):
             return gc.get_referents(value)
-        if type(value) is _CACHED_FUNCTION and self._is_of_user(value):
+        if type(value) is _CACHED_FUNCTION and self._is_searched(value):
             info = value.cache_info()
             if info.maxsize is not None and not info.currsize:
                 return [value.__wrapped__]
             return [item for item in gc.get_referents(value) if not _is_cache_index(item)]
-        if type(value) is FunctionType and self._is_of_user(value):
+        if type(value) is FunctionType and self._is_searched(value):
             return [value.__defaults__, value.__kwdefaults__, value.__closure__, vars(value)]
         return []
 

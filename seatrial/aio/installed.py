@@ -25,19 +25,21 @@ class InstalledPackages:
         self.modules: set[ModuleType] = set()
         self.cells: list[Cell] = []
         self._changed: list[Cell] | None = None
+        self._known: dict[int, object] = {}
         self.add_imported()
 
     def add_imported(self) -> None:
         """Search the modules that are new since the last call."""
-        self._program += [
-            module
-            for module in program_modules(self._test, imports.late)
-            if module not in self._program and package_of(module.__name__) not in imports.private
-        ]
+        used = program_modules(self._test, imports.late)
+        shared = [module for module in used if package_of(module.__name__) not in imports.private]
+        # With libraries first, an object that the user imports from one has the library's path.
+        self._program = sorted(dict.fromkeys(self._program + shared), key=is_library, reverse=True)
         if new := set(filter(is_library, self._program)) - self.modules:
             self.modules |= new
-            found = CellFinder(self._program, self._is_listed).cells(known=self.cells)
-            self.cells += [cell for cell in found if is_in_library(cell.path)]
+            finder = CellFinder(self._program, self._is_listed)
+            found = [cell for cell in finder.cells(self._known) if is_in_library(cell.path)]
+            self.cells += found
+            self._known |= {id(cell.owner): cell.owner for cell in found} | finder.exempt_objects(new)
 
     def changed(self) -> list[Cell]:
         """Return the cells that differ from their state before the first run."""
@@ -51,9 +53,11 @@ class InstalledPackages:
         """
         owners = {id(cell.owner) for cell in (self.changed() if self._changed is None else self._changed)}
         owners |= {id(cell.owner) for cell in self.cells if cell.path in suspected}
+        if not owners:
+            return CellFinder(self._program, is_exempt).cells(self._known) + self.cells
         known = [cell for cell in self.cells if id(cell.owner) not in owners]
         roots = [cell for cell in self.cells if id(cell.owner) in owners and not is_exempt(cell.path)]
-        return CellFinder(self._program, is_exempt).cells(known=known, roots=roots) + known
+        return CellFinder(self._program, is_exempt).cells(self._known.keys() - owners, roots) + known
 
     @contextmanager
     def experiment(self, reset: Collection[Cell] = ()) -> Iterator[None]:

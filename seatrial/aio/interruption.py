@@ -106,7 +106,7 @@ def _records(test: object) -> Iterator[Cell]:
         elif cls is tuple:
             pending += value
         elif cls is SimpleNamespace or value is test or _is_of_user(cls):
-            namespace = Namespace("", value, bool)
+            namespace = Namespace("", value, lambda *_: True)
             yield namespace
             pending += namespace.initial
 

@@ -75,7 +75,7 @@ class ModuleState:
 
     def _replace_warm_caches(self, cleanup: ExitStack) -> None:
         """A bounded cache can only be emptied, so a test uses copies of those that have entries."""
-        copies = {id(cell.owner): cell.copy() for cell in self._warm_caches}
+        copies = {id(cell.owner): cell.copy() for cell in self._warm_caches if cell.can_copy}
         for cell in self._with_results:
             content = with_copies(cell.initial, copies)
             if cell.changes_since(content):
@@ -239,10 +239,11 @@ class ModuleState:
     def _keeping_import(self) -> Iterator[None]:
         """A module is imported only once, so its effects, such as registering a plugin, must last."""
         cells = (*self._cells.values(), *self._with_results, *self.installed.cells)
-        contents = {cell: cell.read() for cell in cells}
+        contents = {cell: cell.read() if cell.changes_since(cell.initial) else cell.initial for cell in cells}
         yield
         for cell, content in contents.items():
-            cell.keep_changes_since(content)
+            if cell.changes_since(content):
+                cell.keep_changes_since(content)
         # During a run, a private name leads to the copy of one host.
         self._add_cells(
             [item for item in self._modules() if item.__name__.partition(".")[0] not in imports.private]
@@ -254,7 +255,8 @@ class ModuleState:
         self._add_found([cell for cell in self.installed.cells if package_of(cell.path) in self._packages])
 
     def _modules(self) -> list[ModuleType]:
-        return [module for module in program_modules(self._test, imports.late) if not is_library(module)]
+        modules = program_modules(self._test, imports.late, is_direct=True)
+        return [module for module in modules if not is_library(module)]
 
     def _add_cells(self, modules: list[ModuleType]) -> None:
         self._add_found(

@@ -8,6 +8,7 @@ from prerequisites import required_module
 from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
+from seatrial.aio import cells
 from seatrial.testing.time_budget import TIME_BUDGET
 
 IMPORTS = "import asyncio, collections, functools, itertools, time\n"
@@ -482,6 +483,34 @@ def test_an_installed_singleton_behind_an_adapter_is_named(load_installed):
         fuzzed(load_installed(SINGLETONS, test, has_adapter=True).Test)
 
 
+CLIENTS = """
+class Client:
+    def __init__(self, data): self._data = data
+DATA = {}
+NEAR = Client({})
+def connect(): return Client([[[Client({})]]])
+FAR = connect()
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["program.DATA", "program.NEAR._data"])
+def test_an_installed_store_that_an_adapter_imports_by_name_is_refused(load_installed, store):
+    test = STORING.format(reset=f"{store}.clear()", store=store)
+    with pytest.raises(WrongUsage, match=r"share state_installed\..*not linearizable"):
+        fuzzed(load_installed(CLIENTS, test, has_adapter=True).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("client", ["program.FAR", "program.OWN"])
+def test_a_store_deep_inside_an_installed_client_may_be_a_fake(load_installed, client):
+    store = f"{client}._data[0][0][0]._data"
+    module = load_installed(CLIENTS, STORING.format(reset=f"{store}.clear()", store=store), has_adapter=True)
+    module.program.OWN = module.program.connect()
+    with pytest.warns(ModelWarning, match="which an installed package holds"):
+        fuzzed(module.Test)
+
+
 @pytest.mark.slow
 def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
     test = "    @after_recovery\n    def calls(self): SEEN.append(program.call())\nSEEN = []\n"
@@ -527,6 +556,16 @@ def call():
 def test_a_cache_in_use_that_cannot_be_replaced_gives_a_warning(load):
     with pytest.warns(ModelWarning, match=r"state_program\.entry outlives a run"):
         fuzzed(load(WARM + "call = functools.partial(entry, 1)", CALLING).Test, 2)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_installed", [False, True])
+def test_a_cache_of_unknown_layout_gives_a_warning(load, load_installed, monkeypatch, is_installed):
+    monkeypatch.setattr(cells, "_cache_entries", lambda _function: {})
+    monkeypatch.setattr(cells, "_has_known_cache_layout", cells._has_known_cache_layout.__wrapped__)
+    program = WARM + "def call():\n entry(1)\n assert entry(0, kind='a') is FIRST"
+    with pytest.warns(ModelWarning, match=r"\.entry outlives a run"):
+        fuzzed((load_installed if is_installed else load)(program, CALLING).Test, 2)
 
 
 @pytest.mark.slow

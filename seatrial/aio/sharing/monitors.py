@@ -132,16 +132,18 @@ class Separator:
         self._caches = {
             id(cell.owner): cell
             for cell in (*cells, *self._first_cells)  # the latter lack the entries that runs have added
-            if type(cell) is BoundedCache and cell.path in self._paths
+            if type(cell) is BoundedCache and cell.can_copy and cell.path in self._paths
         }
         copies = {key: cell.copy() for key, cell in self._caches.items()}
         for cell in cells:
             if cell.path in self._paths and type(cell) is not BoundedCache:
                 self._cells.append(cell)
+            elif not (copies and cell.initial):
+                continue
             elif type(cell.owner) is ModuleType:
                 names = (name for name, value in pairs(cell.initial) if id(value) in copies)
                 self._cells += [Variable(cell.path, cell.owner, name) for name in names]
-            elif copies and not is_same(cell.initial, with_copies(cell.initial, copies)):
+            elif not is_same(cell.initial, with_copies(cell.initial, copies)):
                 self._cells.append(cell)
         world.on_switch.append(self._switch)
         world.on_inspect = self._on_inspect

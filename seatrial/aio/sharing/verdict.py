@@ -8,11 +8,12 @@ import sys
 from collections import defaultdict
 from collections.abc import Collection
 from contextlib import ExitStack
-from functools import cache, cached_property, partial
+from functools import cached_property, partial
 from pathlib import Path
+from types import ModuleType
 from warnings import warn
 
-from seatrial.aio.cells import BoundedCache, Cell, package_of, program_modules
+from seatrial.aio.cells import BoundedCache, Cell, CellFinder, is_library, package_of, program_modules
 from seatrial.aio.definition import Definition
 from seatrial.aio.failure import Failure
 from seatrial.aio.isolation.imports import imports
@@ -33,6 +34,9 @@ REPEATED_RUNS = 30
 REPEATED_FOR_CACHES = 5
 """The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
 
+INTERNAL_DEPTH = 6
+"""From this depth on, state inside a library's object is its own, like the server of a fakeredis client."""
+
 COMPARED_AFTER = frozenset({1, 8, 64, 512, 4096})
 """The runs after which the first is repeated, if the state of installed packages has changed."""
 
@@ -49,7 +53,6 @@ class SharedGlobals:
         self._changed = defaultdict[str, set[str]](set)
         self._shared: set[str] = set()
         self._written: set[str] = set()
-        self._fakes: set[str] = set()
         self._excused: set[str] = set()
         self._aliases: dict[str, str] = {}
         self._first_cells: list[Cell] | None = None
@@ -100,6 +103,8 @@ class SharedGlobals:
         for path in self._definition.shared_globals:
             _require_variable(self._definition.name, path)
         unrestored = module_state(self._definition).growing_caches() | self._carryover.unrestored
+        caches = (cell for cell in self._installed.cells if isinstance(cell, BoundedCache))
+        unrestored.update(name for cell in caches if not cell.can_copy for name in cell.unrestored())
         reset = self._records.named_by_before_run
         if lasting := [path for path in unrestored if not {path.rpartition(".")[2], "cache_clear"} <= reset]:
             warn(
@@ -112,7 +117,10 @@ class SharedGlobals:
             self._judge()
         except WrongUsage:
             changed = set[str]().union(*self._changed.values())
-            fakes = self._fakes | set(filter(self._records.is_fake, changed))
+            fakes = {
+                cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
+            }
+            fakes.update(filter(self._records.is_fake, changed))
             self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
             origin = "the test resets" if self._excused else "an installed package holds"
             internals = set(filter(self._is_internal, changed))
@@ -156,16 +164,51 @@ class SharedGlobals:
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
+        if not is_in_library(path):
+            return path in self._deep_in_library_objects
+        if path in self._held_by_user:
+            return False
         is_private = "._" in path.removeprefix(split_path(path)[0])
-        return is_in_library(path) and (is_private or package_of(path) not in self._direct_packages)
+        return is_private or package_of(path) not in {
+            package_of(item.__name__) for item in self._direct_modules
+        }
 
     @cached_property
-    def _direct_packages(self) -> set[str]:
-        modules = program_modules(type(self._definition.test), imports.late, is_direct=True)
-        return {package_of(module.__name__) for module in modules}
+    def _direct_modules(self) -> list[ModuleType]:
+        return program_modules(type(self._definition.test), imports.late, is_direct=True)
+
+    @cached_property
+    def _held_by_user(self) -> set[str]:
+        """The changed variables of the objects that the user's modules hold, as after ``from a import b``."""
+        first_holders = {
+            id(value): module
+            for module in reversed(self._direct_modules)
+            for name, value in vars(module).items()
+            if not (str(name).startswith("_") and is_library(module))
+        }
+
+        def is_exported(_path: str, value: object) -> bool:
+            return id(value) in first_holders and is_library(first_holders[id(value)])
+
+        modules = [module for module in self._direct_modules if not is_library(module)]
+        cells = CellFinder(modules, self._records.is_listed, is_exported).cells()
+        held = {id(cell.owner) for cell in cells if cell.depth < INTERNAL_DEPTH}
+        paths = {cell.path for cell in self._installed.cells if id(cell.owner) in held}
+        return {name for path in paths for name in self._changed.get(path, ())}
+
+    @cached_property
+    def _deep_in_library_objects(self) -> set[str]:
+        cells = [cell for cell in self._first_cells or () if not is_in_library(cell.path)]
+        objects = {cell.path for cell in cells if is_in_library(str(type(cell.owner).__module__))}
+        paths = {cell.path for cell in cells if is_within(cell.path, objects)}
+        # The items of a collection have its path.
+        paths -= {cell.path for cell in cells if cell.depth < INTERNAL_DEPTH}
+        return {name for path in paths for name in self._changed.get(path, ())}
 
     def _repeat(self, *, with_records: bool) -> None:
         """Repeat the first plans. If the test's records are separate too, only the history is judged."""
+        if all(is_within(name, self._excused) for names in self._changed.values() for name in names):
+            return
         expected: set[str] = set()
         succeeded: set[str] = set()
         for plan, successes in self._plans[: self._repetitions()]:
@@ -175,7 +218,10 @@ class SharedGlobals:
             succeeded |= _successes(result)
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
-                culprits = [path for path in self._changed if run([path]).failure]
+                suspects = [
+                    path for path, names in self._changed.items() if not all(map(self._is_internal, names))
+                ]
+                culprits = [path for path in suspects if run([path]).failure]
                 reason = f"If each has its own copy, as on real machines, {result.failure.title}"
                 raise self._refusal(culprits or self._changed, reason)
         if not with_records and (missing := sorted(expected - succeeded)):
@@ -215,15 +261,14 @@ class SharedGlobals:
         )
 
     def _find_cells(self, *, with_records: bool = True) -> list[Cell]:
-        @cache
+        listed = {*self._definition.shared_globals, *self._excused}
+
         def is_exempt(path: str) -> bool:
-            is_listed = self._records.is_listed(path) or is_within(path, self._excused)
-            return is_listed or (not with_records and self._records.has(path))
+            return is_within(path, listed) or (not with_records and self._records.has(path))
 
         cells = self._installed.all_cells(is_exempt, self._changed)
         if self._first_cells is None:
             self._first_cells = cells
-            self._fakes = {cell.path for cell in cells if self._records.is_fake(cell.path, cell.owner)}
         return cells
 
 
