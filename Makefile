@@ -14,6 +14,7 @@
 # make docs          regenerate the transcripts and tables in the documentation
 # make translations  extract translatable messages, merge them into seatrial/locale/zh_TW.po, and compile it
 # make hints         regenerate the proof hints after changing a Raft proof
+# make kernels       regenerate the LLVM IR of the common kernels after changing them, on Linux x86-64
 # make traces        regenerate seatrial/traces/ from the mutants and claims, then build the gallery
 # make regenerate    regenerate every generated file in the repository
 #
@@ -37,7 +38,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-all test-minimal coverage drivers browser lint deep libraries conformance bench docs translations site gallery hints traces regenerate clean
+.PHONY: trial test test-slow test-all test-minimal coverage drivers browser lint deep libraries conformance bench docs translations site gallery hints kernels traces regenerate clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -112,6 +113,9 @@ gallery: $(READY)
 hints: $(READY)
 	$(BIN)/python -m seatrial.checker.proof.hints
 
+kernels: $(READY)
+	PYTHONHASHSEED=0 $(BIN)/python -m tools.generate_kernels
+
 traces: $(READY)
 	rm -rf build/gallery && mkdir -p build
 	$(BIN)/seatrial claims --traces seatrial/traces
@@ -120,6 +124,7 @@ traces: $(READY)
 # The order matters: translations include the traces' titles, and the documentation shows everything before it.
 regenerate: browser
 	$(BIN)/python -m tools.generate_types
+	$(MAKE) kernels
 	$(MAKE) hints
 	$(MAKE) traces
 	$(BIN)/python tests/support/manifest.py

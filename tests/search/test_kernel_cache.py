@@ -95,6 +95,8 @@ def compiles(kernel: Kernel, *arguments: Any) -> bool:
 
 REAL_COMPILE = compiler.compile_kernel
 
+WITHOUT_GENERATED_IR = "from seatrial.checker.jit import loader; loader.GENERATED /= 'missing'\n"
+
 
 def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert compiles(total, *ARGUMENTS)
@@ -199,18 +201,8 @@ def test_background_process_compiles_the_other_kernels(tmp_path: Path) -> None:
 def test_background_process_does_not_import_user_files(tmp_path: Path) -> None:
     """A file in the working directory may shadow a standard library module."""
     (tmp_path / "queue.py").write_text("open('imported', 'w')")
-    command = [
-        sys.executable,
-        "-P",
-        "-m",
-        "seatrial",
-        "check",
-        "lease-lock",
-        "--leases",
-        "1",
-        "--writes",
-        "1",
-    ]
+    script = WITHOUT_GENERATED_IR + "from seatrial.__main__ import main; main()"
+    command = [sys.executable, "-P", "-c", script, "check", "lease-lock", "--leases", "1", "--writes", "1"]
     subprocess.run(command, cwd=tmp_path, env=os.environ | {"XDG_CACHE_HOME": str(tmp_path)}, check=False)
     assert [*tmp_path.glob("seatrial/kernels-*/build-*")]
     assert not (tmp_path / "imported").exists()
@@ -230,6 +222,9 @@ print(table.sum(), "numba" in sys.modules)
 @pytest.mark.slow
 def test_cached_code_runs_without_numba() -> None:
     results = [
-        subprocess.run([sys.executable, "-c", FILL_A_SET], capture_output=True, check=True) for _ in "12"
+        subprocess.run(
+            [sys.executable, "-c", WITHOUT_GENERATED_IR + FILL_A_SET], capture_output=True, check=True
+        )
+        for _ in "12"
     ]
     assert [result.stdout for result in results] == [b"1 True\n", b"1 False\n"]

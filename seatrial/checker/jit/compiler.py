@@ -1,4 +1,4 @@
-"""Compile a kernel with Numba to self-contained object code, which `loader` caches and loads."""
+"""Compile a kernel with Numba to self-contained LLVM IR, which `loader` turns into machine code."""
 
 from collections.abc import Callable
 from functools import cache, cached_property
@@ -34,7 +34,7 @@ from seatrial.support.resources import with_large_stack
 
 
 class _Library(CPUCodeLibrary):
-    """A code library that skips optimization, because `_object_code` optimizes the linked module once."""
+    """A code library that skips optimization, because `_optimized_ir` optimizes the linked module once."""
 
     def _optimize_functions(self, ll_module: Any) -> None:
         ll_module.data_layout = self.codegen._data_layout  # noqa: SLF001
@@ -105,8 +105,8 @@ OPTIONS = {
 
 
 @with_large_stack
-def compile_kernel(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
-    """Return object code for a function and its callees, specialized to the types of `arguments`.
+def compile_kernel(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> str:
+    """Return LLVM IR for a function and its callees, specialized to the types of `arguments`.
 
     The only exported symbol is `name`, which takes the address of the words that `Kernel` packs.
     """
@@ -115,7 +115,7 @@ def compile_kernel(function: Callable[..., Any], name: str, arguments: tuple[Any
     entry = _Function(lambda words: body(*unpack(words)))
     entry.compile((types.int64,))
     result: Any = entry.overloads[types.int64,]
-    return _object_code(result.library, result.fndesc.llvm_func_name, name, argument_types)
+    return _optimized_ir(result.library, result.fndesc.llvm_func_name, name, argument_types)
 
 
 @cache
@@ -139,8 +139,8 @@ def _translate(value: Any) -> Any:
     return getattr(intrinsics, value.__name__) if value.__module__ == primitives.__name__ else _adapt(value)
 
 
-def _object_code(library: Any, function: str, name: str, argument_types: list[Any]) -> bytes:
-    """Link the entry point `name` into a library, optimize it, and return the object code."""
+def _optimized_ir(library: Any, function: str, name: str, argument_types: list[Any]) -> str:
+    """Link the entry point `name` into a library, and optimize it for any processor of this platform."""
     module = library._get_module_for_linking()  # noqa: SLF001  # Numba has no public accessor
     module.link_in(binding.parse_assembly(entry_point_ir(function, name, argument_types)))
     for symbol in module.functions:
@@ -151,10 +151,7 @@ def _object_code(library: Any, function: str, name: str, argument_types: list[An
             symbol.add_function_attribute("noinline" if out_of_line else "alwaysinline")
             if COLD_PREFIX in symbol.name:
                 symbol.add_function_attribute("cold")
-    host = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
-    target = binding.Target.from_default_triple().create_target_machine(
-        *host, opt=3, reloc="pic", codemodel="small", jit=True
-    )
+    target = binding.Target.from_default_triple().create_target_machine(opt=3)
     tuning = binding.create_pipeline_tuning_options(speed_level=2)
     # Loops over words, processes and messages are so short that vectorizing or unrolling slows them down.
     tuning.loop_vectorization = tuning.loop_unrolling = tuning.loop_interleaving = False
@@ -168,4 +165,4 @@ def _object_code(library: Any, function: str, name: str, argument_types: list[An
     assert not external, (
         f"{name} calls {', '.join(external)}, but a kernel may call nothing outside its own code"
     )
-    return bytes(target.emit_object(module))
+    return str(module)

@@ -131,7 +131,7 @@ def is_cached(name: str) -> bool:
     """Return whether a kernel is ready to run without seconds of compilation."""
     backend = backends().remaining[0]
     if backend == "native":
-        return loader.is_cached(name)
+        return loader.is_cached(name) or loader.is_generated(name)
     return backend == "python" or name in backends().loaded
 
 

@@ -1,7 +1,7 @@
 """The native backend: cache kernels as object files, and load them with LLVM.
 
-Importing Numba takes longer than most searches, so it is imported only on a cache miss. The cache is keyed by
-content, so identical installations share it.
+Importing Numba takes longer than most searches, so it is imported only for a kernel that is neither cached
+nor in `GENERATED`. The cache is keyed by content, so identical installations share it.
 """
 
 import os
@@ -38,6 +38,9 @@ HERE = Path(__file__).parent
 KERNEL_SOURCES = HERE.parent / "search" / "compiled" / "kernels"
 """Kernels may use only code and constants from this directory and `HERE`, which the cache key covers."""
 
+GENERATED = HERE / "generated"
+"""The LLVM IR of the common kernels, from ``make kernels``. It is valid if ``key.txt`` matches `ir_key`."""
+
 CHECKSUM_SIZE = 32
 """Length of the trailing SHA-256 checksum, in bytes."""
 
@@ -73,6 +76,8 @@ def _object_code(function: Callable[..., Any], name: str, arguments: tuple[Any, 
     code = next(filter(None, (_read_verified(directory / name) for directory in _cache_directories())), None)
     if code is not None:
         return code
+    if path := _generated().get(name):
+        return _emit_and_store(name, path.read_text(encoding="utf-8"))
     with catch_warnings(action="ignore"):  # it warns where it has only lock files, which suffice here
         from filelock import FileLock  # noqa: PLC0415  # both are slow to import
 
@@ -81,25 +86,61 @@ def _object_code(function: Callable[..., Any], name: str, arguments: tuple[Any, 
     directory = writable_directory()
     notify_once(COMPILING if directory else NO_CACHE)
     if directory is None:
-        return compile_kernel(function, name, arguments)
+        return _emit_and_store(name, compile_kernel(function, name, arguments))
     with ExitStack() as stack:
         # The lock only avoids duplicate work, so a file system without locks can do without it.
         with suppress(OSError, NotImplementedError):
             stack.enter_context(FileLock(directory / f".{name}.lock", timeout=LOCK_TIMEOUT))
         code = _read_verified(directory / name)
         if code is None:
-            code = compile_kernel(function, name, arguments)
-            with suppress(OSError):  # the disk may be full
-                write_atomically(directory / name, code + sha256(code).digest())
+            code = _emit_and_store(name, compile_kernel(function, name, arguments))
     return code
 
 
-def _load_object(code: bytes) -> Any:
-    """Load object code into a new LLVM execution engine."""
+def _llvm() -> Any:
     from llvmlite import binding  # noqa: PLC0415  # other backends must work without it
 
     binding.initialize_native_target()
     binding.initialize_native_asmprinter()
+    return binding
+
+
+def _emit_and_store(name: str, ir: str) -> bytes:
+    """Translate LLVM IR to object code for this processor, and cache that if possible."""
+    binding = _llvm()
+    host = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
+    target = binding.Target.from_default_triple().create_target_machine(
+        *host, opt=3, reloc="pic", codemodel="small", jit=True
+    )
+    code = bytes(target.emit_object(binding.parse_assembly(ir)))
+    if directory := writable_directory():
+        with suppress(OSError):  # the disk may be full
+            write_atomically(directory / name, code + sha256(code).digest())
+    return code
+
+
+def ir_key() -> list[str]:
+    """Return what IR depends on: the sources, LLVM, the platform, and the layout of an array object."""
+    binding = _llvm()
+    return [
+        f"sources {source_digest()}",
+        f"LLVM {binding.llvm_version_info[0]}",
+        binding.get_process_triple(),
+        f"object header of {object.__basicsize__} bytes",
+    ]
+
+
+def _generated() -> dict[str, Path]:
+    """Return the files of generated IR by kernel, or nothing if they do not suit this installation."""
+    with suppress(OSError):
+        if _cache_directories() and (GENERATED / "key.txt").read_text("utf-8").splitlines() == ir_key():
+            return {path.stem: path for path in GENERATED.glob("*.ll")}
+    return {}
+
+
+def _load_object(code: bytes) -> Any:
+    """Load object code into a new LLVM execution engine."""
+    binding = _llvm()
     target = binding.Target.from_default_triple().create_target_machine(jit=True)
     engine = binding.create_mcjit_compiler(binding.parse_assembly(""), target)
     engine.add_object_file(binding.ObjectFileRef.from_data(code))
@@ -160,6 +201,11 @@ def _read_verified(path: Path) -> bytes | None:
         return None
     code, digest = content[:-CHECKSUM_SIZE], content[-CHECKSUM_SIZE:]
     return code if sha256(code).digest() == digest else None
+
+
+def is_generated(name: str) -> bool:
+    """Return whether the package has usable IR for the named kernel."""
+    return any(key.startswith(f"{name}-") for key in _generated())
 
 
 def is_cached(name: str) -> bool:
