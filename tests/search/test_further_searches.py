@@ -215,7 +215,7 @@ def safety_mutants():
             if test.needs_fuzzing:
                 continue
             seen.add(name)
-            is_slow = scenario.name == "raft" and name not in NEED_MORE_SERVERS
+            is_slow = scenario.name == "raft" and name not in SURVIVORS["raft"]
             marks = pytest.mark.slow if is_slow else pytest.mark.deep
             yield pytest.param(listed, test.mutant, id=f"{listed}/{name}", marks=marks)
 

@@ -50,7 +50,7 @@ REPEATED_VOTES = _search(
     duplicates=2,
 )
 FOUR_SERVERS = _search(
-    say("two elections among four servers"), CONTESTED, servers=4, entries=0, requests=0, duplicates=1
+    say("two elections among four servers"), CONTESTED, servers=4, entries=0, requests=0, duplicates=2
 )
 TWO_ENTRIES = _search(say("logs that differ"), CONTESTED, entries=2)
 FIGURE_8 = _search(say("four leaders in turn, as in Figure 8"), CONTESTED, terms=4)

@@ -71,7 +71,7 @@ class _Run:
 
             if any(self._try(action, catches_up) for action in own) or any(map(self._try_silently, own)):
                 continue
-            if self._round():
+            if self._round() or self._duplicate({waypoint.server}, waypoint.part):
                 continue
             remedy = self._random.choice(("release", "release", "duplicate", "crash"))
             if remedy == "duplicate":
@@ -102,20 +102,26 @@ class _Run:
         for action in self._candidates():
             self._try(action, lambda *_: True)
 
-    def _duplicate(self, receivers: Collection[str]) -> None:
-        """Rewrite an earlier delivery so that its message stays, if it would change its receiver now."""
+    def _duplicate(self, receivers: Collection[str], goal: Visible | None = None) -> bool:
+        """Rewrite an earlier delivery so that its message stays, if it would change its receiver now.
+
+        With a `goal`, it must lead the receiver there. Return whether a delivery was rewritten.
+        """
         duplicate = next((kind.for_message for kind in self._system.kinds if kind.name == "duplicate"), None)
         if duplicate is None:
-            return
+            return False
         options = []
         for index, action in enumerate(self.actions):
             process, event = action.parts[-1]
             if action.kind == "deliver" and process in receivers:
                 reaction = self._system.reaction(process, self._local(action), event)
-                if action.message and reaction and reaction[0].local != self._local(action):
+                if not action.message or not reaction or reaction[0].local == self._local(action):
+                    continue
+                after = reaction[0].local
+                if goal is None or (isinstance(after, Server) and self._visible(after) == goal):
                     options.append((index, duplicate(action.message) or action))
         if not options:
-            return
+            return False
         index, replacement = self._random.choice(options)
         actions = self.actions.copy()
         actions[index] = replacement
@@ -123,10 +129,11 @@ class _Run:
         for action in actions:
             result = self._system.step(state, action)
             if result is None or result[1]:
-                return
+                return False
             state = result[0]
         self._state = state
         self.actions = actions
+        return True
 
     def _release(self, actions: Sequence[Action]) -> None:
         """Stop delaying some deliveries, and allow steps to be repeated."""
