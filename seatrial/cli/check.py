@@ -182,7 +182,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     is_planned = max_states or max_depth or time_limit or open_checkpoint or cluster or should_deepen
     with progress_line() as show_progress, mentioning_mutant(scenario, mutant):
-        on_progress = show_progress if is_planned else with_forecast(show_progress, model, events)
+        on_progress = show_progress if is_planned else with_forecast(show_progress, model, events, workers)
 
         def search(
             parameters: Mapping[str, object],

@@ -15,7 +15,9 @@ GROWING_SHARE = 0.3
 MAX_QUICK_EVENTS = 2
 
 
-def with_forecast(on_progress: ProgressCallback, scenario: Scenario, events: int | None) -> ProgressCallback:
+def with_forecast(
+    on_progress: ProgressCallback, scenario: Scenario, events: int | None, workers: int = 1
+) -> ProgressCallback:
     """Add the warning that suits a search to its progress callback."""
     if events is not None:
         warning = f"--events {events} may take minutes or more, since each event multiplies the time"
@@ -27,6 +29,8 @@ def with_forecast(on_progress: ProgressCallback, scenario: Scenario, events: int
             "a search of every state of a whole cluster is unlikely to finish; "
             "use --events 1, or seatrial simulate"
         )
+        if workers > 1:
+            warning += ". --workers counts CPUs; for the cluster's size, use --worker-nodes"
         return Forecast(on_progress, warning, is_known_large=True)
     return Forecast(
         on_progress,

@@ -151,6 +151,11 @@ class ScenarioCommand(click.Command):
         rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
         if whole and not ctx.resilient_parsing:
+            if ctx.get_parameter_source("workers") is click.core.ParameterSource.COMMANDLINE:
+                raise WrongUsage(
+                    f"--workers counts CPUs; for the cluster's size, use --worker-nodes. To search with "
+                    f"several CPUs, name the scenario {whole.name}"
+                )
             print_error(f"these options describe a whole cluster, so the scenario is {whole.name}")
             ctx.params["scenario"] = whole.name
         elif ctx.params.get("scenario"):

@@ -98,6 +98,14 @@ def test_options_of_a_whole_cluster_select_it(run, options, name):
     assert "one failure, at worst" in result.out
 
 
+@pytest.mark.slow
+def test_workers_are_not_taken_for_worker_nodes(run):
+    assert_usage_error(run("check kubernetes --zones 2 --workers 2"), "use --worker-nodes")
+    assert (
+        "use --worker-nodes" in run(f"check kubernetes-stacked {TINY} --workers 2 --property host-died").err
+    )
+
+
 def test_a_whole_cluster_drops_no_option(run):
     assert_usage_error(run("check kubernetes --zones 2 --schedulers 2"), "--schedulers")
 
