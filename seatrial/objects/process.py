@@ -2,7 +2,7 @@
 
 import sys
 import threading
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from contextvars import ContextVar
 from copy import deepcopy
 from dataclasses import MISSING
@@ -11,7 +11,6 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
-from seatrial.core.system import MAX_PROCESSES
 from seatrial.objects.declarations.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
@@ -59,12 +58,6 @@ class _Step(threading.local):
 
 
 STEP = _Step()
-
-CREATED: ContextVar[Iterator[int] | None] = ContextVar("created", default=None)
-"""Counts the participants that the running scenario function creates."""
-
-MAX_CREATED = 20 * MAX_PROCESSES
-"""A scenario function is stopped here, before `System` can refuse it. It may discard some participants."""
 
 
 def require(condition: object) -> None:
@@ -160,12 +153,6 @@ class Participant(Named):
         declare(cls, sys._getframe(1))  # noqa: SLF001  # a documented API
 
     def __new__(cls: Any, /, *_: Any, **__: Any) -> Any:
-        created = CREATED.get()
-        if created is not None and next(created) >= MAX_CREATED:
-            raise WrongUsage(
-                f"the scenario creates over {MAX_CREATED:,} processes, but at most {MAX_PROCESSES:,} are "
-                "supported; use fewer"
-            )
         actual = _with_mutant(cls, MUTANT.get())
         _prepare(actual)
         process: Participant = object.__new__(actual)
@@ -174,11 +161,11 @@ class Participant(Named):
         return process
 
     def __init__(self, /, *args: Any, **kwargs: Any) -> None:
-        bases = type(self).__mro__
-        if any(_has_own_constructor(base) for base in bases[bases.index(Named) : -1]):
+        cls: Any = type(self)
+        if _has_mixin_constructor(cls):
             super().__init__(*args, **kwargs)
         else:
-            constructor_of(type(self))(self, *args, **kwargs)
+            constructor_of(cls)(self, *args, **kwargs)
 
     def _set_class(self, cls: type) -> None:
         if role_of(self) is not NEW:
@@ -304,6 +291,13 @@ def _has_own_constructor(cls: type) -> bool:
     """Return whether a class defines an ``__init__`` that no dataclass or `Protocol` generated."""
     code = getattr(vars(cls).get("__init__"), "__code__", None)
     return code is not None and not code.co_qualname.startswith(("__create_fn__", "_no_init"))
+
+
+@cache
+def _has_mixin_constructor(cls: type) -> bool:
+    """Return whether a base that follows `Participant` has its own ``__init__``."""
+    bases = cls.__mro__
+    return any(map(_has_own_constructor, bases[bases.index(Named) :]))
 
 
 @cache

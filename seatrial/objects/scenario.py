@@ -4,7 +4,6 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache, partial
 from inspect import isfunction, unwrap
-from itertools import count
 from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
@@ -28,7 +27,7 @@ from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
-from seatrial.objects.process import CREATED, MUTANT, Participant, Process, handler_names, mutant_base
+from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
@@ -169,11 +168,7 @@ class Scenario:
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
-            counting = CREATED.set(count())
-            try:
-                system = call(self.make, **self.arguments(parameters))
-            finally:
-                CREATED.reset(counting)
+            system = call(self.make, **self.arguments(parameters))
             if not isinstance(system, System):
                 found = "None" if system is None else f"a {type(system).__name__}"
                 raise WrongUsage(

@@ -18,31 +18,25 @@ class Idle(Process):
     pass
 
 
-def test_huge_system_is_refused_during_construction():
-    """The limit ends with the scenario function."""
-
+def test_only_the_processes_in_the_system_count_towards_its_limit():
     @scenario
     def crowd():
-        return System(members=[Idle() for _ in range(100_000)])
+        candidates = [Idle() for _ in range(30_000)]
+        return System(members=candidates[:2000])
 
-    with pytest.raises(WrongUsage, match="creates over 20,480 processes, but at most 1,024"):
+    with pytest.raises(WrongUsage, match="has 2,000 processes, but at most 1,024"):
         check(crowd)
-    assert 1 == len(System(member=Idle()).participants)
 
 
-@pytest.mark.parametrize(
-    ("strategy", "expected"), [(Strategy.KINDS, {"time-out": 0.1}), (Strategy.FAILURES, {})]
-)
-def test_report_of_a_timed_simulation_does_not_wait_for_the_model(strategy, expected):
-    """Plain walks reuse their weights, and the other strategy gives up on them."""
-
+@pytest.mark.parametrize("strategy", [Strategy.KINDS, Strategy.FAILURES])
+def test_report_of_a_timed_simulation_does_not_wait_for_the_model(strategy):
     def hang(*_):
         while True:
             pass
 
     report = simulate("raft", {}, Plan(runs=1, steps=5, strategy=strategy, late=None))
     case = evolve(report.case, system=evolve(report.case.system, react=hang))
-    assert expected == evolve(report, case=case, plan=evolve(report.plan, seconds=1)).default_weights
+    assert {"time-out": 0.1} == evolve(report, case=case, plan=evolve(report.plan, seconds=1)).default_weights
 
 
 def test_inductions_load_without_kubernetes():

@@ -129,7 +129,7 @@ class Simulation:
         unmet: The liveness property that a recovery check left unmet, if any.
         inconclusive: The number of recovery checks that showed nothing.
         recovery: The scenario's own recovery check, if it has a procedure.
-        odd_weights: The `default_weights`, if the runs were plain random walks.
+        odd_weights: The `default_weights`, which are computed within the time limit.
     """
 
     runs: int

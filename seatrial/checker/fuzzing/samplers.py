@@ -31,7 +31,7 @@ class Sampler:
         self.table, self._plan = table, plan
         self.execution = Execution(table)
         self._explorer: Explorer | None = None
-        self.odd_weights = {} if plan.strategy is Strategy.FAILURES else default_weights(table.system)
+        self.odd_weights = default_weights(table.system)
 
     def run(self, index: int) -> None:
         """Perform one run. Raises Violated if it violates a property."""

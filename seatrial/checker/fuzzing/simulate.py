@@ -6,7 +6,7 @@ wide bounds; see `widening`.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from contextlib import closing, nullcontext, suppress
+from contextlib import closing, nullcontext
 from functools import cache, partial
 from math import ceil
 from typing import Any
@@ -22,10 +22,8 @@ from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
     Plan,
     Simulation,
-    Strategy,
     check_has_liveness,
     check_weights,
-    default_weights,
     disabled_kinds,
 )
 from seatrial.checker.fuzzing.recovery import Unmet
@@ -62,9 +60,6 @@ MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
 
 CONFIRM = Limits(states=3_000_000, seconds=5)
 """Limits for the search for a shorter trace. A violation is already known, so it gets only a few seconds."""
-
-REPORT_SECONDS = 0.1
-"""How long a report may call the model after a simulation that has used up its time limit."""
 
 WIDE_SHARE = 0.25
 """The runs with wide bounds, as a share of the planned runs and of the time limit."""
@@ -146,17 +141,9 @@ class SimulationReport:
     def default_weights(self) -> Mapping[str, float]:
         """The weights of every second plain random walk, for action kinds without an explicit weight.
 
-        `Strategy.FAILURES` makes no such walks, so it omits them if they would overrun a time limit.
+        They are reported for every strategy, although `Strategy.FAILURES` makes no such walks.
         """
-        if self.simulation.stopped_by and not self.simulation.runs:  # the model may hang
-            return {}
         weights = self.simulation.odd_weights
-        if self.plan.strategy is Strategy.FAILURES:
-            limit = self.plan.seconds
-            seconds = None if limit is None else max(limit - self.simulation.seconds, REPORT_SECONDS)
-            budget = Budget(Limits(seconds=seconds))
-            with suppress(LimitReached):
-                weights = budget.call(partial(default_weights, self.case.system))
         return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
 
     @property
