@@ -104,6 +104,15 @@ def test_directory(tmp_path, files):
     assert "Skipped 1 unrelated file" in assert_is_read(write(tmp_path, files))
 
 
+def test_a_file_that_prevents_a_pass_is_not_called_unrelated(tmp_path):
+    table = (
+        "NAMESPACE   NAME   MIN AVAILABLE   MAX UNAVAILABLE   ALLOWED DISRUPTIONS\nshop   web   1   N/A   0\n"
+    )
+    report = str(audit_cluster(write(tmp_path, CLUSTER_INFO | {"extra.txt": table})))
+    assert "extra.txt lists" in " ".join(report.split())
+    assert "Skipped 1 unrelated file" in report
+
+
 def test_unrelated_files_are_skipped_with_a_note(tmp_path):
     unrelated = {
         "version.json": {"major": MARKER},

@@ -32,8 +32,11 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
         yield f"Webhooks without known pods, assumed to keep answering: {some_of(unlocated_webhooks)}."
     if any(pod["spec"].text("schedulerName") == PACKING_SCHEDULER for pod in dump.objects["Pod"].values()):
         yield f"{PACKING_SCHEDULER} is assumed to differ from the default scheduler only in scoring."
-    if dump.skipped:
-        yield f"Skipped {plural(len(dump.skipped), 'unrelated file')}: {some_of(dump.skipped, 3)}."
+    warnings = set(dump.warnings)
+    if unrelated := [
+        name for name in dump.skipped if not any(text.startswith(f"{name} ") for text in warnings)
+    ]:
+        yield f"Skipped {plural(len(unrelated), 'unrelated file')}: {some_of(unrelated, 3)}."
 
 
 def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
