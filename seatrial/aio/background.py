@@ -113,6 +113,11 @@ class BackgroundTasks:
             self._successors[parent].append(ref(task))
             self._successors.setdefault(ref(task), [])
 
+    def on_retrieved(self, task: Task) -> None:
+        """Note that the running callback knows of a task's exception, and so may start a fallback."""
+        _FAILED.set(ref(task))
+        self._successors.setdefault(ref(task), [])
+
     def _on_caught(self, loop: HostLoop, task: ref[Task]) -> None:
         """Note that the running code handles an exception from the loop of a task."""
         _FAILED.set(task)
@@ -195,15 +200,15 @@ class BackgroundTasks:
                     failure, partial(self._is_replaced, reference, death), is_certain=death.is_certain
                 )
 
-    def _has_fallback(self, dead: ref[Task]) -> bool:
-        family = [dead]
+    def _has_fallback(self, loop: HostLoop, dead: ref[Task]) -> bool:
+        family = [dead, *loop.world.waits.heirs_of(dead)]
         for member in family:
             family += self._successors.get(member, ())  # a breadth-first search
         return any(is_in_service_loop(waiting_frames(task)) for member in family if (task := member()))
 
     def _is_replaced(self, dead: ref[Task], death: _Death) -> bool:
         loop, _ = death.key
-        if self._latest[death.key] is not death.start or not loop.is_alive or self._has_fallback(dead):
+        if self._latest[death.key] is not death.start or not loop.is_alive or self._has_fallback(loop, dead):
             return True
         others = [task for task in asyncio.all_tasks(loop) if ref(task) not in death.start.tasks]
         return any(frame.f_code is death.function for task in others for frame, _ in waiting_frames(task))

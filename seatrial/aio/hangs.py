@@ -166,7 +166,8 @@ class _Hangs:
             return not loop.is_alive or (call is not wait.call if wait else future.done())
 
         title = "a task waits forever for a lock" if wait else "tasks wait for each other in a cycle"
-        return Suspect(self._failure(task, title, NO_HELP), has_ended, is_certain=is_certain)
+        message = NO_HELP if is_certain else f"{NO_HELP} That is no bug if it is a standby."
+        return Suspect(self._failure(task, title, message), has_ended, is_certain=is_certain)
 
     def _failure(self, task: Task, title: str, message: str) -> Failure:
         host = self._graph.tasks[task].machine.name

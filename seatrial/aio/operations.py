@@ -176,7 +176,8 @@ class Operations:
         self._timeouts[host] = self._timeouts.get(host, 0) + 1
         frames = [*walk_tb((error.__cause__ or error).__traceback__)]
         if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
-            self.stalls[name] = f"{name} times out while it waits for a lock at {locate(reversed(frames))}"
+            place = locate(reversed([*walk_tb(error.__traceback__), *frames]))
+            self.stalls[name] = f"{name} times out while it waits for a lock at {place}"
         elif self._timeouts[host] >= MAX_TIMEOUTS:
             self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")
 

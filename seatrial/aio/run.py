@@ -121,6 +121,7 @@ class _Run:
         world.on_exit = self._on_exit
         world.on_assertion = self._assertions.add
         world.on_task = self._background.on_start
+        world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
         self._context = copy_context()  # of before_run and the invariants
         if definition.invariants:
@@ -215,6 +216,12 @@ class _Run:
         """Fail if a task is dead or an operation is stuck. Nothing else that happens in overtime counts."""
         world = self._world
         operations = self._operations.unfinished()
+        for loop in filter(world.waits.has_leak, () if self._definition.may_hang else world.loops):
+            symptom = next(iter(self._operations.stalls.values()), "a wait for a lock is cancelled")
+            self._result.warnings["a lock that may have leaked"] = (
+                f"{symptom}. After recovery, only finished tasks hold a lock or semaphore on "
+                f"{loop.machine.name}. If that is a leak, release it in a finally block"
+            )
         suspects = [*self._background.suspects()]
         suspects += hanging(self._definition, world, operations, self._background.is_from_boot)
         if not suspects:

@@ -9,7 +9,9 @@ from seatrial.aio.records import statements
 from seatrial.aio.source_loops import service_loop_at
 
 _LOGGING = frozenset({"print", "debug", "info", "warning"})
-_IDENTITY = re.compile(r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?")
+_IDENTITY = re.compile(
+    r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?|name|node_id"
+)
 _ENDLESS_WAITS = frozenset({"await asyncio.Event().wait()", "await asyncio.Future()"})
 
 

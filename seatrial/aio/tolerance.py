@@ -83,9 +83,7 @@ class Tolerance:
     def _remark_on_network(self, error: BaseException) -> str:
         is_wrapper = error.__cause__ is not None and _is_network_error(error.__cause__)
         if IN_CHECK.get() and (is_wrapper or _is_network_error(error)):
-            return (
-                "A check tolerates no exception. Each connection from before a reboot fails once, so retry."
-            )
+            return "A check tolerates no exception. If its connection is from before a reboot, retry once."
         return f"If faults may cause it, add {type(error).__name__} to tolerates." if is_wrapper else ""
 
 

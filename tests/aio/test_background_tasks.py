@@ -284,6 +284,39 @@ def test_a_task_may_hand_over_to_another_loop(first):
     assert "dies" in run(followed_by(heartbeat), Fault(0.5, "crash", ("n2",), 30)).failure.title
 
 
+async def by_a_callback(host, second):
+    host.app = asyncio.create_task(heartbeat(host))
+    host.app.add_done_callback(lambda task: task.exception() and asyncio.create_task(second(host)))
+
+
+async def after_a_group(host, second):
+    try:
+        async with asyncio.TaskGroup() as group:
+            host.app = group.create_task(heartbeat(host))
+    except* OSError:
+        LOG.warning("falling back")
+    await second(host)
+
+
+async def through_a_lock(host, second):
+    async def lead():
+        async with lock:
+            await heartbeat(host)
+
+    lock = asyncio.Lock()
+    host.app = asyncio.create_task(lead())
+    await asyncio.sleep(0.1)
+    async with lock:
+        await second(host)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", [by_a_callback, after_a_group, through_a_lock])
+def test_other_code_may_start_the_fallback(start):
+    assert "dies" not in str(passing(program(lambda host: start(host, catching)), CRASH).warnings)
+    assert "dies" in run(program(lambda host: start(host, lambda _: asyncio.sleep(30))), CRASH).failure.title
+
+
 def test_a_fallback_that_dies_is_blamed():
     def start(host):
         return handing_over_and_raising(host, lambda: asyncio.create_task(heartbeat(host)))

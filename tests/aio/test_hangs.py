@@ -417,6 +417,19 @@ def test_a_standby_in_the_program_gets_a_warning(function, never):
     assert 1 == len(passing(writing(function, never=never), WRITES[0], WRITES[0]).warnings)
 
 
+@pytest.mark.parametrize("leaks", [False, True])
+def test_a_leak_behind_a_timeout_is_a_warning(leaks):
+    async def request(semaphore):
+        await asyncio.wait_for(semaphore.acquire(), 0.15)
+        await asyncio.sleep(0.1)
+        if not (leaks and hasattr(semaphore, "was_used")):
+            semaphore.release()
+        semaphore.was_used = True
+
+    result = passing(writing(request, asyncio.Semaphore), *[WRITES[0]] * 3, LOSS)
+    assert leaks == ("at test_hangs.py" in result.warnings.get("a lock that may have leaked", ""))
+
+
 def test_a_standby_may_record_its_name():
     class Standby(writing(None)):
         @operation

@@ -38,6 +38,9 @@ async def _acquire(loop: HostLoop, original: Any, lock: object) -> Any:
     waits.pending[task] = Acquisition(record)
     try:
         result = await original(lock)
+    except asyncio.CancelledError:
+        record.abandoned_by = loop
+        raise
     finally:
         waits.pending.pop(task, None)
     record.holds.append(Hold(task, loop.world.now))
@@ -73,10 +76,15 @@ def _create_task(loop: HostLoop, original: Any, group: object, *args: Any, **opt
     return task
 
 
-async def _exit_group(_loop: HostLoop, original: Any, group: object, *exception: Any) -> Any:
+async def _exit_group(loop: HostLoop, original: Any, group: object, *exception: Any) -> Any:
     try:
         with _joining(Join([ref(group)])):
             return await original(group, *exception)
+    except BaseExceptionGroup:
+        if parent := _running_task(loop):
+            waits = loop.world.waits
+            waits.parents |= {member: parent for member in waits.parts.get(group, ()) if member()}
+        raise
     finally:
         del exception  # its traceback may lead back to this call
 

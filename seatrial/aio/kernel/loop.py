@@ -50,6 +50,13 @@ class Task(asyncio.Task[Any]):
     def __hash__(self) -> int:
         return self.seeded_hash
 
+    def exception(self) -> BaseException | None:
+        error = super().exception()
+        loop = current.loop
+        if error is not None and loop is not None and asyncio.current_task(loop) is None:
+            loop.world.on_retrieved(self)
+        return error
+
 
 class _Future(asyncio.Future[Any]):
     """A future whose hash does not depend on its address."""

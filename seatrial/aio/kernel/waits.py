@@ -3,7 +3,8 @@
 References to tasks are weak, because asyncio reports an exception when its task is released.
 """
 
-from asyncio import Future, Task
+from asyncio import Future, Lock, Task
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, ref
 
@@ -21,17 +22,22 @@ class Hold(NamedTuple):
 class LockRecord:
     """A lock or semaphore. It `is_signal` once anything but a holder has released it."""
 
-    lock: object
+    lock: Any
     holds: list[Hold] = Factory(list)
     was_released: bool = False
     is_signal: bool = False
+    last_holder: ref[Task[Any]] | None = None
+    abandoned_by: object = None
+    """The event loop on which a wait was cancelled since the last release."""
 
     def release(self, task: Task[Any] | None) -> None:
         """End the hold of a task, or else the oldest one."""
         self.was_released = True
+        self.abandoned_by = None
         for hold in self.holds:
             if task is not None and hold.task() is task:
                 self.holds.remove(hold)
+                self.last_holder = hold.task
                 return
         self.is_signal = True
         if self.holds:
@@ -57,14 +63,33 @@ class Waits:
     Attributes:
         pending: The call in which each task waits.
         parts: The futures of each ``gather``, ``shield`` and task group.
+        parents: For the members of a failed task group, the task that gets their exceptions.
         successes: The name of each operation that has returned, and a reference to its task.
     """
 
     def __init__(self) -> None:
         self.pending: dict[ref[Task[Any]], Acquisition | Join] = {}
         self.parts: WeakKeyDictionary[object, list[ref[Future[Any]]]] = WeakKeyDictionary()
+        self.parents: dict[object, ref[Task[Any]]] = {}
         self.successes: list[tuple[str, object]] = []
         self._locks: dict[int, LockRecord] = {}
+
+    def heirs_of(self, task: ref[Task[Any]]) -> Iterator[ref[Task[Any]]]:
+        """Yield the parent of a task's failed group, and the standbys that have taken over its locks."""
+        if task in self.parents:
+            yield self.parents[task]
+        for record in self._locks.values():
+            if record.last_holder == task and isinstance(record.lock, Lock):
+                yield from (hold.task for hold in record.holds)
+
+    def has_leak(self, loop: object) -> bool:
+        """Return whether a program has given up on a lock that only finished tasks still hold."""
+        for record in self._locks.values():
+            if record.abandoned_by is loop and record.was_released and record.holds and record.lock.locked():
+                holders = (hold.task() for hold in record.holds)
+                if all(holder is None or holder.done() for holder in holders):
+                    return True
+        return False
 
     def record_of(self, lock: object) -> LockRecord:
         """Return the record of a lock or semaphore, which need not be hashable."""

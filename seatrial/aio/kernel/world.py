@@ -45,6 +45,7 @@ class World(Generic[Loop]):
         on_assertion: Called with a loop, an assertion error that its program is creating, and the place.
         on_exit: Called if a program ends its own process.
         on_task: Called with a loop and a task that its program has created.
+        on_retrieved: Called with a failed task whose exception a callback reads.
         on_logged: Called with a loop and an exception that its program logs.
         on_inspect: Called with a loop whose program the test is about to access.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
@@ -66,6 +67,7 @@ class World(Generic[Loop]):
         self.on_assertion: Callable[[Loop, BaseException, TracebackType], object] = _ignore
         self.on_exit: Callable[[Loop, BaseException], object] = _ignore
         self.on_task: Callable[[Loop, Task[Any]], object] = _ignore
+        self.on_retrieved: Callable[[Any], object] = _ignore
         self.on_logged: Callable[[Loop, BaseException], object] = _ignore
         self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf
