@@ -427,7 +427,7 @@ def test_a_leak_behind_a_timeout_is_a_warning(leaks):
         semaphore.was_used = True
 
     result = passing(writing(request, asyncio.Semaphore), *[WRITES[0]] * 3, LOSS)
-    assert leaks == ("at test_hangs.py" in result.warnings.get("a lock that may have leaked", ""))
+    assert leaks == ("test_hangs.py:" in result.warnings.get("a lock that may have leaked", ""))
 
 
 def test_a_standby_may_record_its_name():
