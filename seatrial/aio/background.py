@@ -23,7 +23,7 @@ from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.overtime import Suspect
-from seatrial.aio.source_loops import is_in_service_loop, service_loop_at
+from seatrial.aio.source_loops import is_in_service_loop, is_in_working_loop, service_loop_at
 from seatrial.aio.stacks import waiting_frames
 from seatrial.aio.tolerance import IN_CHECK, leaves
 
@@ -204,7 +204,7 @@ class BackgroundTasks:
         family = [dead, *loop.world.waits.heirs_of(dead)]
         for member in family:
             family += self._successors.get(member, ())  # a breadth-first search
-        return any(is_in_service_loop(waiting_frames(task)) for member in family if (task := member()))
+        return any(is_in_working_loop(waiting_frames(task)) for member in family if (task := member()))
 
     def _is_replaced(self, dead: ref[Task], death: _Death) -> bool:
         loop, _ = death.key

@@ -20,10 +20,12 @@ class ServiceLoop(NamedTuple):
     Attributes:
         is_endless: Whether only an exception can end it.
         sleeps: Whether it is periodic.
+        is_idle: Whether it does nothing but sleep.
     """
 
     is_endless: bool
     sleeps: bool
+    is_idle: bool = False
 
 
 @lru_cache(maxsize=1024)
@@ -48,6 +50,12 @@ def is_in_service_loop(frames: Frames) -> bool:
     return any(service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
 
 
+def is_in_working_loop(frames: Frames) -> bool:
+    """Return whether one of the program's frames is in such a loop that does more than sleep."""
+    loops = (service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
+    return any(loop and not loop.is_idle for loop in loops)
+
+
 def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef) -> bool:
     last = function.body[-1]
     called = set(map(_called_name, ast.walk(last))) if isinstance(last, ast.Expr | ast.Assign) else set()
@@ -66,7 +74,14 @@ def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoo
     if is_counted or not all(exits):
         return None
     sleeps = any(_called_name(node) == "sleep" for node in ast.walk(loop))
-    return ServiceLoop(is_unconditional and not exits, sleeps)
+    return ServiceLoop(is_unconditional and not exits, sleeps, _is_idle(loop))
+
+
+def _is_idle(loop: ast.stmt) -> bool:
+    match loop:
+        case ast.While(test=ast.Constant(), body=[ast.Expr(ast.Await(call))]):
+            return _called_name(call) == "sleep"
+    return False
 
 
 def _exits(parent: ast.AST, line: int, *, is_conditional: bool, is_nested: bool) -> Iterator[bool]:

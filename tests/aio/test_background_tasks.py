@@ -317,6 +317,41 @@ def test_other_code_may_start_the_fallback(start):
     assert "dies" in run(program(lambda host: start(host, lambda _: asyncio.sleep(30))), CRASH).failure.title
 
 
+async def locking_each_beat(host, lock):
+    while True:
+        async with lock:
+            await beat(host)
+
+
+async def locking_at_first(host, lock):
+    async with lock:
+        await asyncio.sleep(0.2)
+    await heartbeat(host)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("first", [locking_each_beat, locking_at_first])
+def test_the_next_holder_of_a_mutex_is_no_fallback(first):
+    async def start(host):
+        lock = asyncio.Lock()
+        host.app = asyncio.create_task(first(host, lock))
+        await asyncio.sleep(0.1)
+        while True:
+            async with lock:
+                await asyncio.sleep(60)
+
+    assert "dies" in run(program(start), CRASH).failure.title
+
+
+@pytest.mark.slow
+def test_a_loop_that_only_sleeps_is_no_fallback():
+    async def idle(host):
+        while True:  # noqa: ASYNC110
+            await asyncio.sleep(3600)
+
+    assert "dies" in run(program(lambda host: after_a_group(host, idle)), CRASH).failure.title
+
+
 def test_a_fallback_that_dies_is_blamed():
     def start(host):
         return handing_over_and_raising(host, lambda: asyncio.create_task(heartbeat(host)))

@@ -430,6 +430,16 @@ def test_a_leak_behind_a_timeout_is_a_warning(leaks):
     assert leaks == ("test_hangs.py:" in result.warnings.get("a lock that may have leaked", ""))
 
 
+def test_a_consumer_that_times_out_is_no_leak():
+    async def produce_and_consume(items):
+        items.release()
+        await items.acquire()
+        await asyncio.wait_for(items.acquire(), 0.1)
+
+    test = writing(produce_and_consume, lambda: asyncio.Semaphore(0), never=["write"])
+    assert "a lock that may have leaked" not in passing(test, WRITES[0], LOSS).warnings
+
+
 def test_a_standby_may_record_its_name():
     class Standby(writing(None)):
         @operation

@@ -26,7 +26,10 @@ class LockRecord:
     holds: list[Hold] = Factory(list)
     was_released: bool = False
     is_signal: bool = False
-    last_holder: ref[Task[Any]] | None = None
+    counts_items: bool = False
+    """Whether it was released while nothing held it, as by a producer."""
+    failed_leader: ref[Task[Any]] | None = None
+    """The last holder, if an exception has ended a loop throughout which it held the lock."""
     abandoned_by: object = None
     """The event loop on which a wait was cancelled since the last release."""
 
@@ -34,10 +37,10 @@ class LockRecord:
         """End the hold of a task, or else the oldest one."""
         self.was_released = True
         self.abandoned_by = None
+        self.counts_items |= not self.holds
         for hold in self.holds:
             if task is not None and hold.task() is task:
                 self.holds.remove(hold)
-                self.last_holder = hold.task
                 return
         self.is_signal = True
         if self.holds:
@@ -79,7 +82,7 @@ class Waits:
         if task in self.parents:
             yield self.parents[task]
         for record in self._locks.values():
-            if record.last_holder == task and isinstance(record.lock, Lock):
+            if record.failed_leader == task and isinstance(record.lock, Lock):
                 yield from (hold.task for hold in record.holds)
 
     def has_leak(self, loop: object) -> bool:
@@ -87,7 +90,7 @@ class Waits:
         for record in self._locks.values():
             if record.abandoned_by is loop and record.was_released and record.holds and record.lock.locked():
                 holders = (hold.task() for hold in record.holds)
-                if all(holder is None or holder.done() for holder in holders):
+                if not record.counts_items and all(holder is None or holder.done() for holder in holders):
                     return True
         return False
 
