@@ -201,7 +201,9 @@ class BackgroundTasks:
                 )
 
     def _has_fallback(self, loop: HostLoop, dead: ref[Task]) -> bool:
-        family = [dead, *loop.world.waits.heirs_of(dead)]
+        family = [dead]
+        if parent := loop.world.waits.parents.get(dead):
+            family.append(parent)
         for member in family:
             family += self._successors.get(member, ())  # a breadth-first search
         return any(is_in_working_loop(waiting_frames(task)) for member in family if (task := member()))

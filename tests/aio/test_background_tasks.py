@@ -298,22 +298,10 @@ async def after_a_group(host, second):
     await second(host)
 
 
-async def through_a_lock(host, second):
-    async def lead():
-        async with lock:
-            await heartbeat(host)
-
-    lock = asyncio.Lock()
-    host.app = asyncio.create_task(lead())
-    await asyncio.sleep(0.1)
-    async with lock:
-        await second(host)
-
-
 @pytest.mark.slow
-@pytest.mark.parametrize("start", [by_a_callback, after_a_group, through_a_lock])
+@pytest.mark.parametrize("start", [by_a_callback, after_a_group])
 def test_other_code_may_start_the_fallback(start):
-    assert "dies" not in str(passing(program(lambda host: start(host, catching)), CRASH).warnings)
+    assert {} == passing(program(lambda host: start(host, catching)), CRASH).warnings
     assert "dies" in run(program(lambda host: start(host, lambda _: asyncio.sleep(30))), CRASH).failure.title
 
 

@@ -1,17 +1,14 @@
 """Observe how hosts acquire locks and combine futures."""
 
 import asyncio
-import sys
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
-from traceback import walk_stack, walk_tb
 from typing import Any
 from weakref import ref
 
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.waits import Acquisition, Hold, Join
-from seatrial.aio.source_loops import is_in_service_loop
 
 
 def _running_task(loop: HostLoop) -> ref[asyncio.Task[Any]] | None:
@@ -52,16 +49,7 @@ async def _acquire(loop: HostLoop, original: Any, lock: object) -> Any:
 
 def _release(loop: HostLoop, original: Any, lock: object) -> None:
     original(lock)
-    record = loop.world.waits.record_of(lock)
-    record.release(asyncio.current_task(loop))
-    record.failed_leader = _running_task(loop) if _has_left_service_loop(sys.exception()) else None
-
-
-def _has_left_service_loop(error: BaseException | None) -> bool:
-    """Return whether an exception comes from a service loop, and is being handled outside it."""
-    if error is None or (traceback := error.__traceback__) is None:
-        return False
-    return is_in_service_loop(walk_tb(traceback)) and not is_in_service_loop(walk_stack(traceback.tb_frame))
+    loop.world.waits.record_of(lock).release(asyncio.current_task(loop))
 
 
 def _gather(loop: HostLoop, original: Any, *awaitables: Any, **options: Any) -> Any:

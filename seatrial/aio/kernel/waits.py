@@ -3,8 +3,7 @@
 References to tasks are weak, because asyncio reports an exception when its task is released.
 """
 
-from asyncio import Future, Lock, Task
-from collections.abc import Iterator
+from asyncio import Future, Task
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, ref
 
@@ -28,8 +27,6 @@ class LockRecord:
     is_signal: bool = False
     counts_items: bool = False
     """Whether it was released while nothing held it, as by a producer."""
-    failed_leader: ref[Task[Any]] | None = None
-    """The last holder, if an exception has ended a loop throughout which it held the lock."""
     abandoned_by: object = None
     """The event loop on which a wait was cancelled since the last release."""
 
@@ -76,14 +73,6 @@ class Waits:
         self.parents: dict[object, ref[Task[Any]]] = {}
         self.successes: list[tuple[str, object]] = []
         self._locks: dict[int, LockRecord] = {}
-
-    def heirs_of(self, task: ref[Task[Any]]) -> Iterator[ref[Task[Any]]]:
-        """Yield the parent of a task's failed group, and the standbys that have taken over its locks."""
-        if task in self.parents:
-            yield self.parents[task]
-        for record in self._locks.values():
-            if record.failed_leader == task and isinstance(record.lock, Lock):
-                yield from (hold.task for hold in record.holds)
 
     def has_leak(self, loop: object) -> bool:
         """Return whether a program has given up on a lock that only finished tasks still hold."""
