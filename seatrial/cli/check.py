@@ -19,7 +19,7 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.forecast import with_forecast
+from seatrial.cli.forecast import quicker_commands, with_forecast
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
     COUNT,
@@ -117,7 +117,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
 @verbose_report_option
 @language_option
 @report_options()
-def check(  # noqa: C901, PLR0917  # click passes every option by name
+def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
     mutant: str | None,
@@ -181,8 +181,9 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     is_planned = max_states or max_depth or time_limit or open_checkpoint or cluster or should_deepen
+    advice = quicker_commands(scenario, model, given, _case_options())
     with progress_line() as show_progress, mentioning_mutant(scenario, mutant):
-        on_progress = show_progress if is_planned else with_forecast(show_progress, model, events, workers)
+        forecast = with_forecast(show_progress, model, events, workers, advice)
 
         def search(
             parameters: Mapping[str, object],
@@ -192,7 +193,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             properties: tuple[str, ...] = properties,
             **options: Any,
         ) -> Report:
-            return run_check(
+            report = run_check(
                 scenario,
                 parameters,
                 mutant=mutant,
@@ -200,7 +201,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 limits=limits,
                 engine=Engine(engine, workers, symmetry) if is_further else search_engine,
                 fair=not no_fairness,
-                on_progress=on_progress,
+                on_progress=show_progress if is_planned else forecast,
                 never=() if is_further else never,
                 coverage=coverage,
                 open_checkpoint=None if is_further else open_checkpoint,
@@ -208,6 +209,9 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
                 start_from=start_from,
                 **options,
             )
+            result = report.result
+            forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and not is_further)
+            return report
 
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
             with budget.time_limit(limits.seconds):
@@ -268,6 +272,17 @@ def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_res
 
 def _announce_violation() -> None:
     print_error("a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand")
+
+
+def _case_options() -> list[tuple[str, str | None]]:
+    """Return the options that say what is checked, besides the parameters."""
+    values = click.get_current_context().params
+    return [
+        ("--mutant", values["mutant"]),
+        ("--property", values["property_name"]),
+        ("--start-from", values["start_from"]),
+        *(("--add-property", added) for added in values["properties"]),
+    ]
 
 
 def _is_given(option: str) -> bool:

@@ -25,6 +25,8 @@ _Status = TypeVar("_Status")
 PLAIN_UPDATE_INTERVAL = 10.0
 """Seconds between progress lines without a terminal. A short run prints none, and a CI log stays small."""
 
+SPINNER_WIDTH = 2
+
 
 def print_result(text: str, *, is_document: bool = False) -> bool:
     """Print a result. If that fails, report the error and return False.
@@ -113,13 +115,23 @@ def counted_progress(total: int, unit: str) -> Iterator[Callable[[], None]]:
         yield lambda: on_progress(next(numbers))
 
 
+def fit_status(line: str, width: int) -> str:
+    """Drop the last items of a status line until it fits."""
+    while len(line) > width and ", " in line:
+        line, _, _ = line.rpartition(", ")
+    return line[:width]
+
+
 @contextmanager
 def _status_line(formatter: Callable[[_Status], str]) -> Iterator[Callable[[_Status], None]]:
     if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
         from rich.console import Console  # noqa: PLC0415  # slow to import
 
-        with Console(stderr=True).status("starting") as status:
-            yield lambda progress: status.update(printable(formatter(progress)))
+        console = Console(stderr=True)
+        with console.status("starting") as status:
+            yield lambda progress: status.update(
+                fit_status(printable(formatter(progress)), console.width - SPINNER_WIDTH)
+            )
         return
     last = monotonic()
 

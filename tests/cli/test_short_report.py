@@ -9,7 +9,11 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
+from seatrial.checker.case import resolve_scenario
 from seatrial.checker.report import SearchSummary
+from seatrial.checker.search.verdict import Verdict
+from seatrial.properties.raft.term_search.plan import CONTESTED, UNCONTESTED
+from seatrial.render.text.next_step import after_check
 from seatrial.render.text.summary import summarize
 
 pytestmark = pytest.mark.slow
@@ -101,3 +105,32 @@ def test_other_outputs_are_full_and_plain(run, tmp_path):
     ):
         assert "transitions" in text
         assert "\x1b" not in text
+
+
+def test_largest_bounds_are_those_of_comparable_finished_searches():
+    report = check("raft-election", crashes=1)
+    result = evolve(report.result, method=CONTESTED.description)
+
+    def search(outcome, **values):
+        return SearchSummary("", {"crashes": 1, **values}, outcome, None, ())
+
+    searches = (
+        search(result, terms=4),
+        search(result, crashes=2),
+        search(result, terms=5, crashes=0),
+        search(evolve(result, verdict=Verdict.INCOMPLETE, stopped_by="a limit"), terms=6),
+        evolve(search(result, terms=7), omits_added=True),
+        search(evolve(result, method=UNCONTESTED.description), entries=3),
+    )
+    case = evolve(report.case, scenario=resolve_scenario("raft"))
+    report = evolve(report, case=case, result=result, other_searches=searches)
+    step = after_check(report, is_saved=False, is_brief=True)
+    text = " ".join(line.strip() for line, _ in summarize(report, language="en", step=step))
+    assert "in separate searches, up to: terms 4, crashes 2 " in text
+    assert "one candidate in each term), up to: entries 3 " in text
+    assert not any(noise in text for noise in ("losses", "batch", "down", "copies", "larger"))
+
+
+def test_vacuous_summary_names_the_option_that_helps(run):
+    assert "with --servers 3;" in run("raft --servers 2 --no-deepen")
+    assert "HOLDS" in run("raft --servers 3 --no-deepen")

@@ -4,12 +4,14 @@ It names options to add rather than a whole command, because a report does not r
 """
 
 from collections.abc import Iterator
+from shlex import quote
 from typing import TYPE_CHECKING
 
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import Parameter
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import paragraph
 from seatrial.support.text import Identifier, say
@@ -34,10 +36,18 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or case.mutant or report.deepened:
         return None
-    if verdict is Verdict.INCOMPLETE:
+    is_unfinished = not report.survival and any(search.result.stopped_by for search in report.other_searches)
+    if verdict is Verdict.INCOMPLETE or (is_brief and is_unfinished):
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
+    if is_brief and report.result.method:  # its further searches already go as far as is quick
+        return say("try larger bounds in random runs with seatrial simulate")
+    return _larger_or_mutant(report, is_brief=is_brief)
+
+
+def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
+    case = report.case
     larger = next(_larger_models(report), None)
-    mutant = _mutant(case) if verdict is Verdict.HOLDS and case.witness is None else None
+    mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
     if larger and mutant and not is_brief:
         return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
     if larger:
@@ -92,8 +102,23 @@ def _larger_models(report: Report) -> Iterator[str]:
             scenario.complete({**values, parameter.name: value + 1})
         except WrongUsage:
             continue
-        separator = "=" if parameter.option.startswith("--set ") else " "
-        yield Identifier(f"{parameter.option}{separator}{value + 1}")
+        yield format_option(parameter, value + 1)
+
+
+def format_option(parameter: Parameter, value: object) -> str:
+    """Return the option that sets a parameter, quoted for a shell."""
+    separator = "=" if parameter.option.startswith("--set ") else " "
+    return Identifier(f"{parameter.option}{separator}{'none' if value is None else quote(str(value))}")
+
+
+def restored_defaults(case: Case) -> Iterator[str]:
+    """Yield the options that raise the parameters that are below their defaults."""
+    values = case.scenario.with_defaults(case.parameters)
+    for parameter in case.scenario.parameters:
+        value = values[parameter.name]
+        default = parameter.default_value(values)
+        if parameter.metavar == "N" and None not in (value, default) and value < default:
+            yield format_option(parameter, default)
 
 
 def _mutant(case: Case) -> str | None:

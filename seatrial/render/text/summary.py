@@ -4,7 +4,7 @@ Caveats are always shown in full, even beyond `MAX_LINES`. Details share the lin
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from attrs import frozen
@@ -12,22 +12,25 @@ from attrs import frozen
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict, witnesses_missed
 from seatrial.render.language import localize
-from seatrial.render.lines import format_parameters, paragraph
+from seatrial.render.lines import format_pairs, label_of, paragraph
 from seatrial.render.text import report as full
+from seatrial.render.text.next_step import restored_defaults
 from seatrial.render.text.survival import (
-    relevant_parameters,
     survival_caveats,
     survival_scope,
     table_lines,
     unfinished_lines,
 )
-from seatrial.support.text import Identifier, Text, clauses, say
+from seatrial.support.text import Identifier, Text, clauses, joined, say
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
 
 MAX_LINES = 12
 """The length of a summary, besides its table and trace."""
+
+_MESSAGE_BOUNDS = frozenset({"losses", "duplicates", "cuts", "in-flight"})
+"""The bounds that do not limit a search with a reduction."""
 
 _OPTION_HINT = re.compile(r" ?[(（]--[^)）]*[)）]")  # noqa: RUF001  # Chinese marks
 
@@ -48,7 +51,7 @@ def summarize(
         return [f"    {text}"] if isinstance(text, Identifier) else paragraph(text, "  ", language=language)
 
     verdict = paragraph(full.headline(report), "", "  ", language=language)
-    answers = [*full.remarks(report), *([report.survival.sentence] if report.survival else [])]
+    answers = [*full.remarks(report), *(report.survival.summary if report.survival else [])]
     lines: list[tuple[str, str | None]] = [(line, _colour(report)) for line in verdict]
     lines += [(line, None) for answer in answers for line in wrap(answer)]
     body = [*_body(report, language), _Paragraph(_last_line(report, step), "cyan")]
@@ -116,7 +119,7 @@ def _body(report: Report, language: str) -> Iterator[_Paragraph]:
         omitted = say("not checked: anything beyond the bounds that were searched")
         if not report.result.liveness:
             omitted = say("not checked: liveness, and anything beyond the bounds that were searched")
-        yield _Paragraph(omitted, "yellow", is_detail=True)
+        yield _Paragraph(omitted, "yellow")
 
 
 def _abridged(line: str) -> str:
@@ -136,9 +139,65 @@ def _covered(report: Report) -> Iterator[str]:
         else "",
     )
     yield say("covered: {}", size)
-    if report.survival is None and (parameters := relevant_parameters(report)):
-        values = format_parameters(report.case.scenario, parameters)
+    if report.survival is None and (parameters := _main_parameters(report)):
+        values = _labelled(report, parameters)
         yield say("first search: {}" if finished and not report.trace else "parameters: {}", values)
+        if report.trace is None:
+            yield from _largest_bounds(report)
+
+
+def _labelled(report: Report, values: Mapping[str, int | str | None]) -> str:
+    return format_pairs({label_of(report.case.scenario, name): value for name, value in values.items()})
+
+
+def _main_parameters(report: Report) -> dict[str, int | str | None]:
+    """Return the parameters, without a built-in scenario's settings that are at a default of 0 or 1."""
+    case = report.case
+    values = case.scenario.with_defaults(case.parameters)
+    shown = case.scenario.display_values(case.parameters)
+    bounds = {bound.name.replace("_", "-") for bound in case.system.bounds}
+    for parameter in case.scenario.parameters:
+        name = parameter.name
+        is_trivial = shown.get(name) in {0, 1} and values[name] == parameter.default_value(values)
+        matters = ":" in case.name or parameter.is_fault or name in {*bounds, *report.result.bounds_reached}
+        is_unlimited = report.result.method and not report.trace and name in _MESSAGE_BOUNDS
+        if is_unlimited or (is_trivial and not matters):
+            shown.pop(name, None)
+    return shown
+
+
+def _largest_bounds(report: Report) -> Iterator[str]:
+    """Say where finished searches went beyond the first. Those with a restriction get their own line."""
+    scenario = report.case.scenario
+    reductions = (further.reduction for further in scenario.reduced_searches(report.case.parameters))
+    restrictions = sorted({item.description for item in reductions if item and item.is_restricted})
+    largest = scenario.display_values(scenario.with_defaults(report.case.parameters))
+    faults = [item.name for item in scenario.parameters if item.is_fault and largest[item.name] != 0]
+    comparable = [
+        search
+        for search in report.other_searches
+        if search.result.verdict is Verdict.HOLDS
+        and not search.omits_added
+        and not any(_is_lower(search.parameters.get(name, 0), largest[name]) for name in faults)
+    ]
+    for restriction in (None, *restrictions):
+        before = dict(largest)
+        for search in comparable:
+            method = search.result.method
+            if restriction != (method if method in restrictions else None):
+                continue
+            for name, value in search.parameters.items():
+                if _is_lower(largest[name], value) and name not in _MESSAGE_BOUNDS:
+                    largest[name] = value
+        changes = {name: value for name, value in largest.items() if value != before[name]}
+        if raised := _labelled(report, changes):
+            where = say("in separate searches")
+            yield say("{}, up to: {}", say("{} ({})", where, restriction) if restriction else where, raised)
+
+
+def _is_lower(bound: int | str | None, other: int | str | None) -> bool:
+    """Compare two bounds, where None is no limit."""
+    return isinstance(bound, int) and (other is None or (isinstance(other, int) and bound < other))
 
 
 def _caveats(report: Report) -> Iterator[str]:
@@ -166,7 +225,10 @@ def _caveats(report: Report) -> Iterator[str]:
 
 def _last_line(report: Report, step: str | None) -> str:
     if step is None and report.result.verdict is Verdict.VACUOUS:
-        step = say("raise a bound; {}", full.suggest_never(report.unexercised))
+        options = Identifier(" ".join(restored_defaults(report.case)))
+        is_lowered = options and not report.survival
+        advice = say("try a larger model with {}", options) if is_lowered else full.suggest_bounds(report)
+        step = joined("; ", (advice, full.suggest_never(report.unexercised)))
     if step is None:
         return say("next: {}", say("add --verbose for the full report"))
     return say("next: {} (--verbose shows more)", step)

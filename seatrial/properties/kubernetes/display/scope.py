@@ -42,7 +42,7 @@ def omitted_parts(name: str) -> Iterator[str]:
     """Say what ``kubernetes`` leaves out. The names of the other scenarios promise only one subject."""
     if name == "kubernetes":
         parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
-        brief = say("also left out: partitions, worker failures and {} other topics", len(OMITTED_PARTS) - 2)
+        brief = say("left to other scenarios: partitions, worker failures, Services and more")
         yield say("also left out, and checked by other scenarios: {}", joined(", ", parts), brief=brief)
 
 
