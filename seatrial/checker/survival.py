@@ -82,6 +82,7 @@ class Survival:
         interruption: When a workload first stops serving, even for a while.
         violation: When a property is first violated, which ends the search.
         assumptions: What the answer assumes, and what the search leaves out.
+        remarks: The sentences that follow the answer, so that it is not misread.
     """
 
     events: int
@@ -95,27 +96,46 @@ class Survival:
     interruption: Finding | None = None
     violation: Finding | None = None
     assumptions: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
 
     @property
     def sentence(self) -> str:
         """The answer, such as "survives any 1 host; the shortest outage is …"."""
+        return joined("; ", [*self._clauses(is_brief=False), *self._other_goals()])
+
+    @property
+    def summary(self) -> list[str]:
+        """The main clauses of `sentence` and the `remarks`, as lines for a terminal."""
+        return [*self._clauses(is_brief=True), *self.remarks]
+
+    def _clauses(self, *, is_brief: bool) -> list[str]:
         if self.outage == ():
-            return joined("; ", [say("fails before any event: {}", self.cause), *self._other_goals()])
+            return [say("fails before any event: {}", self.cause)]
         parts = []
         if survived := _survived(self.tolerated):
+            if is_brief and self._may_survive_with_downtime():
+                survived = say("{}; downtime is possible", survived)
             parts.append(
                 self._for_goals(list(self.tolerated_by_goal), survived) if self.left_out else survived
             )
-        parts += self._findings()
+        parts += self._findings(is_brief=is_brief)
         if self.outage is None and self.violation is None:
             parts += self._remainder()
-        return joined("; ", [*parts, *self._other_goals()])
+        return parts
 
-    def _findings(self) -> Iterator[str]:
+    def _may_survive_with_downtime(self) -> bool:
+        if self.interruption is None or self.interruption.events == self.outage:
+            return False
+        return len(self.interruption.events) <= max(self.tolerated.values())
+
+    def _findings(self, *, is_brief: bool) -> Iterator[str]:
         if self.violation is not None:
             name = Identifier(self.violation.name)
             events = joined(", ", self.violation.events)
             yield say("{} is violated after: {}", name, events) if events else say("{} is violated", name)
+        if self.outage is not None and is_brief:
+            yield say("the shortest outage is: {}", joined(", ", self.outage))  # the trace gives the cause
+            return
         if self.outage is not None:
             yield say("the shortest outage is: {} ({})", joined(", ", self.outage), self.cause)
         found = self.interruption
@@ -162,6 +182,7 @@ class Survival:
             "interruption": self.interruption and self.interruption.as_json(),
             "violation": self.violation and self.violation.as_json(),
             "assumptions": list(self.assumptions),
+            "remarks": list(self.remarks),
         }
 
 

@@ -62,6 +62,8 @@ class Commands(click.Group):
         name, *rest = args
         synonym = None if name in COMMANDS else help_data()["command-synonyms"].get(name)
         if synonym and name not in self.list_commands(ctx):
+            if "-o" in synonym and any(word.startswith(("-o", "--output")) for word in rest):
+                synonym = synonym[: synonym.index("-o")]
             words = [word for part in synonym for word in (rest if part == "..." else [part])]
             raise WrongUsage(f"there is no command {name!r}; use seatrial {shlex.join(words)}")
         return super().resolve_command(ctx, args)

@@ -1,6 +1,7 @@
 """Print a report in the requested format, and save it to a file."""
 
 import os
+import shlex
 import sys
 from collections.abc import Callable
 from pathlib import Path
@@ -97,7 +98,7 @@ def publish(  # noqa: C901  # one branch per format and destination
         )
     in_file = render(form or "json", is_file=True) if output else on_screen
     if output:
-        _warn_about_suffix(output, form)
+        _warn_about_suffix(output, form, trace)
     if in_file is None:
         unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
         print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
@@ -109,12 +110,24 @@ def publish(  # noqa: C901  # one branch per format and destination
     return 0 if is_written else WRONG_USAGE
 
 
-def _warn_about_suffix(output: Path, form: str | None) -> None:
+def _warn_about_suffix(output: Path, form: str | None, trace: Trace | None) -> None:
     """Warn if the name of a file suggests another format than it will have."""
     suffix = output.suffix.lower()
     if suffix in {".jpg", ".jpeg", ".eps"}:
         remedy = "for a picture, write an .svg, .pdf or .png file"
         print_error(f"warning: {output} will contain {(form or 'json').upper()}; {remedy}")
+    elif form is None and suffix == ".html" and trace is not None:
+        command = [
+            "seatrial",
+            "show",
+            str(output),
+            "--format",
+            "html",
+            "-o",
+            str(output.with_suffix(".page.html")),
+        ]
+        remedy = f"for a page, add --format html, or run {shlex.join(command)}"
+        print_error(f"warning: {output} will contain JSON; {remedy}")
     elif form is None and suffix in {".html", ".md", ".dot", ".svg", ".txt"}:
         print_error(f"warning: {output} will contain JSON; add --format to choose another format")
 

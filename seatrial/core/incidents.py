@@ -125,6 +125,11 @@ class FailureModel(Protocol):
         """Return lines for the report that say what the answer assumes, and what the search leaves out."""
 
     @staticmethod
+    def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:  # noqa: ARG004  # a default
+        """Qualify an answer without an outage. After `interruption`, if any, the `interim_goal` fails."""
+        return ()
+
+    @staticmethod
     def other_starts(values: Mapping[str, Any], events: int, merging: Merging) -> Iterator[dict[str, Any]]:
         """Yield changes to the parameters that give other initial states, and change nothing else.
 

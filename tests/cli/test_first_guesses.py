@@ -36,6 +36,13 @@ CHEAP = [
     ("fuzz kubernetes-stacked --fuzz-time 10s", 2, "use seatrial simulate kubernetes-stacked"),
     ("show ST-2PAWDJDPDQ", 0, "election-safety"),
     ("draw ST-2PAWDJDPDQ", 2, "use seatrial show ST-2PAWDJDPDQ -o trace.svg"),
+    ("draw ST-2PAWDJDPDQ -o bug.png", 2, "use seatrial show ST-2PAWDJDPDQ -o bug.png\n"),
+    ("explain ST-2PAWDJDPDQ --lang zh-TW", 2, "use seatrial show ST-2PAWDJDPDQ --lang zh-TW"),
+    ("course raft", 2, "use seatrial gallery site --course raft"),
+    *((f"check raft --{name} bug", 2, "mean -o ") for name in ("svg", "png", "pdf", "html", "save")),
+    ("check raft-etcd --members 5", 2, "use --servers"),
+    ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
+    ("check kubernetes-stacked --zones 1 --events 1", 0, "NOT CHECKED: losing the only zone"),
     ("audit", 2, "kubectl get"),
     ("new my_raft --like raft", 2, "seatrial new --help"),
 ]
@@ -96,6 +103,34 @@ def test_options_of_a_whole_cluster_select_it(run, options, name):
     assert f"the scenario is {name}" in result.err
     assert result.out.startswith(f"{name}: VIOLATED")
     assert "one failure, at worst" in result.out
+
+
+@pytest.mark.slow
+def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
+    result = run(f"check kubernetes-stacked {TINY} --output report.html")
+    assert 0 == run(result.err.partition("or run seatrial ")[2]).code
+    assert "<html" in (tmp_path / "report.page.html").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("options", "present", "absent"),
+    [
+        ("--zones 1", ["NOT CHECKED: losing the only zone"], "downtime"),
+        ("--zones 3 --worker-nodes 4", ["DOWN", "downtime is possible", "--first-nodes"], "only zone"),
+        ("--zones 3 --worker-nodes 4 --first-nodes w1,w2", ["no outage"], "DOWN"),
+        ("--events 2", ["outage is: cp1 dies, cp2 dies", "w2 with IP address w2/1"], "judged only"),
+    ],
+)
+def test_the_answer_on_a_terminal_is_short_and_qualified(run, monkeypatch, options, present, absent):
+    monkeypatch.setenv("COLUMNS", "80")
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    output = run(f"check kubernetes-stacked --events 1 --cuts 0 {options}").out
+    head, *_, tail = output.split("\n\n")
+    assert len(f"{head}\n{tail}".splitlines()) <= 12
+    text = " ".join(output.split())
+    assert present == [phrase for phrase in present if phrase in text]
+    assert absent not in text
 
 
 @pytest.mark.slow

@@ -18,6 +18,10 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], verdict: Verdic
         is_met = first_outage(graph, [goal]) is None
         statuses[goal] = ("holds" if covered == events else "unchecked") if is_met else "violated"
     outage = first_outage(graph, goals)
+    values = case.scenario.with_defaults(case.parameters)
+    is_new = case.start is None
+    interrupted = first_outage(graph, [model.interim_goal.name])
+    causes = [incident for _, incident in interrupted.run.incidents] if interrupted and is_new else []
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
@@ -29,9 +33,8 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], verdict: Verdic
         left_out=tuple(goal for goal in model.goals if goal not in goals),
         interruption=_interruption(graph, model.interim_goal.name),
         violation=_violation(graph),
-        assumptions=tuple(
-            model.assumptions(case.scenario.with_defaults(case.parameters), is_new=case.start is None)
-        ),
+        assumptions=tuple(model.assumptions(values, is_new=is_new)),
+        remarks=tuple(model.remarks(values, causes)) if outage is None else (),
     )
 
 

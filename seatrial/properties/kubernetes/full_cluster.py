@@ -94,7 +94,7 @@ class WholeClusterScenario(ClusterScenario):
     def parameter_hint(self, name: str) -> str | None:
         if name in {"members", "member-zones"}:
             return "each control-plane node has one member; for separate ones, use kubernetes-external"
-        return {"masters": "use control-planes", "workers": "use --worker-nodes"}.get(name)
+        return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
 
     def failure_model(self) -> type[FailureModel]:
         return ClusterFailures

@@ -65,6 +65,8 @@ class RaftScenario(Scenario):
         if feature not in {item.value for item in Feature}:
             return None
         base = self.name if "+" in self.name else "raft"
+        if name == "members" and any(parameter.name == "servers" for parameter in self.parameters):
+            return f"use --servers for the cluster's size, or {base}+{feature} for membership changes"
         return f"features are part of the scenario's name, as in {base}+{feature}"
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:

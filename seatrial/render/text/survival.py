@@ -12,7 +12,8 @@ from seatrial.support.text import Identifier, joined, say
 
 def survival_lines(report: Report, survival: Survival, language: str) -> Iterator[str]:
     """Yield the answer, its table, the cluster, and what the search leaves out."""
-    yield from paragraph(survival.sentence, "  ", language=language)
+    for line in (survival.sentence, *survival.remarks):
+        yield from paragraph(line, "  ", language=language)
     if survival.table:
         yield from ("", *table_lines(survival.table, language), "")
     for note in (

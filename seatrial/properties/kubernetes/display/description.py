@@ -5,7 +5,7 @@ from typing import Any
 
 from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
-from seatrial.core.process import Message
+from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Scale, Value, key_words
@@ -179,12 +179,16 @@ def _items(data: Data) -> list[Item]:
     return [item for item in sorted(data.items, key=lambda item: item.key) if item.value is not None]
 
 
+def _pod(pod: Pod) -> str:
+    """Spell out a pod's address. Its own text stays short, since traces store it and stories match it."""
+    return say("{} with IP address {}", replace(pod, address=None), pod.address) if pod.address else str(pod)
+
+
 def _data(data: Data) -> str:
     """Describe the objects at a revision, except for leases and healthy nodes, which say little."""
     values = (item.value for item in _items(data) if not isinstance(item.value, Lease))
-    shown = joined(
-        ", ", (value for value in values if not isinstance(value, Node) or value.tainted or value.no_execute)
-    )
+    notable = (value for value in values if not isinstance(value, Node) or value.tainted or value.no_execute)
+    shown = joined(", ", (_pod(value) if isinstance(value, Pod) else value for value in notable))
     if _items(data) and not shown:
         return say("revision {}", data.revision)
     return say("revision {}: {}", data.revision, shown or "empty")

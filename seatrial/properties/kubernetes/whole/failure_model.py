@@ -35,7 +35,7 @@ from seatrial.properties.kubernetes.whole.settled_key import (
     final_key,
     has_bridge,
 )
-from seatrial.support.text import joined, say
+from seatrial.support.text import Identifier, joined, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
 """The budgets with which 0 leaves out some incidents."""
@@ -101,13 +101,20 @@ class ClusterFailures(StagedVerbs):
         if endpoint is not Endpoint.FIXED and uses_readyz(values):
             assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
         if is_new and not values[FIRST_NODES.name]:
-            assumed.append(say("pods start evenly spread (--first-nodes places them)"))
+            assumed.append(say("pods start spread over nodes, not zones (--first-nodes places them)"))
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
-        assumed.append(say("default timers, and a toleration of {} s (--toleration)", values["toleration"]))
+        assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
-        return say("assumed: {}", joined("; ", assumed)), say(
-            "not checked: {}. Use Fuzz for those.", omissions
-        )
+        command = Identifier("seatrial simulate SCENARIO --stops 1 --restores 1 --steps 3000 --runs 300")
+        return say("assumed: {}", joined("; ", assumed)), say("not checked: {}. Try {}", omissions, command)
+
+    @staticmethod
+    def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
+        if not layout_of(values).zones:
+            return [say("NOT CHECKED: losing the only zone, which stops everything; see --zones")]
+        if [incident.verb for incident in interruption] == [ClusterFailures.crash_zone.__name__]:
+            return [say("all replicas may start in that zone; --first-nodes chooses their nodes")]
+        return []
 
     @staticmethod
     def other_starts(values: Mapping[str, Any], events: int, merging: Merging) -> Iterator[dict[str, Any]]:

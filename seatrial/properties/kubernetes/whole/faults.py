@@ -261,7 +261,7 @@ RANDOM_FAULTS = (
     RandomFault("cut-link", "cuts", say("other partitions")),
     RandomFault("stop", "stops", say("stopped programs")),
     RandomFault("fail", "failures", say("failed containers")),
-    RandomFault("early-time-out", None, say("needless elections")),
+    RandomFault("early-time-out", None, say("elections despite a healthy etcd leader")),
     RandomFault("halt", "restores", say("restores")),
 )
 
