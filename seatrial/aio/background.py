@@ -24,7 +24,7 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.overtime import Suspect
 from seatrial.aio.source_loops import is_in_service_loop, is_in_working_loop, service_loop_at
-from seatrial.aio.stacks import waiting_frames
+from seatrial.aio.stacks import describe_wait, waiting_frames
 from seatrial.aio.tolerance import IN_CHECK, leaves
 
 REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
@@ -106,7 +106,8 @@ class BackgroundTasks:
         if error is None and not self._successors:
             return
         running = asyncio.current_task(loop)
-        if running and error is not None and is_in_service_loop(walk_tb(error.__traceback__)):
+        is_from_loop = error is not None and is_in_service_loop(walk_tb(error.__traceback__))
+        if running and is_from_loop and ref(running) not in self._deaths:
             self._on_caught(loop, ref(running))
         parent = ref(running) if running else _FAILED.get()
         if parent in self._successors:
@@ -158,7 +159,8 @@ class BackgroundTasks:
         """Note an exception that may end a task, whether the task or a callback logs it."""
         names = {frame.f_code.co_qualname for frame, _ in walk_tb(error.__traceback__)}
         running = asyncio.current_task(loop)
-        if running is not None:  # a function that it calls may have caught the exception
+        # A function that it calls may have caught the exception. In a dying task, that is only cleanup.
+        if running is not None and ref(running) not in self._deaths:
             names.add(self._wrapped_names.get(ref(running), _name_of(running)))
         for key, start, reference in self._tasks_of((loop, name) for name in sorted(names)):
             task = reference()
@@ -194,23 +196,37 @@ class BackgroundTasks:
         fallbacks = {task for tasks in self._successors.values() for task in tasks}
         for reference in sorted(self._deaths, key=lambda task: task not in fallbacks):
             death = self._deaths[reference]
-            if not _is_running(reference) and not self._is_replaced(reference, death):
-                failure = evolve(death.failure, time=round(death.key[0].world.now, 6))
+            if not _is_running(reference) and not self._is_replaced(death):
+                now = round(death.key[0].world.now, 6)
                 yield Suspect(
-                    failure, partial(self._is_replaced, reference, death), is_certain=death.is_certain
+                    evolve(death.failure, time=now, message=f"{death.failure.message}\n{REMEDY}"),
+                    partial(self._is_replaced, death),
+                    is_certain=death.is_certain,
+                    excuse=partial(self._fallback_warning, reference, death),
                 )
 
-    def _has_fallback(self, loop: HostLoop, dead: ref[Task]) -> bool:
+    def _fallback_warning(self, dead: ref[Task], death: _Death) -> str | None:
+        """Name the task that may have taken over. Only the user knows whether it does the same work."""
+        loop, _ = death.key
+        failure = death.failure
         family = [dead]
         if parent := loop.world.waits.parents.get(dead):
             family.append(parent)
         for member in family:
             family += self._successors.get(member, ())  # a breadth-first search
-        return any(is_in_working_loop(waiting_frames(task)) for member in family if (task := member()))
+            task = member()
+            if task and is_in_working_loop(waiting_frames(task)):
+                name = self._wrapped_names.get(member, _name_of(task))
+                return (
+                    f"{failure.title} or hands over at {failure.place}: {failure.message}\n"
+                    f"The task {_short(name)} is taken for its fallback, and waits {describe_wait(task)}\n"
+                    "If it does other work, catch the exception inside the loop, or restart the dead task."
+                )
+        return None
 
-    def _is_replaced(self, dead: ref[Task], death: _Death) -> bool:
+    def _is_replaced(self, death: _Death) -> bool:
         loop, _ = death.key
-        if self._latest[death.key] is not death.start or not loop.is_alive or self._has_fallback(loop, dead):
+        if self._latest[death.key] is not death.start or not loop.is_alive:
             return True
         others = [task for task in asyncio.all_tasks(loop) if ref(task) not in death.start.tasks]
         return any(frame.f_code is death.function for task in others for frame, _ in waiting_frames(task))
@@ -233,9 +249,8 @@ class BackgroundTasks:
         else:
             is_certain = loop.is_endless or is_main_loop
         if is_certain or is_main_loop or loop.sleeps:
-            title = f"the background task {name.rpartition('<locals>.')[2]} dies"
+            title = f"the background task {_short(name)} dies"
             failure = failure_from(0, program.machine.name, title, error)
-            failure = evolve(failure, message=f"{failure.message}\n{REMEDY}")
             self._deaths[task] = _Death(key, start, frame.f_code, failure, is_certain)
 
 
@@ -253,6 +268,10 @@ def _is_sibling(loop: HostLoop, start: _Start) -> bool:
 def _name_of(task: Task) -> str:
     code: CodeType | None = getattr(task.get_coro(), "cr_code", None)
     return "" if code is None else code.co_qualname
+
+
+def _short(name: str) -> str:
+    return name.rpartition("<locals>.")[2]
 
 
 def _outermost_name(error: BaseException) -> str | None:

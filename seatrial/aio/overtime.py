@@ -43,12 +43,14 @@ class Suspect(NamedTuple):
         is_cleared: Returns whether it has turned out not to be.
         call: The call of an operation. Others may need the same arguments in order to wake it.
         is_certain: Whether it is a bug if it stays stuck. Otherwise, it gets a warning.
+        excuse: Returns the warning to give instead of the failure, if there is one after overtime.
     """
 
     failure: Failure
     is_cleared: Callable[[], bool]
     call: Call | None = None
     is_certain: bool = True
+    excuse: Callable[[], str | None] | None = None
 
 
 class Overtime:

@@ -239,7 +239,9 @@ class _Run:
         world.timeline = timeline
         for suspect in confirmed:
             failure = suspect.failure
-            if suspect.is_certain:
+            if suspect.excuse and (warning := suspect.excuse()):
+                self._result.warnings[f"{failure.title} or hands over"] = warning
+            elif suspect.is_certain:
                 self._outcome.fail(failure)
             else:
                 self._result.warnings[failure.title] = (

@@ -79,8 +79,9 @@ def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoo
 
 def _is_idle(loop: ast.stmt) -> bool:
     match loop:
-        case ast.While(test=ast.Constant(), body=[ast.Expr(ast.Await(call))]):
-            return _called_name(call) == "sleep"
+        case ast.While(test, body=[ast.Expr(ast.Await(call))]):
+            works_in_test = any(isinstance(node, ast.Await) for node in ast.walk(test))
+            return _called_name(call) == "sleep" and not works_in_test
     return False
 
 

@@ -235,6 +235,12 @@ def test_other_tasks_may_end_with_a_network_error(start):
     assert {} == passing(program(start), CRASH).warnings
 
 
+def fallback_warning(test):
+    (warning,) = passing(test, CRASH).warnings.values()
+    assert "is taken for its fallback" in warning
+    return warning
+
+
 async def handing_over(host, start):
     try:
         await heartbeat(host)
@@ -278,8 +284,8 @@ def test_a_task_may_hand_over_to_another_loop(first):
     def followed_by(second):
         return program(lambda host: first(host, lambda: asyncio.create_task(second(host))))
 
-    assert {} == passing(followed_by(catching), CRASH).warnings
-    assert {} == passing(followed_by(catching_in_a_subtask), CRASH).warnings
+    assert "The task catching is" in fallback_warning(followed_by(catching))
+    assert "The task catching is" in fallback_warning(followed_by(catching_in_a_subtask))
     assert "dies" in run(followed_by(lambda host: asyncio.sleep(30)), CRASH).failure.title
     assert "dies" in run(followed_by(heartbeat), Fault(0.5, "crash", ("n2",), 30)).failure.title
 
@@ -301,8 +307,91 @@ async def after_a_group(host, second):
 @pytest.mark.slow
 @pytest.mark.parametrize("start", [by_a_callback, after_a_group])
 def test_other_code_may_start_the_fallback(start):
-    assert {} == passing(program(lambda host: start(host, catching)), CRASH).warnings
+    assert "heartbeat dies or hands over" in fallback_warning(program(lambda host: start(host, catching)))
     assert "dies" in run(program(lambda host: start(host, lambda _: asyncio.sleep(30))), CRASH).failure.title
+
+
+async def by_the_task(host, second):
+    await handing_over(host, lambda: asyncio.create_task(second(host)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("start", "dead", "fallback"),
+    [
+        (by_the_task, "by_the_task", "report"),
+        (by_a_callback, "heartbeat", "report"),
+        (after_a_group, "heartbeat", "after_a_group"),
+    ],
+)
+def test_an_unrelated_loop_does_not_hide_a_death(start, dead, fallback):
+    async def report(host):
+        while True:
+            LOG.info("still up")
+            await asyncio.sleep(5)
+
+    warning = fallback_warning(program(lambda host: start(host, report)))
+    assert warning.startswith(f"the background task {dead} dies")
+    assert "ConnectionRefusedError" in warning
+    assert f"The task {fallback} is taken for its fallback, and waits in report" in warning
+
+
+async def flushing(host, seconds=1):
+    pending = ["a", "b"]
+    while pending:
+        await asyncio.create_task(asyncio.sleep(seconds, pending.pop()))
+
+
+async def alerting(host):
+    writer = None
+    while writer is None:
+        try:
+            _, writer = await asyncio.open_connection(host.peers[0].name, 80)
+        except OSError:
+            LOG.warning("cannot send the alert")
+            await asyncio.sleep(1)
+    writer.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("clean_up", [flushing, alerting])
+def test_a_loop_in_the_cleanup_does_not_hide_a_death(clean_up):
+    async def start(host):
+        try:
+            await heartbeat(host)
+        except OSError:
+            LOG.exception("heartbeat failed")
+            await clean_up(host)
+
+    assert "start dies" in run(program(start), CRASH).failure.title
+
+
+@pytest.mark.slow
+def test_a_loop_that_ends_later_is_no_fallback():
+    test = program(lambda host: by_the_task(host, lambda _: flushing(host, 20)))
+    assert "by_the_task dies" in run(test, CRASH).failure.title
+
+
+def test_a_loop_that_leads_to_a_restart_gets_no_warning():
+    async def recover(host):
+        await flushing(host, 20)
+        await heartbeat(host)
+
+    assert {} == passing(program(lambda host: by_the_task(host, recover)), CRASH).warnings
+
+
+@pytest.mark.slow
+def test_a_loop_that_sleeps_is_a_fallback_only_if_its_condition_works():
+    async def idle(host):
+        while host.peers:  # noqa: ASYNC110
+            await asyncio.sleep(5)
+
+    async def poll(host):
+        while not await beat(host):  # noqa: ASYNC110
+            await asyncio.sleep(5)
+
+    assert "dies" in run(program(lambda host: by_the_task(host, idle)), CRASH).failure.title
+    assert "The task poll is" in fallback_warning(program(lambda host: by_the_task(host, poll)))
 
 
 async def locking_each_beat(host, lock):
