@@ -8,6 +8,7 @@ import gc
 import os
 import signal
 from collections.abc import Iterator
+from math import inf
 from typing import Any
 
 import pytest
@@ -79,6 +80,16 @@ def no_default_deadlines() -> Iterator[None]:
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(budget, "_earliest", postponed)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_timed_notices() -> Iterator[None]:
+    """Keep a busy machine from adding progress lines and warnings of long searches to standard error."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("seatrial.cli.forecast.PATIENCE", inf)
+        patch.setattr("seatrial.cli.forecast.SMALL_PATIENCE", inf)
+        patch.setattr("seatrial.cli.screen.PLAIN_UPDATE_INTERVAL", inf)
         yield
 
 

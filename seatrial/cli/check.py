@@ -19,7 +19,7 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.forecast import quicker_commands, with_forecast
+from seatrial.cli.forecast import quicker_commands, refuse_oversized, with_forecast
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
     COUNT,
@@ -117,7 +117,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
 @verbose_report_option
 @language_option
 @report_options()
-def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
+def check(  # noqa: C901, PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
     mutant: str | None,
@@ -155,6 +155,8 @@ def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
     if events is None:
         refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
+    if not _search_options():
+        refuse_oversized(model, given)
     limits = Limits(
         states=max_states,
         seconds=time_limit,
@@ -163,10 +165,8 @@ def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
         deadlock=deadlock,
     )
     search_engine = Engine(engine, workers, symmetry, cluster=cluster)
-    if should_deepen and open_checkpoint:
-        raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
-    if should_deepen and start_from:
-        raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    if should_deepen:
+        _check_deepen_options(open_checkpoint, start_from)
     run_check: Callable[..., Report] = check_states
     if events is not None:
         from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
@@ -181,7 +181,7 @@ def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     is_planned = max_states or max_depth or time_limit or open_checkpoint or cluster or should_deepen
-    advice = quicker_commands(scenario, model, given, _case_options())
+    advice = quicker_commands(model, given, _search_options())
     with progress_line() as show_progress, mentioning_mutant(scenario, mutant):
         forecast = with_forecast(show_progress, model, events, workers, advice)
 
@@ -233,8 +233,24 @@ def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
             report = search(given, limits)
         else:
             report = all_searches(given, limits)
-    can_resume = open_checkpoint is not None and report.result.stopped_by
+    can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
+    _publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
+    _print_notices(
+        report, workers, is_bare_trace=form in TRACE_FORMATS and output is None, can_resume=can_resume
+    )
+    return report.exit_code
 
+
+def _publish_report(
+    report: Report,
+    form: str | None,
+    output: Path | None,
+    language: str | None,
+    *,
+    verbose: bool,
+    coverage: bool,
+    can_resume: bool,
+) -> None:
     def text(narrative: "Narrative | None") -> str:
         rendered = render_report(report, narrative, language or ENGLISH, verbose=verbose)
         step = None if can_resume else after_check(report, is_saved=output is not None)
@@ -247,10 +263,6 @@ def check(  # noqa: C901, PLR0915, PLR0917  # click passes every option by name
         else partial(summarize, report, language=language or ENGLISH, step=brief_step)
     )
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
-    _print_notices(
-        report, workers, is_bare_trace=form in TRACE_FORMATS and output is None, can_resume=bool(can_resume)
-    )
-    return report.exit_code
 
 
 def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_resume: bool) -> None:
@@ -274,15 +286,11 @@ def _announce_violation() -> None:
     print_error("a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand")
 
 
-def _case_options() -> list[tuple[str, str | None]]:
-    """Return the options that say what is checked, besides the parameters."""
+def _search_options() -> dict[str, Any]:
+    """Return the given options that affect the search, besides the scenario's parameters."""
     values = click.get_current_context().params
-    return [
-        ("--mutant", values["mutant"]),
-        ("--property", values["property_name"]),
-        ("--start-from", values["start_from"]),
-        *(("--add-property", added) for added in values["properties"]),
-    ]
+    others = {"scenario", "given", *REPORT_OPTIONS}
+    return {name: value for name, value in values.items() if name not in others and _is_given(name)}
 
 
 def _is_given(option: str) -> bool:
@@ -294,8 +302,14 @@ def _defaults_to_events(scenario: Scenario, given: Mapping[str, object]) -> bool
     failures = scenario.failure_model()
     if failures is None or ":" in scenario.name or scenario.is_outdated(given):
         return False
-    options = click.get_current_context().params.keys() - {"scenario", "given", *REPORT_OPTIONS}
-    return given.keys().isdisjoint(failures.budgets) and not any(map(_is_given, options))
+    return given.keys().isdisjoint(failures.budgets) and not _search_options()
+
+
+def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:
+    if open_checkpoint:
+        raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
+    if start_from:
+        raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
 
 
 def _check_event_options(engine: str, *, should_deepen: bool) -> None:

@@ -58,7 +58,11 @@ def format_click_error(error: click.ClickException) -> str:
 
 def _synonyms(option: str, context: click.Context) -> list[str]:
     """Return the options of a command that mean what an unknown one usually does."""
-    known = {name for parameter in context.command.get_params(context) for name in parameter.opts}
+    known = {name: item.type for item in context.command.get_params(context) for name in item.opts}
+    choice = known.get("--format")
+    formats = choice.choices if isinstance(choice, click.Choice) else ()
+    if any(form not in formats for form in help_data()["required-formats"].get(option, ())):
+        return []
     return [usage for usage in help_data()["option-synonyms"].get(option, ()) if usage.split()[0] in known]
 
 

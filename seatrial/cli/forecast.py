@@ -1,14 +1,16 @@
-"""Warn early about a search that is unlikely to finish."""
+"""Warn early about a search that is too large, and name a command that gives an answer."""
 
 import shlex
 from collections.abc import Mapping, Sequence
 from math import inf
+from typing import Any
 
 from attrs import define
 
 from seatrial.checker.search.verdict import Progress, ProgressCallback
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
 from seatrial.render.text.next_step import format_option
 
@@ -20,6 +22,10 @@ SMALL_PATIENCE = 30.0
 """Seconds before a warning about a smaller search, which may be compiling or have costly states."""
 
 MAX_QUICK_EVENTS = 2
+
+SINGLE_OPTIONS = {"mutant": "--mutant", "property_name": "--property", "start_from": "--start-from"}
+REPEATED_OPTIONS = {"properties": "--add-property", "never": "--never"}
+"""The options of ``check`` that ``simulate`` needs for the same question, by the name of their argument."""
 
 
 def with_forecast(
@@ -45,46 +51,78 @@ def with_forecast(
     return Forecast(on_progress, warning, advice=advice)
 
 
-def quicker_commands(
-    name: str, scenario: Scenario, given: Mapping[str, object], options: Sequence[tuple[str, str | None]]
-) -> list[str]:
-    """Return lines on how to get an answer sooner. The commands keep those `options` that have a value."""
+def refuse_oversized(scenario: Scenario, given: Mapping[str, object]) -> None:
+    """Raise WrongUsage with a valid command, if the only mistake is a size above its maximum."""
     try:
-        values = scenario.with_defaults(scenario.complete(given))
-    except WrongUsage:  # the search explains it
+        scenario.complete(given)
+    except WrongUsage as error:
+        for item in scenario.parameters:
+            value = given.get(item.name)
+            is_oversized = isinstance(value, int) and is_lower(item.maximum, value)
+            has_own_advice = str(error) != str(item.invalid(value, item.range))
+            largest = {**given, item.name: item.maximum}
+            if is_oversized and not has_own_advice and _values(scenario, largest):
+                raise WrongUsage(f"{error}, as in {_command('check', scenario, largest)}") from error
+
+
+def quicker_commands(
+    scenario: Scenario, given: Mapping[str, object], options: Mapping[str, Any]
+) -> list[str]:
+    """Return lines on how to get an answer sooner. `options` are the search options given to ``check``."""
+    values = _values(scenario, given)
+    if values is None:  # the search explains it
         return []
     chosen = [item for item in scenario.parameters if item.name in given]
-    kept = [f"{option} {shlex.quote(value)}" for option, value in options if value]
-
-    def command(verb: str, settings: Mapping[str, object]) -> str:
-        typed = (format_option(item, settings[item.name]) for item in chosen)
-        return " ".join(["    seatrial", verb, shlex.quote(name), *typed, *kept])
-
-    def is_reduced(settings: Mapping[str, object]) -> bool:
-        searches = scenario.reduced_searches(settings)
-        return any(search.purpose and search.reduction and search.reduction.is_main for search in searches)
-
     raised = [
         item.option
         for item in chosen
-        if item.metavar == "N" and (values[item.name] or 0) > (item.default_value(values) or 0)
+        if item.metavar == "N" and is_lower(item.default_value(values), values[item.name])
     ]
-    lines = [
-        f"  Lower {' or '.join(raised) or 'the bounds'}, or try random runs:",
-        f"{command('simulate', given)} --time-limit 10",
-    ]
-    if (
-        [item.name for item in chosen if not item.is_fault] == ["servers"]
-        and "--servers" in raised
-        and not kept
-    ):
-        larger = {"servers": values["servers"] + 1}
-        if is_reduced(values | larger) and not is_reduced(values):
+    bounds = " or ".join(raised) or "the bounds"
+    if not _can_simulate(scenario, options):
+        return [f"  Lower {bounds}, or set --time-limit."]
+    lines = [f"  Lower {bounds}, or try random runs:", f"    {_simulation(scenario, given, options)}"]
+    sizes = [item.name for item in chosen if not item.is_fault]
+    if sizes == ["servers"] and isinstance(values["servers"], int) and options.keys() <= {"workers"}:
+        larger = {**given, "servers": values["servers"] + 1}
+        if _is_reduced(scenario, larger) and not _is_reduced(scenario, given):
             lines += [
                 "  One more server gets a faster exhaustive search:",
-                command("check", {**given, **larger}),
+                f"    {_command('check', scenario, larger)}",
             ]
     return lines
+
+
+def _values(scenario: Scenario, given: Mapping[str, object]) -> dict[str, Any] | None:
+    """Return the value of every parameter, or None if the given ones are invalid."""
+    try:
+        return scenario.with_defaults(scenario.complete(given))
+    except WrongUsage:
+        return None
+
+
+def _is_reduced(scenario: Scenario, given: Mapping[str, object]) -> bool:
+    values = _values(scenario, given)
+    searches = scenario.reduced_searches(values) if values else ()
+    return any(search.purpose and search.reduction and search.reduction.is_main for search in searches)
+
+
+def _can_simulate(scenario: Scenario, options: Mapping[str, Any]) -> bool:
+    """Return whether the question is about safety, and not about a deadlock, a witness or liveness."""
+    selected = options["property_name"].split(",") if options.get("property_name") else []
+    safety = {prop.name for prop in scenario.properties if not prop.is_witness}
+    return safety.issuperset(selected) and not options.get("deadlock")
+
+
+def _simulation(scenario: Scenario, given: Mapping[str, object], options: Mapping[str, Any]) -> str:
+    kept = [(option, options[name]) for name, option in SINGLE_OPTIONS.items() if options.get(name)]
+    kept += [(option, value) for name, option in REPEATED_OPTIONS.items() for value in options.get(name, ())]
+    return " ".join([_command("simulate", scenario, given), *map(shlex.join, kept), "--time-limit 10"])
+
+
+def _command(verb: str, scenario: Scenario, given: Mapping[str, object]) -> str:
+    typed = (format_option(item, given[item.name]) for item in scenario.parameters if item.name in given)
+    return " ".join(["seatrial", verb, shlex.quote(scenario.name), *typed])
 
 
 @define
@@ -95,14 +133,14 @@ class Forecast:
     warning: str | None
     is_known_large: bool = False
     advice: Sequence[str] = ()
-    _deadline: float = SMALL_PATIENCE
+    _deadline: float = inf
     _earlier_seconds: float = 0.0
     _check_deadline: float = inf
 
     def __call__(self, progress: Progress) -> None:
         if progress.states >= SMALL_STATES:
             self._deadline = min(self._deadline, progress.seconds + PATIENCE)
-        deadline = min(self._deadline, self._check_deadline - self._earlier_seconds)
+        deadline = min(SMALL_PATIENCE, self._deadline, self._check_deadline - self._earlier_seconds)
         if self.warning and (self.is_known_large or progress.seconds >= deadline):
             print_error(self.warning, self.advice)
             self.warning = None
@@ -111,6 +149,6 @@ class Forecast:
     def end_search(self, seconds: float, *, will_restart: bool) -> None:
         """Note the end of one search. If it restarts after the further ones, their time counts as its own."""
         self._earlier_seconds += seconds
-        self._deadline = SMALL_PATIENCE
+        self._deadline = inf
         if will_restart:
             self._check_deadline = PATIENCE

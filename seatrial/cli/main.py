@@ -64,6 +64,8 @@ class Commands(click.Group):
         if synonym and name not in self.list_commands(ctx):
             if "-o" in synonym and any(word.startswith(("-o", "--output")) for word in rest):
                 synonym = synonym[: synonym.index("-o")]
+            if not rest or rest[0].startswith("-"):  # no course is named
+                synonym = [part for part in synonym if part != "--course"]
             words = [word for part in synonym for word in (rest if part == "..." else [part])]
             raise WrongUsage(f"there is no command {name!r}; use seatrial {shlex.join(words)}")
         return super().resolve_command(ctx, args)

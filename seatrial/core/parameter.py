@@ -149,6 +149,11 @@ class EventsParameter(OptionalParameter):
         return super().validate(value, before)
 
 
+def is_lower(bound: int | str | None, other: int | str | None) -> bool:
+    """Compare two bounds, where None is no limit."""
+    return isinstance(bound, int) and (other is None or (isinstance(other, int) and bound < other))
+
+
 def refuse_without_events(parameters: Iterable[Parameter], given: Collection[str]) -> None:
     """Raise WrongUsage if an `EventsParameter` is given to something that would ignore it."""
     for parameter in parameters:

@@ -2,12 +2,8 @@
 
 import io
 
-import dining
 import pytest
 from console import assert_usage_error, run_in_process
-
-from seatrial.checker.search.verdict import Progress
-from seatrial.cli.forecast import with_forecast
 
 CHEAP = [
     ("", 2, "seatrial check raft"),
@@ -40,6 +36,12 @@ CHEAP = [
     ("explain ST-2PAWDJDPDQ --lang zh-TW", 2, "use seatrial show ST-2PAWDJDPDQ --lang zh-TW"),
     ("course raft", 2, "use seatrial gallery site --course raft"),
     *((f"check raft --{name} bug", 2, "mean -o ") for name in ("svg", "png", "pdf", "html", "save")),
+    ("course", 2, "use seatrial gallery site\n"),
+    ("audit --html", 2, "--format html"),
+    ("check raft --servers 9", 2, "from 1 to 7, as in seatrial check raft --servers 7\n"),
+    ("check raft --servers 9 --crashes 1", 2, "seatrial check raft --servers 7 --crashes 1\n"),
+    ("check raft --servers 9 --terms many", 2, "from 1 to 7\n"),
+    ("check raft --servers 9 --mutant vote-twice", 2, "from 1 to 7\n"),
     ("check raft-etcd --members 5", 2, "use --servers"),
     ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
     ("check kubernetes-stacked --zones 1 --events 1", 0, "NOT CHECKED: losing the only zone"),
@@ -141,6 +143,21 @@ def test_workers_are_not_taken_for_worker_nodes(run):
     )
 
 
+@pytest.mark.parametrize("guess", ["list --html", "list --svg", "cite --pdf", "replay --png"])
+def test_no_format_is_suggested_that_the_command_lacks(run, guess):
+    result = run(guess)
+    assert_usage_error(result, "no such option")
+    assert "-o " not in result.err
+
+
+@pytest.mark.slow
+def test_the_options_for_the_unchecked_failures_work(run):
+    _, omitted = run(f"check kubernetes-stacked {TINY} --format json").json["survival"]["assumptions"]
+    _, options = omitted.split("simulate on this cluster with ")
+    report = run(f"simulate kubernetes-stacked {TINY} {options} --runs 1 --format json").json
+    assert {"cuts", "stops", "failures", "restores"}.isdisjoint(report["faults_off"])
+
+
 def test_a_whole_cluster_drops_no_option(run):
     assert_usage_error(run("check kubernetes --zones 2 --schedulers 2"), "--schedulers")
 
@@ -167,18 +184,3 @@ def test_a_single_point_of_failure_comes_first(run, planes, members, host):
         assert error.startswith(f"seatrial: one failure stops this cluster: without {host},")
     else:
         assert "one failure" not in error
-
-
-@pytest.mark.parametrize(
-    ("growth", "seconds", "events", "warnings"),
-    [(2, 1, None, 1), (2, 0.1, None, 0), (1, 1, None, 0), (2, 1, 2, 0), (1, 0, 3, 1)],
-)
-def test_only_a_large_search_gets_a_warning(capsys, growth, seconds, events, warnings):
-    forwarded = []
-    on_progress = with_forecast(forwarded.append, dining.scenario, events)
-    states = 0
-    for depth in range(20):
-        states += growth**depth
-        on_progress(Progress(states, states, depth, growth**depth, depth * seconds))
-    assert warnings == len(capsys.readouterr().err.splitlines())
-    assert 20 == len(forwarded)

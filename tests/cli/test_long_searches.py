@@ -2,6 +2,7 @@
 
 import shlex
 
+import dining
 import pytest
 from console import run_in_process
 
@@ -10,6 +11,28 @@ from seatrial.checker.case import resolve_scenario
 from seatrial.checker.search.verdict import Progress, ignore_progress
 from seatrial.cli import forecast
 from seatrial.cli.screen import fit_status, format_search_progress
+
+
+@pytest.fixture(autouse=True)
+def timed_warnings(monkeypatch):
+    """Turn on the warnings, which are off in all other tests."""
+    monkeypatch.setattr(forecast, "PATIENCE", 5)
+    monkeypatch.setattr(forecast, "SMALL_PATIENCE", 30)
+
+
+@pytest.mark.parametrize(
+    ("growth", "seconds", "events", "warnings"),
+    [(2, 1, None, 1), (2, 0.1, None, 0), (1, 1, None, 0), (2, 1, 2, 0), (1, 0, 3, 1)],
+)
+def test_only_a_large_search_gets_a_warning(capsys, growth, seconds, events, warnings):
+    forwarded = []
+    on_progress = forecast.with_forecast(forwarded.append, dining.scenario, events)
+    states = 0
+    for depth in range(20):
+        states += growth**depth
+        on_progress(Progress(states, states, depth, growth**depth, depth * seconds))
+    assert warnings == len(capsys.readouterr().err.splitlines())
+    assert 20 == len(forwarded)
 
 
 @pytest.mark.parametrize(
@@ -28,7 +51,8 @@ def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "PATIENCE", 0)
     monkeypatch.setattr(further, "LARGE_STATES", 10)
     options = "--servers 2 --terms 3 --property log-matching --property election-safety"
-    _, bounds, command, *_ = run_in_process(capsys, "check", "raft", *options.split()).err.splitlines()
+    _, advice = run_in_process(capsys, "check", "raft", *options.split()).err.split("result so far\n")
+    bounds, command, *_ = advice.splitlines()
     assert "Lower --terms," in bounds
     assert "log-matching" in command
     _, *arguments = shlex.split(command)
@@ -39,11 +63,30 @@ def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     ("given", "is_offered"), [({}, True), ({"terms": 5}, False), ({"servers": 5}, False)]
 )
 def test_four_servers_point_to_five(given, is_offered):
-    lines = forecast.quicker_commands(
-        "raft", resolve_scenario("raft"), {"servers": 4, "crashes": 2, **given}, ()
-    )
+    lines = forecast.quicker_commands(resolve_scenario("raft"), {"servers": 4, "crashes": 2, **given}, {})
     expected = ["    seatrial check raft --servers 5 --crashes 2"] if is_offered else []
     assert expected == [line for line in lines if "seatrial check" in line]
+
+
+@pytest.mark.parametrize(
+    ("name", "options"),
+    [
+        ("raft", {"deadlock": True}),
+        ("raft", {"property_name": "entry-committed"}),
+        ("raft-followers", {"property_name": "candidates-follow"}),
+    ],
+)
+def test_no_command_is_offered_for_another_question(name, options):
+    lines = forecast.quicker_commands(resolve_scenario(name), {"servers": 4}, options)
+    assert ["  Lower --servers, or set --time-limit."] == lines
+
+
+def test_advice_names_a_lifted_bound_and_keeps_exemptions():
+    lines = forecast.quicker_commands(resolve_scenario("raft"), {"in-flight": None}, {"never": ("request",)})
+    assert [
+        "  Lower --in-flight, or try random runs:",
+        "    seatrial simulate raft --in-flight none --never request --time-limit 10",
+    ] == lines
 
 
 @pytest.mark.parametrize("width", [30, 78, 98])

@@ -131,6 +131,12 @@ def test_largest_bounds_are_those_of_comparable_finished_searches():
     assert not any(noise in text for noise in ("losses", "batch", "down", "copies", "larger"))
 
 
+def test_a_search_without_entries_does_not_raise_the_servers_covered(run):
+    text = " ".join(run("raft").split())
+    assert "up to: terms 4, entries 2, crashes 1" in text
+    assert "servers 4" not in text
+
+
 def test_vacuous_summary_names_the_option_that_helps(run):
     assert "with --servers 3;" in run("raft --servers 2 --no-deepen")
     assert "HOLDS" in run("raft --servers 3 --no-deepen")

@@ -11,6 +11,7 @@ from attrs import frozen
 
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict, witnesses_missed
+from seatrial.core.parameter import is_lower
 from seatrial.render.language import localize
 from seatrial.render.lines import format_pairs, label_of, paragraph
 from seatrial.render.text import report as full
@@ -173,12 +174,15 @@ def _largest_bounds(report: Report) -> Iterator[str]:
     restrictions = sorted({item.description for item in reductions if item and item.is_restricted})
     largest = scenario.display_values(scenario.with_defaults(report.case.parameters))
     faults = [item.name for item in scenario.parameters if item.is_fault and largest[item.name] != 0]
+    # Without entries, for example, a search of four servers says nothing about their replication.
+    enabled = [name for name, value in largest.items() if value != 0]
     comparable = [
         search
         for search in report.other_searches
         if search.result.verdict is Verdict.HOLDS
         and not search.omits_added
-        and not any(_is_lower(search.parameters.get(name, 0), largest[name]) for name in faults)
+        and all(search.parameters.get(name) != 0 for name in enabled)
+        and not any(is_lower(search.parameters.get(name, 0), largest[name]) for name in faults)
     ]
     for restriction in (None, *restrictions):
         before = dict(largest)
@@ -187,17 +191,12 @@ def _largest_bounds(report: Report) -> Iterator[str]:
             if restriction != (method if method in restrictions else None):
                 continue
             for name, value in search.parameters.items():
-                if _is_lower(largest[name], value) and name not in _MESSAGE_BOUNDS:
+                if is_lower(largest[name], value) and name not in _MESSAGE_BOUNDS:
                     largest[name] = value
         changes = {name: value for name, value in largest.items() if value != before[name]}
         if raised := _labelled(report, changes):
             where = say("in separate searches")
             yield say("{}, up to: {}", say("{} ({})", where, restriction) if restriction else where, raised)
-
-
-def _is_lower(bound: int | str | None, other: int | str | None) -> bool:
-    """Compare two bounds, where None is no limit."""
-    return isinstance(bound, int) and (other is None or (isinstance(other, int) and bound < other))
 
 
 def _caveats(report: Report) -> Iterator[str]:

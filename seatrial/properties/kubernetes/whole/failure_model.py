@@ -105,8 +105,9 @@ class ClusterFailures(StagedVerbs):
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
-        command = Identifier("seatrial simulate SCENARIO --stops 1 --restores 1 --steps 3000 --runs 300")
-        return say("assumed: {}", joined("; ", assumed)), say("not checked: {}. Try {}", omissions, command)
+        options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
+        omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
+        return say("assumed: {}", joined("; ", assumed)), omitted
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
