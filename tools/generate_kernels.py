@@ -20,9 +20,10 @@ def compile_common_kernels() -> dict[str, str]:
     """Run searches without a cache, and return the IR of each kernel that they compile."""
     kernels = {}
 
-    def record(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> str:
-        kernels[name] = compile_kernel(function, name, arguments)
-        return kernels[name]
+    def record(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> Any:
+        module = compile_kernel(function, name, arguments)
+        kernels[name] = str(module)
+        return module
 
     with (
         patch.dict(os.environ, SEATRIAL_KERNELS="native"),

@@ -105,8 +105,8 @@ OPTIONS = {
 
 
 @with_large_stack
-def compile_kernel(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> str:
-    """Return LLVM IR for a function and its callees, specialized to the types of `arguments`.
+def compile_kernel(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> binding.ModuleRef:
+    """Return an LLVM module with a function and its callees, specialized to the types of `arguments`.
 
     The only exported symbol is `name`, which takes the address of the words that `Kernel` packs.
     """
@@ -139,7 +139,7 @@ def _translate(value: Any) -> Any:
     return getattr(intrinsics, value.__name__) if value.__module__ == primitives.__name__ else _adapt(value)
 
 
-def _optimized_ir(library: Any, function: str, name: str, argument_types: list[Any]) -> str:
+def _optimized_ir(library: Any, function: str, name: str, argument_types: list[Any]) -> binding.ModuleRef:
     """Link the entry point `name` into a library, and optimize it for any processor of this platform."""
     module = library._get_module_for_linking()  # noqa: SLF001  # Numba has no public accessor
     module.link_in(binding.parse_assembly(entry_point_ir(function, name, argument_types)))
@@ -165,4 +165,4 @@ def _optimized_ir(library: Any, function: str, name: str, argument_types: list[A
     assert not external, (
         f"{name} calls {', '.join(external)}, but a kernel may call nothing outside its own code"
     )
-    return str(module)
+    return module  # not its text: llvmlite 0.45 misplaces the attributes above, and cannot parse them again

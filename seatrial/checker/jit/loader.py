@@ -77,7 +77,7 @@ def _object_code(function: Callable[..., Any], name: str, arguments: tuple[Any, 
     if code is not None:
         return code
     if path := _generated().get(name):
-        return _emit_and_store(name, path.read_text(encoding="utf-8"))
+        return _emit_and_store(name, _llvm().parse_assembly(path.read_text(encoding="utf-8")))
     with catch_warnings(action="ignore"):  # it warns where it has only lock files, which suffice here
         from filelock import FileLock  # noqa: PLC0415  # both are slow to import
 
@@ -105,14 +105,14 @@ def _llvm() -> Any:
     return binding
 
 
-def _emit_and_store(name: str, ir: str) -> bytes:
-    """Translate LLVM IR to object code for this processor, and cache that if possible."""
+def _emit_and_store(name: str, module: Any) -> bytes:
+    """Translate an LLVM module to object code for this processor, and cache that if possible."""
     binding = _llvm()
     host = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
         *host, opt=3, reloc="pic", codemodel="small", jit=True
     )
-    code = bytes(target.emit_object(binding.parse_assembly(ir)))
+    code = bytes(target.emit_object(module))
     if directory := writable_directory():
         with suppress(OSError):  # the disk may be full
             write_atomically(directory / name, code + sha256(code).digest())
