@@ -107,6 +107,25 @@ def test_the_location_survives_a_second_interruption(monkeypatch):
     assert re.search(r"does not end .*\(test_endless_calls.py, line \d+, in is_sound\)", finding)
 
 
+@pytest.mark.parametrize(("caller", "place"), [(Monitor.__module__, "step"), (__name__, "reduce_forever")])
+def test_the_location_is_in_a_library_only_if_the_model_called_it(caller, place):
+    def reduce_forever():
+        while True:
+            pass
+
+    def call(function):
+        function()
+
+    library = FunctionType(reduce_forever.__code__, {"__name__": "functools"})
+
+    def step():
+        FunctionType(call.__code__, {"__name__": caller})(library)
+
+    with pytest.raises(watchdog.CallTimeoutError) as caught:
+        watchdog.call_with_timeout(step, None)
+    assert place == caught.traceback[-1].name
+
+
 def test_a_replay_waits_only_briefly(waits, capsys):
     assert 12 == run_in_process(capsys, "check", f"{__name__}:switching", "--mutant", STUCK_PROPERTY).code
     assert 1 == waits.count(watchdog.MAX_CALL_SECONDS)

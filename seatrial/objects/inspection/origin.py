@@ -107,6 +107,21 @@ def drop_internal_frames(error: BaseException) -> None:
         last.tb_next = None
 
 
+def drop_calls_by_seatrial(error: BaseException) -> None:
+    """End a traceback where the model last entered seatrial. Beyond that may be a library's audit hook."""
+    entry = error.__traceback__
+    end = None
+    in_model = False
+    while entry is not None:
+        namespace = entry.tb_frame.f_globals
+        in_model = is_user_module(namespace) or (in_model and not is_internal(namespace.get("__name__")))
+        if in_model:
+            end = entry
+        entry = entry.tb_next
+    if end is not None:
+        end.tb_next = None
+
+
 def location(code: CodeType, line: int | None = None) -> str:
     return f"{_base_name(code.co_filename)}, line {line or code.co_firstlineno}"
 

@@ -6,7 +6,7 @@ from types import TracebackType
 from typing import Any
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.inspection.origin import drop_internal_frames, user_location
+from seatrial.objects.inspection.origin import drop_calls_by_seatrial, user_location
 from seatrial.support.cleanup import on_finish, on_start
 from seatrial.support.platform import POLL_SECONDS, call_with_watchdog
 
@@ -81,7 +81,7 @@ def _first_interruption(error: BaseException) -> TracebackType | None:
     """Return the traceback into the endless code. The watchdog may interrupt the cleanup after it too."""
     while not user_location(error) and isinstance(error.__context__, Interrupted):
         error = error.__context__
-    drop_internal_frames(error)
+    drop_calls_by_seatrial(error)
     return error.__traceback__
 
 
