@@ -40,7 +40,7 @@ def cite_counterexample(directory: str) -> str:
 
 
 def main() -> None:
-    """Run the tour two commands at a time, since the first search must compile the engine's kernels."""
+    """Run the tour two commands at a time, and print the results in order."""
     configure_streams()
     root = Path(__file__).parents[1]
     with TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
