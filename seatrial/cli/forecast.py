@@ -83,7 +83,9 @@ def quicker_commands(
         return [f"  Lower {bounds}, or set --time-limit."]
     lines = [f"  Lower {bounds}, or try random runs:", f"    {_simulation(scenario, given, options)}"]
     sizes = [item.name for item in chosen if not item.is_fault]
-    if sizes == ["servers"] and isinstance(values["servers"], int) and options.keys() <= {"workers"}:
+    has_faults = any(item.is_fault and values[item.name] != 0 for item in chosen)
+    may_gain = has_faults and options.keys() <= {"workers"}  # without faults, four servers are quicker
+    if may_gain and sizes == ["servers"] and isinstance(values["servers"], int):
         larger = {**given, "servers": values["servers"] + 1}
         if _is_reduced(scenario, larger) and not _is_reduced(scenario, given):
             lines += [

@@ -60,7 +60,8 @@ def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("given", "is_offered"), [({}, True), ({"terms": 5}, False), ({"servers": 5}, False)]
+    ("given", "is_offered"),
+    [({}, True), ({"terms": 5}, False), ({"servers": 5}, False), ({"crashes": 0}, False)],
 )
 def test_four_servers_point_to_five(given, is_offered):
     lines = forecast.quicker_commands(resolve_scenario("raft"), {"servers": 4, "crashes": 2, **given}, {})
