@@ -11,6 +11,7 @@ from planted_bugs import BUGS, planted_test, sources
 from seatrial import CheckFailed
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.plan import Call, Fault, Plan
 from seatrial.aio.planner import draw_plan
 from seatrial.aio.run import run_plan
 from seatrial.aio.shrink import shrink
@@ -60,6 +61,41 @@ def test_the_service_needs_each_fsync(line, monkeypatch):
         plans = (draw_plan(definition, seed, definition.values) for seed in range(100))
         plan = next(plan for plan in plans if run_plan(directory, definition, plan).failure)
     assert "power" in {fault.kind for fault in plan.faults}
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
+def test_the_service_syncs_what_it_finds_after_a_crash(monkeypatch):
+    """n2 is killed after a rename, serves the new value while n1 is cut off, and then loses power."""
+    monkeypatch.setitem(BUGS, "no sync", [("sync_directory(directory)", "pass")])
+    calls = (
+        Call(1.1, "put", "n2", {"key": "'y'", "value": "17"}),
+        Call(3.0, "get", "n2", {"key": "'y'"}),
+    )
+    plans = [
+        Plan(
+            seed,
+            (
+                Fault(0.5, "partition", ("n1",), 4.0),
+                Fault(1.0, "crash", ("n2",), 1.0, before_write=write),
+                Fault(4.0, "power", ("n2",), 0.1),
+            ),
+            calls,
+            has_exact_timers=True,
+            keeps_page_cache=True,
+        )
+        for seed in range(20)
+        for write in range(4, 8)
+    ]
+
+    def failures(bug):
+        definition = define(planted_test(bug)())
+        with sandbox() as directory:
+            runs = [run_plan(directory, definition, plan) for plan in plans]
+        return {run.failure.title for run in runs if run.failure}
+
+    assert {"the history is not linearizable"} == failures("no sync")
+    assert not failures(None)
 
 
 @pytest.mark.slow

@@ -26,6 +26,8 @@ class Replica:
         self.address, self.members = address, members
         self.file = directory / "entries.json"
         self.entries = json.loads(self.file.read_text()) if self.file.exists() else {}
+        if self.entries:
+            sync_directory(directory)  # the last process may have died before it synced the file's name
 
     async def start(self):
         self.server = await asyncio.start_server(self.serve, self.address, PORT)
