@@ -6,7 +6,7 @@ among the sorts.
 """
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from pathlib import Path
 from time import monotonic
@@ -89,11 +89,13 @@ def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) 
     state = SymbolicState(induction)
     count = 0
     unproved = list(undischarged_assumptions(induction))
+    # Not by name: a conclusion with the name of a conjunct would be assumed in its own proof.
     formulas = {
-        conjunct.name: conjunct.holds(state) for conjunct in (*induction.invariant, *induction.conclusions)
+        id(conjunct): conjunct.holds(state) for conjunct in (*induction.invariant, *induction.conclusions)
     }
     for obligation in proof_obligations(induction, state):
-        result = check_obligation(obligation, formulas, seconds, seed)
+        assumed = [formulas[id(conjunct)] for conjunct in obligation.conjuncts]
+        result = _check_goal(obligation, assumed, seconds, seed)
         count += 1
         if result is not ObligationResult.PROVED:
             unproved.append((obligation, result))
@@ -169,14 +171,17 @@ def check_obligation(
     obligation: Obligation, formulas: Mapping[str, Formula], seconds: float, seed: int = 0
 ) -> ObligationResult:
     """Check one obligation with Z3. `formulas` maps conjunct names to their formulas."""
+    assumed = [formulas[conjunct.name] for conjunct in obligation.conjuncts]
+    return _check_goal(obligation, assumed, seconds, seed)
+
+
+def _check_goal(
+    obligation: Obligation, assumed: Sequence[Formula], seconds: float, seed: int
+) -> ObligationResult:
     solver = z3.SolverFor("UF")
     solver.set("rlimit", max(1, round(seconds * RESOURCES_PER_SECOND)))
     solver.set("random_seed", seed)
-    solver.add(
-        *obligation.assumptions,
-        *(formulas[conjunct.name] for conjunct in obligation.conjuncts),
-        z3.Not(obligation.goal),
-    )
+    solver.add(*obligation.assumptions, *assumed, z3.Not(obligation.goal))
     return _RESULTS[str(solve(solver))]
 
 
