@@ -89,7 +89,7 @@ if TYPE_CHECKING:
     from seatrial.objects.runtime.unordered import UnorderedDict
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
-    from seatrial.properties.lemmas.venn import Venn
+    from seatrial.properties.lemmas.sets import Venn
     from seatrial.support.symbolic import symbolic_int
     from seatrial.testing.assertion import check
     from seatrial.testing.fuzz import Fuzz
@@ -99,7 +99,7 @@ else:
     _EXPORTS = {
         "seatrial.core.lemma": ("lemma",),
         "seatrial.testing.lemmas": ("check_lemma",),
-        "seatrial.properties.lemmas.venn": ("Venn",),
+        "seatrial.properties.lemmas.sets": ("Venn",),
         "seatrial.support.symbolic": ("symbolic_int",),
         "seatrial.aio.api": ("Host", "Rejected", "after_recovery", "client_operation", "operation"),
         "seatrial.aio.fuzz": ("FuzzAsyncio",),

@@ -1,7 +1,7 @@
 """``seatrial prove``, ``seatrial table`` and ``seatrial topology``."""
 
-import ast
 import inspect
+from collections.abc import Collection
 from fractions import Fraction
 from itertools import zip_longest
 from pathlib import Path
@@ -30,7 +30,7 @@ from seatrial.cli.output import publish, save
 from seatrial.cli.screen import format_search_progress, task_progress
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.lemma import Induction, Lemma, lemmas_in
+from seatrial.core.lemma import Induction, Lemma, lemmas_in, record_lemmas
 from seatrial.registry.catalogue import (
     find_induction,
     find_lemma,
@@ -171,32 +171,35 @@ def _goals(name: str | None, form: str | None) -> tuple[Lemma | Induction, ...]:
 def _user_lemmas(reference: str) -> tuple[Lemma, ...]:
     """Return the lemmas at a module's top level and in its ``LEMMAS``, or the one named after a colon."""
     source, name = split_reference(reference)
-    module = load_module(source, reference)
+    with record_lemmas() as created:
+        module = load_module(source, reference)
     _reject_bare_decorators(module)
     listed = getattr(module, "LEMMAS", ())
     if not isinstance(listed, list | tuple) or not all(isinstance(item, Lemma) for item in listed):
         raise WrongUsage(f"LEMMAS in {source} is not a list of lemmas; list only results of @lemma()")
     # By identity: lemmas from one factory are equal even if their formulas differ.
     found = {id(lemma): lemma for lemma in (*lemmas_in(module), *listed)}.values()
+    _reject_hidden_lemmas(module, created, found)
     if not found:
         raise WrongUsage(
             f"{source} has no lemmas; decorate a function with @lemma(), or "
             f"for your own system, run seatrial check {reference}"
         )
-    _reject_redefinitions(module, [lemma.name for lemma in found])
     selected = tuple(lemma for lemma in found if not name or lemma.name in {name, name.replace("_", "-")})
     if not selected:
         raise unknown_name("lemma", name, [lemma.name for lemma in found])
     return selected
 
 
-def _reject_redefinitions(module: ModuleType, found: list[str]) -> None:
-    """Raise WrongUsage if a lemma hides an earlier one of the same name, which would be skipped."""
-    statements = ast.parse(inspect.getsource(module)).body
-    names = [node.name for node in statements if isinstance(node, ast.FunctionDef) and node.decorator_list]
-    for name in names:
-        if 0 < found.count(name.replace("_", "-")) < names.count(name):
-            raise WrongUsage(f"lemma {name} is defined more than once; give each its own name")
+def _reject_hidden_lemmas(module: ModuleType, created: list[Lemma], found: Collection[Lemma]) -> None:
+    """Raise WrongUsage if the module has created a lemma that would be skipped."""
+    for lemma in created:
+        is_found = any(lemma.claim is other.claim for other in found)
+        if not is_found and lemma.claim.__module__ == module.__name__:
+            raise WrongUsage(
+                f"lemma {lemma.name} is defined more than once, or not at the top level; "
+                "give each its own name there, or add it to a list named LEMMAS"
+            )
 
 
 def _reject_bare_decorators(module: ModuleType) -> None:

@@ -2,6 +2,8 @@
 
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from fractions import Fraction
 from types import ModuleType
 from typing import Any
@@ -39,6 +41,20 @@ class Lemma:
     """``proved``, or ``refuted`` where the point of the lemma is its counterexample."""
     definitions: Definitions = field(factory=dict, eq=False)
     why: str = ""
+
+
+_RECORDED: ContextVar[list[Lemma]] = ContextVar("recorded_lemmas")
+
+
+@contextmanager
+def record_lemmas() -> Iterator[list[Lemma]]:
+    """Collect every lemma that `lemma` creates within the block."""
+    recorded: list[Lemma] = []
+    token = _RECORDED.set(recorded)
+    try:
+        yield recorded
+    finally:
+        _RECORDED.reset(token)
 
 
 def _format_values(values: Mapping[str, Any]) -> str:
@@ -86,9 +102,11 @@ def lemma(
             inspect.signature(claim, follow_wrapped=False).bind()
         except TypeError:
             raise WrongUsage(f"lemma {name} has parameters; create its variables with symbolic_int") from None
-        return Lemma(
+        created = Lemma(
             name, description_of(claim), cites, claim, format_counterexample, expected, definitions or {}, why
         )
+        _RECORDED.get([]).append(created)
+        return created
 
     return decorate
 

@@ -6,7 +6,7 @@ import sys
 import pytest
 import z3
 
-from seatrial import check_lemma, lemma
+from seatrial import Venn, WrongUsage, check_lemma, lemma
 from seatrial.cli.main import main
 from seatrial.cli.streams import configure_streams
 
@@ -60,11 +60,47 @@ def test_pytest_checks_a_lemma_named_like_a_test(tmp_path):
     assert b"1 failed, 1 passed" in run.stdout
 
 
-def test_a_lemma_cannot_hide_another(tmp_path, capsys):
-    path = tmp_path / "twice.py"
-    path.write_text(
-        "from seatrial import lemma\n@lemma()\ndef f(): return False\n@lemma()\ndef f(): return True"
-    )
+HIDDEN = {
+    "twice": "@lemma()\ndef f(): return False\n@lemma()\ndef f(): return True",
+    "in_loop": "for k in (False, True):\n @lemma()\n def f(k=k): return k",
+    "in_branch": "@lemma()\ndef f(): return False\nif True:\n @lemma()\n def f(): return True",
+    "by_helper": "@lemma()\ndef f(): return False\ndef f(): pass\n@lemma()\ndef g(): return True",
+    "in_other_list": "def f(): return False\nCASES = [lemma()(f)]\n@lemma()\ndef g(): return True",
+}
+
+
+@pytest.mark.parametrize("name", HIDDEN)
+def test_a_lemma_cannot_be_hidden(name, tmp_path, capsys):
+    path = tmp_path / f"{name}.py"
+    path.write_text(f"from seatrial import lemma\n{HIDDEN[name]}")
     with pytest.raises(SystemExit, match="2"):
         main(["prove", str(path)])
     assert "f is defined more than once" in capsys.readouterr().err
+
+
+def test_two_diagrams_are_independent():
+    small = Venn(("P",))
+    large = Venn(("Q",))
+
+    @lemma(expected="refuted")
+    def any_subset_is_a_majority():
+        premise = z3.And(small.well_formed, large.well_formed, small.size() == 3, large.size() == 7)
+        return z3.Implies(premise, large.size("Q") >= 4)
+
+    check_lemma(any_subset_is_a_majority)
+
+
+def test_a_variable_can_be_named_after_a_set():
+    sets = Venn(("A", "B"))
+
+    @lemma(expected="refuted")
+    def any_sets_are_disjoint():
+        return z3.Implies(z3.And(sets.well_formed, z3.Int("A") == sets.size("A")), sets.size("A", "B") == 0)
+
+    check_lemma(any_sets_are_disjoint)
+
+
+@pytest.mark.parametrize("names", [("A", "A"), ("A&B",), ("~A",)])
+def test_ambiguous_names_of_sets_are_refused(names):
+    with pytest.raises(WrongUsage, match="is ambiguous"):
+        Venn(names)

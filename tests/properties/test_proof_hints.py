@@ -10,6 +10,7 @@ from attrs import evolve
 from seatrial.checker.proof import induction
 from seatrial.checker.proof.hints import compute_hints, write_hints
 from seatrial.checker.proof.induction import ALWAYS, HINTS_DIRECTORY, hints_path, load_hints, prove_induction
+from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import AbstractStep, Conjunct, Transition
 from seatrial.properties.raft.proof import RAFT_IS_SAFE
 from seatrial.registry.catalogue import inductions
@@ -37,6 +38,12 @@ def test_a_conclusion_cannot_assume_itself_through_its_name():
     assert [(ALWAYS, "no-leader")] == [(goal.after, goal.name) for goal, _ in result.unproved]
 
 
+def test_a_misspelt_update_is_an_error():
+    step = AbstractStep("win", "", "", (), lambda s: Transition({}, {"lead": lambda *_: ~s.false}))
+    with pytest.raises(WrongUsage, match="no relation 'lead'"):
+        prove_induction(evolve(IDLE, steps=(step,)))
+
+
 def test_a_conjunct_can_also_be_a_conclusion():
     proof = evolve(IDLE, conclusions=(NO_LEADER,))
     assert not prove_induction(proof).unproved
@@ -48,6 +55,7 @@ def test_an_extension_stores_only_its_own_hints():
     same = evolve(IDLE, name="same", extends="idle")
     write_hints(same)
     assert not hints_path(same).exists()
+    assert not prove_induction(evolve(same, name="leaf", extends="same")).unproved
 
     larger = evolve(same, name="larger", conclusions=(evolve(NO_LEADER, name="still-none"),))
     write_hints(larger)

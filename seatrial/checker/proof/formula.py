@@ -10,6 +10,7 @@ from typing import Any, Self
 
 import z3
 
+from seatrial.core.errors import unknown_name
 from seatrial.core.lemma import Formula, Induction
 
 RESOURCES_PER_SECOND = 2_000_000
@@ -74,6 +75,9 @@ class SymbolicState:
 
     def after(self, updates: Mapping[str, Callable[..., Formula]]) -> Self:
         """Return the successor state in which `updates` redefines some relations."""
+        for name in updates:
+            if name not in self._symbols:
+                raise unknown_name("relation", name, self._induction.relations)
         changed = object.__new__(type(self))
         changed.__dict__.update(self.__dict__, _symbols={**self._symbols, **updates})
         return changed

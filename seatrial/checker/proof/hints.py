@@ -1,7 +1,7 @@
 """Regenerate the proof hints in ``hint_data/``. Run this with ``make hints``.
 
 A hint lists the invariant conjuncts that suffice to prove one goal, which makes Z3 about ten times faster.
-Hints only remove assumptions, so a wrong hint can make a proof fail but never succeed. A hint that still works
+Hints only remove assumptions, so a wrong hint can make a proof fail but never succeed. A hint that works
 is kept, because a smaller one can be slower. The others are minimized unsat cores of the whole invariant.
 """
 
@@ -19,6 +19,7 @@ from seatrial.checker.proof.induction import (
     ObligationResult,
     check_obligation,
     hints_path,
+    inherited_hints,
     load_hints,
     proof_obligations,
 )
@@ -93,7 +94,7 @@ def _unsat_core(
 def write_hints(induction: Induction) -> None:
     """Recompute a proof's hints and replace its JSON file, leaving out those that it inherits."""
     path = hints_path(induction)
-    inherited = json.loads(path.with_stem(induction.extends).read_bytes()) if induction.extends else {}
+    inherited = inherited_hints(induction)
     hints = {
         goal: names
         for goal, names in compute_hints(induction).items()

@@ -117,12 +117,18 @@ def hints_path(induction: Induction) -> Path:
     return HINTS_DIRECTORY / f"{induction.name}.json"
 
 
+def inherited_hints(induction: Induction) -> dict[str, list[str]]:
+    """Return the stored hints of the proof that this one extends."""
+    return _read_hints(hints_path(induction).with_stem(induction.extends)) if induction.extends else {}
+
+
+def _read_hints(path: Path) -> dict[str, list[str]]:
+    return json.loads(path.read_bytes()) if path.is_file() else {}
+
+
 def load_hints(induction: Induction) -> Mapping[str, tuple[str, ...]]:
     """Return the conjuncts to assume for each goal: the stored hints, overridden by `Induction.hints`."""
-    path = hints_path(induction)
-    stored = json.loads(path.read_bytes()) if path.is_file() else {}
-    if induction.extends:
-        stored = json.loads(path.with_stem(induction.extends).read_bytes()) | stored
+    stored = inherited_hints(induction) | _read_hints(hints_path(induction))
     return {**{goal: tuple(names) for goal, names in stored.items()}, **induction.hints}
 
 

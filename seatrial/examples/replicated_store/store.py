@@ -2,6 +2,7 @@
 
 Any replica can coordinate a request, and it needs the replies of a majority. This is the algorithm of Attiya,
 Bar-Noy and Dolev: every value has a version, and any two majorities share a replica.
+The store assumes string keys, and a disk that reports no errors.
 """
 
 import asyncio

@@ -24,7 +24,9 @@ def _constant(term: Any) -> Callable[[], Any]:
 
 @frozen
 class Venn:
-    """Named symbolic subsets of a common universe, for lemmas about sets of any size.
+    """The symbolic sets of a built-in lemma, whose counterexamples have the keys ``A``, ``A&B`` and ``none``.
+
+    Those names allow only one diagram in a formula. `seatrial.Venn` has no such limit.
 
     Args:
         names: The names of the sets. A lemma about them needs the premise ``well_formed``.
@@ -41,7 +43,7 @@ class Venn:
     @regions.default
     def _(self) -> dict[frozenset[str], SymbolicInt]:
         return {
-            frozenset(inside): symbolic_int("&".join(inside) or "none")
+            frozenset(inside): symbolic_int(self._variable_name(inside))
             for count in range(len(self.names), -1, -1)
             for inside in combinations(self.names, count)
         }
@@ -85,6 +87,9 @@ class Venn:
                 for name in inside:
                     sets[name].append(f"n{number}")
         return {name: "{" + ", ".join(members) + "}" for name, members in sets.items()}
+
+    def _variable_name(self, inside: tuple[str, ...]) -> str:
+        return "&".join(inside) or "none"
 
     def _sum(self, names: tuple[str, ...], predicate: Callable[[frozenset[str]], bool]) -> SymbolicInt:
         for name in names:
