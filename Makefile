@@ -16,7 +16,7 @@
 # make hints         regenerate the proof hints after changing a Raft proof
 # make kernels       regenerate the LLVM IR of the common kernels after changing them, on Linux x86-64
 # make traces        regenerate seatrial/traces/ from the mutants and claims, then build the gallery
-# make regenerate    regenerate every generated file in the repository
+# make regenerate    regenerate every generated file in the repository; one transcript starts Ray
 #
 # Each target creates .venv and installs what it needs.
 
@@ -122,7 +122,7 @@ traces: $(READY)
 	$(BIN)/seatrial gallery build/gallery --regenerate
 
 # The order matters: translations include the traces' titles, and the documentation shows everything before it.
-regenerate: browser
+regenerate: browser drivers .venv/extra-cluster .venv/extra-figures .venv/extra-interop
 	$(BIN)/python -m tools.generate_types
 	$(MAKE) kernels
 	$(MAKE) hints
