@@ -1,11 +1,8 @@
 """``seatrial prove``, ``seatrial table`` and ``seatrial topology``."""
 
-import inspect
-from collections.abc import Collection
 from fractions import Fraction
 from itertools import zip_longest
 from pathlib import Path
-from types import ModuleType
 
 import click
 
@@ -18,6 +15,7 @@ from seatrial.checker.proof.protocol import prove_protocol
 from seatrial.checker.search.verdict import exit_code
 from seatrial.checker.table import confirm
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.lemma_file import user_lemmas
 from seatrial.cli.options import (
     FORMATS,
     availability_option,
@@ -29,8 +27,8 @@ from seatrial.cli.options import (
 from seatrial.cli.output import publish, save
 from seatrial.cli.screen import format_search_progress, task_progress
 from seatrial.cli.streams import print_error
-from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.lemma import Induction, Lemma, lemmas_in, record_lemmas
+from seatrial.core.errors import WrongUsage
+from seatrial.core.lemma import Induction, Lemma
 from seatrial.registry.catalogue import (
     find_induction,
     find_lemma,
@@ -39,7 +37,7 @@ from seatrial.registry.catalogue import (
     inductions,
     lemmas,
 )
-from seatrial.registry.modules import is_path, load_module, split_reference
+from seatrial.registry.modules import is_path, split_reference
 from seatrial.render.language import ENGLISH
 from seatrial.render.text.induction import (
     analysis_json,
@@ -160,55 +158,12 @@ def _goals(name: str | None, form: str | None) -> tuple[Lemma | Induction, ...]:
         return lemmas() if form == "smt2" else (*lemmas(), *inductions())
     source, _lemma = split_reference(name)
     if is_path(source):
-        return _user_lemmas(name)
+        return user_lemmas(name)
     if ":" in name:
         raise WrongUsage(
             f"name your lemmas by their .py file; for your own system, run seatrial check {name}"
         )
     return (find_lemma(name),)
-
-
-def _user_lemmas(reference: str) -> tuple[Lemma, ...]:
-    """Return the lemmas at a module's top level and in its ``LEMMAS``, or the one named after a colon."""
-    source, name = split_reference(reference)
-    with record_lemmas() as created:
-        module = load_module(source, reference)
-    _reject_bare_decorators(module)
-    listed = getattr(module, "LEMMAS", ())
-    if not isinstance(listed, list | tuple) or not all(isinstance(item, Lemma) for item in listed):
-        raise WrongUsage(f"LEMMAS in {source} is not a list of lemmas; list only results of @lemma()")
-    # By identity: lemmas from one factory are equal even if their formulas differ.
-    found = {id(lemma): lemma for lemma in (*lemmas_in(module), *listed)}.values()
-    _reject_hidden_lemmas(module, created, found)
-    if not found:
-        raise WrongUsage(
-            f"{source} has no lemmas; decorate a function with @lemma(), or "
-            f"for your own system, run seatrial check {reference}"
-        )
-    selected = tuple(lemma for lemma in found if not name or lemma.name in {name, name.replace("_", "-")})
-    if not selected:
-        raise unknown_name("lemma", name, [lemma.name for lemma in found])
-    return selected
-
-
-def _reject_hidden_lemmas(module: ModuleType, created: list[Lemma], found: Collection[Lemma]) -> None:
-    """Raise WrongUsage if the module has created a lemma that would be skipped."""
-    for lemma in created:
-        is_found = any(lemma.claim is other.claim for other in found)
-        if not is_found and lemma.claim.__module__ == module.__name__:
-            raise WrongUsage(
-                f"lemma {lemma.name} is defined more than once, or not at the top level; "
-                "give each its own name there, or add it to a list named LEMMAS"
-            )
-
-
-def _reject_bare_decorators(module: ModuleType) -> None:
-    """Raise WrongUsage if ``@lemma`` took a claim for its formatter, so that the claim would be skipped."""
-    for name, value in vars(module).items():
-        if inspect.isfunction(value) and value.__module__ == Lemma.__module__:
-            formatter = inspect.getclosurevars(value).nonlocals.get("format_counterexample")
-            if getattr(formatter, "__name__", None) == name:
-                raise WrongUsage(f"@lemma needs parentheses; write @lemma() above {name}")
 
 
 def _induction(name: str | None) -> Induction:

@@ -104,3 +104,39 @@ def test_a_variable_can_be_named_after_a_set():
 def test_ambiguous_names_of_sets_are_refused(names):
     with pytest.raises(WrongUsage, match="is ambiguous"):
         Venn(names)
+
+
+def test_a_single_set_is_not_the_variable_of_its_name():
+    sets = Venn(("A",))
+
+    @lemma(lambda values: str(sets.format_sets(values)), expected="refuted")
+    def any_number_is_its_size():
+        return z3.Int("A") == sets.size("A")
+
+    check_lemma(any_number_is_its_size)
+
+
+FACTORY = (
+    "from seatrial import lemma\ndef make(k):\n @lemma()\n def f(): return k\n return f\nown = make(False)"
+)
+LOOP = "LEMMAS = []\nfor k in (False, True):\n @lemma()\n def f({}): return k\n LEMMAS.append(f)"
+
+
+@pytest.mark.parametrize(
+    ("name", "source", "selector", "expected"),
+    [
+        ("made_in_loop", "for k in (False, True): case = make(k)", "", "defined more than once"),
+        ("made_once", "case = make(True)", "", "1 proved"),
+        ("made_and_listed", "LEMMAS = [make(False), make(True)]", "", "1 refuted"),
+        ("selected", "CASES = [make(False)]\n@lemma()\ndef g(): return True", ":g", "PROVED"),
+        ("bound_late", LOOP.format(""), "", "last values of its loop"),
+        ("bound_early", LOOP.format("k=k"), "", "1 refuted"),
+    ],
+)
+def test_families_of_lemmas(name, source, selector, expected, *, tmp_path, capsys):
+    (tmp_path / f"{name}_factory.py").write_text(FACTORY)
+    path = tmp_path / f"{name}.py"
+    path.write_text(f"from {name}_factory import lemma, make\n{source}")
+    with pytest.raises(SystemExit):
+        main(["prove", f"{path}{selector}"])
+    assert expected in "".join(capsys.readouterr())

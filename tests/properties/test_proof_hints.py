@@ -38,9 +38,10 @@ def test_a_conclusion_cannot_assume_itself_through_its_name():
     assert [(ALWAYS, "no-leader")] == [(goal.after, goal.name) for goal, _ in result.unproved]
 
 
-def test_a_misspelt_update_is_an_error():
-    step = AbstractStep("win", "", "", (), lambda s: Transition({}, {"lead": lambda *_: ~s.false}))
-    with pytest.raises(WrongUsage, match="no relation 'lead'"):
+@pytest.mark.parametrize("name", ["lead", *IDLE.fixed])
+def test_a_step_updates_only_mutable_relations(name):
+    step = AbstractStep("win", "", "", (), lambda s: Transition({}, {name: lambda *_: ~s.false}))
+    with pytest.raises(WrongUsage, match=f"no mutable relation '{name}'"):
         prove_induction(evolve(IDLE, steps=(step,)))
 
 

@@ -76,8 +76,8 @@ class SymbolicState:
     def after(self, updates: Mapping[str, Callable[..., Formula]]) -> Self:
         """Return the successor state in which `updates` redefines some relations."""
         for name in updates:
-            if name not in self._symbols:
-                raise unknown_name("relation", name, self._induction.relations)
+            if name not in self._induction.relations:
+                raise unknown_name("mutable relation", name, self._induction.relations)
         changed = object.__new__(type(self))
         changed.__dict__.update(self.__dict__, _symbols={**self._symbols, **updates})
         return changed

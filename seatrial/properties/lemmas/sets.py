@@ -29,4 +29,6 @@ class Venn(venn.Venn):
 
     def _variable_name(self, inside: tuple[str, ...]) -> str:
         """Mention every set, because Z3 takes variables of one name for the same variable."""
+        if len(self.names) == 1 and inside:
+            return f"only({inside[0]})"
         return "&".join(name if name in inside else f"~{name}" for name in self.names)

@@ -82,7 +82,7 @@ class Venn:
         sets: dict[str, list[str]] = {name: [] for name in self.names}
         number = 0
         for inside, region in self.regions.items():
-            for _ in range(model[str(region)]):
+            for _ in range(model.get(str(region), 0)):
                 number += 1
                 for name in inside:
                     sets[name].append(f"n{number}")
