@@ -54,10 +54,11 @@ def test_pytest_checks_a_lemma_named_like_a_test(tmp_path):
         "@lemma()\ndef test_false(): return n < 7\n"
         "@lemma()\ndef test_true(): return n < n + 1\n"
         "@lemma()\ndef other(): return n < 0\n"
+        "class TestMore:\n @staticmethod\n @lemma()\n def test_static(): return n < 3\n"
     )
     run = subprocess.run([sys.executable, "-m", "pytest"], cwd=tmp_path, capture_output=True, check=False)
     assert b"Counterexample: n = 7" in run.stdout
-    assert b"1 failed, 1 passed" in run.stdout
+    assert b"2 failed, 1 passed" in run.stdout
 
 
 HIDDEN = {
