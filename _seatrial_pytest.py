@@ -52,7 +52,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 
 def pytest_pycollect_makeitem(collector: pytest.Module, name: str, obj: object) -> pytest.Function | None:
     """Check a lemma that is named like a test. It is not callable, so pytest would skip it silently."""
-    if type(obj) is staticmethod:
+    if type(obj) is staticmethod or type(obj) is classmethod:
         obj = obj.__func__
     lemmas = sys.modules.get("seatrial.core.lemma")
     if lemmas is None or type(obj) is not lemmas.Lemma or not collector.funcnamefilter(name):

@@ -5,8 +5,9 @@ import sys
 from collections.abc import Iterable, Iterator
 from types import ModuleType
 
+from seatrial.checker.proof.lemmas import formula_of
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.lemma import Lemma, lemmas_in, record_lemmas
+from seatrial.core.lemma import Lemma, lemmas_in, observe_lemmas
 from seatrial.registry.modules import load_module, split_reference
 
 
@@ -14,7 +15,15 @@ def user_lemmas(reference: str) -> tuple[Lemma, ...]:
     """Return the lemmas at a module's top level and in its ``LEMMAS``, or the one named after a colon."""
     source, name = split_reference(reference)
     loaded = set(sys.modules)
-    with record_lemmas() as created:
+    created: list[Lemma] = []
+    as_defined: dict[int, str | None] = {}
+
+    def record(lemma: Lemma) -> None:
+        if not str(lemma.claim.__module__).startswith("seatrial."):
+            created.append(lemma)
+            as_defined[id(lemma.claim)] = _statement(lemma)
+
+    with observe_lemmas(record):
         module = load_module(source, reference)
     _reject_bare_decorators(module)
     listed = getattr(module, "LEMMAS", ())
@@ -22,8 +31,9 @@ def user_lemmas(reference: str) -> tuple[Lemma, ...]:
         raise WrongUsage(f"LEMMAS in {source} is not a list of lemmas; list only results of @lemma()")
     # By identity: lemmas from one factory are equal even if their formulas differ.
     found = {id(lemma): lemma for lemma in (*lemmas_in(module), *listed)}.values()
-    imported = [other for key, other in sys.modules.items() if key not in loaded]
-    _reject_hidden_lemmas(_select(created, name), [*found, *_exported_lemmas(imported)])
+    imported = [other for key, other in sys.modules.items() if key not in loaded and other is not module]
+    foreign = [lemma for lemma in _exported_lemmas(imported) if lemma.claim.__module__ != module.__name__]
+    _reject_hidden_lemmas(_select(created, name), [*found, *foreign])
     if not found:
         raise WrongUsage(
             f"{source} has no lemmas; decorate a function with @lemma(), or "
@@ -32,7 +42,8 @@ def user_lemmas(reference: str) -> tuple[Lemma, ...]:
     selected = _select(found, name)
     if not selected:
         raise unknown_name("lemma", name, [lemma.name for lemma in found])
-    _reject_late_binding(selected)
+    for lemma in selected:
+        _reject_late_binding(lemma, as_defined.get(id(lemma.claim)))
     return selected
 
 
@@ -43,32 +54,41 @@ def _select(lemmas: Iterable[Lemma], name: str) -> tuple[Lemma, ...]:
 def _exported_lemmas(modules: Iterable[ModuleType]) -> Iterator[Lemma]:
     """Yield the lemmas that belong to some modules, which a file may import without proving them."""
     for module in filter(inspect.ismodule, modules):
-        namespace = vars(module)
-        listed = namespace.get("LEMMAS")
-        values = [*namespace.values(), *(listed if isinstance(listed, list | tuple) else ())]
-        yield from (value for value in values if type(value) is Lemma)
+        for value in vars(module).values():
+            members = [value]
+            if type(value) is dict:
+                members.extend(value.values())
+            elif type(value) in (list, tuple):
+                members.extend(value)
+            yield from (member for member in members if type(member) is Lemma)
 
 
-def _reject_late_binding(lemmas: Iterable[Lemma]) -> None:
-    """Raise WrongUsage if the lemmas of a loop would all see its variable's last value."""
-    first: dict[object, object] = {}
-    for lemma in lemmas:
-        claim = lemma.claim
-        if inspect.isfunction(claim) and not claim.__defaults__ and not claim.__kwdefaults__:
-            key = (id(claim.__code__), *map(id, claim.__closure__ or ()))
-            if first.setdefault(key, claim) is not claim:
-                raise WrongUsage(
-                    f"every lemma {lemma.name} would see the last values of its loop; "
-                    f"bind them as defaults, as in def {claim.__name__}(k=k)"
-                )
+def _statement(lemma: Lemma) -> str | None:
+    """Return the text of a lemma's formula, or None if it cannot be built yet."""
+    try:
+        with observe_lemmas(None):
+            return str(formula_of(lemma).sexpr())
+    except Exception:  # noqa: BLE001  # a helper may be defined later; the proof reports any error that remains
+        return None
+
+
+def _reject_late_binding(lemma: Lemma, as_defined: str | None) -> None:
+    """Raise WrongUsage if a lemma no longer says what it said where it was defined."""
+    current = _statement(lemma)
+    if as_defined is None or current in {None, as_defined}:
+        return
+    if current == _statement(lemma):  # otherwise it creates fresh variables on each call
+        raise WrongUsage(
+            f"lemma {lemma.name} reads a variable that changes later, as in a loop; "
+            "bind each such variable as a default: def claim(k=k)"
+        )
 
 
 def _reject_hidden_lemmas(created: Iterable[Lemma], visible: Iterable[Lemma]) -> None:
     """Raise WrongUsage if loading the file has created a lemma that would be skipped."""
     claims = {id(lemma.claim) for lemma in visible}
     for lemma in created:
-        is_built_in = str(lemma.claim.__module__).startswith("seatrial.")
-        if id(lemma.claim) not in claims and not is_built_in:
+        if id(lemma.claim) not in claims:
             raise WrongUsage(
                 f"lemma {lemma.name} is defined more than once, or not at the top level; "
                 "give each its own name there, or add it to a list named LEMMAS"

@@ -43,18 +43,17 @@ class Lemma:
     why: str = ""
 
 
-_RECORDED: ContextVar[list[Lemma]] = ContextVar("recorded_lemmas")
+_OBSERVER: ContextVar[Callable[[Lemma], None] | None] = ContextVar("lemma_observer", default=None)
 
 
 @contextmanager
-def record_lemmas() -> Iterator[list[Lemma]]:
-    """Collect every lemma that `lemma` creates within the block."""
-    recorded: list[Lemma] = []
-    token = _RECORDED.set(recorded)
+def observe_lemmas(on_lemma: Callable[[Lemma], None] | None) -> Iterator[None]:
+    """Call `on_lemma` with every lemma that `lemma` creates within the block."""
+    token = _OBSERVER.set(on_lemma)
     try:
-        yield recorded
+        yield
     finally:
-        _RECORDED.reset(token)
+        _OBSERVER.reset(token)
 
 
 def _format_values(values: Mapping[str, Any]) -> str:
@@ -105,7 +104,8 @@ def lemma(
         created = Lemma(
             name, description_of(claim), cites, claim, format_counterexample, expected, definitions or {}, why
         )
-        _RECORDED.get([]).append(created)
+        if on_lemma := _OBSERVER.get():
+            on_lemma(created)
         return created
 
     return decorate

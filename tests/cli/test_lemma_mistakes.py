@@ -117,9 +117,14 @@ def test_a_single_set_is_not_the_variable_of_its_name():
     check_lemma(any_number_is_its_size)
 
 
-FACTORY = (
-    "from seatrial import lemma\ndef make(k):\n @lemma()\n def f(): return k\n return f\nown = make(False)"
-)
+FACTORY = """
+from seatrial import lemma
+def make(k):
+    @lemma()
+    def f(): return k
+    return f
+own = {0: make(False)}
+"""
 LOOP = "LEMMAS = []\nfor k in (False, True):\n @lemma()\n def f({}): return k\n LEMMAS.append(f)"
 
 
@@ -130,7 +135,12 @@ LOOP = "LEMMAS = []\nfor k in (False, True):\n @lemma()\n def f({}): return k\n 
         ("made_once", "case = make(True)", "", "1 proved"),
         ("made_and_listed", "LEMMAS = [make(False), make(True)]", "", "1 refuted"),
         ("selected", "CASES = [make(False)]\n@lemma()\ndef g(): return True", ":g", "PROVED"),
-        ("bound_late", LOOP.format(""), "", "last values of its loop"),
+        ("bound_late", LOOP.format(""), "", "changes later"),
+        ("partly_bound", LOOP.format("j=k"), "", "changes later"),
+        ("rebound", "k = False\n@lemma()\ndef g(): return k\nk = True", ":g", "changes later"),
+        ("defined_later", "@lemma()\ndef g(): return k\nk = True", "", "1 proved"),
+        ("fresh", "import z3\n@lemma()\ndef g(): return z3.FreshInt() * 0 == 0", "", "1 proved"),
+        ("repeated", "LEMMAS = [lemma()(lambda: True) for _ in 'ab']", "", "2 proved"),
         ("bound_early", LOOP.format("k=k"), "", "1 refuted"),
     ],
 )
