@@ -32,8 +32,11 @@ def user_lemmas(reference: str) -> tuple[Lemma, ...]:
     # By identity: lemmas from one factory are equal even if their formulas differ.
     found = {id(lemma): lemma for lemma in (*lemmas_in(module), *listed)}.values()
     imported = [other for key, other in sys.modules.items() if key not in loaded and other is not module]
-    foreign = [lemma for lemma in _exported_lemmas(imported) if lemma.claim.__module__ != module.__name__]
-    _reject_hidden_lemmas(_select(created, name), [*found, *foreign])
+    foreign = (lemma for lemma in _exported_lemmas(imported) if lemma.claim.__module__ != module.__name__)
+    claims = {id(lemma.claim) for lemma in found}
+    unlisted = [lemma for lemma in _select(created, name) if id(lemma.claim) not in claims]
+    if unlisted:
+        _reject_hidden_lemmas(unlisted, foreign)
     if not found:
         raise WrongUsage(
             f"{source} has no lemmas; decorate a function with @lemma(), or "
@@ -73,9 +76,11 @@ def _statement(lemma: Lemma) -> str | None:
 
 
 def _reject_late_binding(lemma: Lemma, as_defined: str | None) -> None:
-    """Raise WrongUsage if a lemma no longer says what it said where it was defined."""
+    """Raise WrongUsage if a lemma's formula has changed since its definition."""
+    if as_defined is None:
+        return
     current = _statement(lemma)
-    if as_defined is None or current in {None, as_defined}:
+    if current in {None, as_defined}:
         return
     if current == _statement(lemma):  # otherwise it creates fresh variables on each call
         raise WrongUsage(
