@@ -18,6 +18,7 @@ class Suspicion:
     """Properties that may be violated, or witnesses that may be reached.
 
     Attributes:
+        names: Empty for a state that is merely new, to which a fuzzer may steer.
         attempt: Returns a run of the plain system that tries to show them. It may fail to.
     """
 
@@ -59,8 +60,8 @@ class Reduction:
     Attributes:
         engine: Its name in reports.
         description: What it covers, as a phrase.
-        explore: Searches, and yields None after each small unit of work. If it ends without a doubt, every
-            violation of the plain system was among its suspicions.
+        explore: Searches, and yields a suspicion or None after each small unit of work. If it ends without a
+            doubt, every violation of the plain system was among its suspicions.
         is_main: Whether it takes the place of the first search.
         is_restricted: Whether it has a bound that is no parameter, which the description names.
     """

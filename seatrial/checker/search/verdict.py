@@ -126,6 +126,7 @@ class Result:
         evaluated: The names of the properties that were evaluated.
         method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
         doubt: Why a reduction could not decide, if one was tried.
+        is_restricted: Whether the reduction has a bound that is no parameter, which `method` names.
     """
 
     verdict: Verdict
@@ -149,6 +150,7 @@ class Result:
     evaluated: frozenset[str] = field(default=frozenset(), converter=name_set)
     method: str | None = field(default=None, kw_only=True)
     doubt: str | None = field(default=None, kw_only=True)
+    is_restricted: bool = field(default=False, kw_only=True)
 
     @property
     def exit_code(self) -> int:

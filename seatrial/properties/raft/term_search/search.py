@@ -152,19 +152,21 @@ class Search:
         path = Path(
             State(row, spent.requests, spent.crashes), parent, targets, [first_order], parent.depth + 1
         )
+        is_new = False
         if path.state not in self._tried:
             self._tried.add(path.state)
             nodes = self._closed(row)
             row, second_order = self._canonical(nodes)
             state = State(row, spent.requests, spent.crashes)
-            if state not in self._seen:
+            is_new = state not in self._seen
+            if is_new:
                 self._seen.add(state)
                 self.paths.append(Path(state, parent, targets, [first_order, second_order], path.depth))
                 self._exploration.states += 1
                 self._exploration.depth = max(self._exploration.depth, path.depth)
                 findings.update(*(self._nodes.close(node).findings for node in nodes))
                 findings |= self._invariants(tuple(map(self._nodes.summary, row)))
-        return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings else None
+        return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings or is_new else None
 
     def _send(self, nodes: list[int], move: Move) -> None:
         for position, messages in move.mail:
