@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from random import Random
 from typing import Any
 
-from attrs import Factory, define, frozen
+from attrs import Factory, define, field, frozen
 
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
@@ -64,6 +64,7 @@ class Reduction:
             doubt, every violation of the plain system was among its suspicions.
         is_main: Whether it takes the place of the first search.
         is_restricted: Whether it has a bound that is no parameter, which the description names.
+        bounds: For reports, the bounds that replace a parameter or add to them. None is no limit.
     """
 
     engine: str
@@ -71,3 +72,4 @@ class Reduction:
     explore: Callable[[Exploration], Iterator[Suspicion | None]]
     is_main: bool = False
     is_restricted: bool = False
+    bounds: Mapping[str, int | None] = field(factory=dict, hash=False)

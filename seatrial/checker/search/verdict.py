@@ -126,6 +126,7 @@ class Result:
         evaluated: The names of the properties that were evaluated.
         method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
         doubt: Why a reduction could not decide, if one was tried.
+        bounds: For a reduction, its own bounds, which take precedence over the parameters.
         is_restricted: Whether the reduction has a bound that is no parameter, which `method` names.
     """
 
@@ -150,6 +151,7 @@ class Result:
     evaluated: frozenset[str] = field(default=frozenset(), converter=name_set)
     method: str | None = field(default=None, kw_only=True)
     doubt: str | None = field(default=None, kw_only=True)
+    bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     is_restricted: bool = field(default=False, kw_only=True)
 
     @property

@@ -19,16 +19,21 @@ ENGINE = "term-by-term"
 MAIN_FROM = 5
 """From this many servers on, the ordinary search does not finish with the default bounds."""
 
+UNLIMITED = dict.fromkeys(("losses", "duplicates", "cuts", "in-flight", "copies"))
+"""These parameters only limit the runs that confirm a suspicion."""
+
 CONTESTED = Reduction(
     ENGINE,
     say("term by term, with any delay, loss or duplication of messages"),
     partial(explore, is_contested=True),
+    bounds=UNLIMITED,
 )
 UNCONTESTED = Reduction(
     ENGINE,
     say("term by term, with one candidate in each term"),
     partial(explore, is_contested=False),
     is_restricted=True,
+    bounds={**UNLIMITED, say("candidates per term"): 1},
 )
 
 ANY_NETWORK = {"in-flight": None, "copies": 1}
