@@ -62,7 +62,7 @@ def stored_report(report: dict[str, Any], scenario: Any) -> dict[str, Any]:
     rule, report = partial(stored_rule, scenario.protocol), dict(report)
     conversions: dict[str, Callable[[Any], Any]] = {
         "rule": rule,
-        "mutant_rule": lambda calls: {**calls, "name": rule(calls["name"])},
+        "mutant_rule": partial(_stored_calls, scenario.protocol),
         "rules_called": lambda counts: {rule(name): count for name, count in counts.items()},
         "rules_never_called": lambda names: list(map(rule, names)),
     }
@@ -87,6 +87,13 @@ def stored_names(value: Any, properties: Iterable[Any]) -> Any:
         if name and (stored := OLD_PROPERTIES.get(name)) and _is_built_in(prop)
     }
     return _replace(value, names) if names else value
+
+
+def _stored_calls(protocol: type | None, calls: dict[str, Any]) -> dict[str, Any]:
+    stored = {**calls, "name": stored_rule(protocol, calls["name"])}
+    if "rules" in calls:
+        stored["rules"] = [_stored_calls(protocol, part) for part in calls["rules"]]
+    return stored
 
 
 def stored_rule(protocol: type | None, name: str) -> str:

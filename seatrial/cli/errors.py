@@ -94,8 +94,8 @@ def mentioning_mutant(scenario: str, mutant: str | None) -> Iterator[None]:
         raise
     except Exception as error:
         if mutant is not None:
-            rule = find_mutant(find_scenario(scenario), mutant)[0].rule
-            error.add_note(f"the active mutant is {mutant}, which overrides {rule}")
+            rules = find_mutant(find_scenario(scenario), mutant)[0].rules
+            error.add_note(f"the active mutant is {mutant}, which overrides {' and '.join(rules)}")
         raise
 
 

@@ -173,7 +173,7 @@ def _check_address(system: System, mutant: Mutant | None, process: ProcessId, me
     parts = (part for action in actions if action is not None for part, _ in action.parts)
     missing = next((part for part in parts if part not in system.processes), None)
     if missing is not None:
-        prefix = "" if mutant is None else f"with {mutant.rule} of the mutant {mutant.name}, "
+        prefix = "" if mutant is None else f"with {' and '.join(mutant.rules)} of the mutant {mutant.name}, "
         raise WrongUsage(
             f"{prefix}{process} sends {message.payload} to {missing}, an unknown process; "
             f"use one of {', '.join(system.processes)}"

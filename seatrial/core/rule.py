@@ -1,7 +1,7 @@
 """Declare the rules of a protocol, and mutants that break them.
 
 A protocol is a class whose methods, its rules, each make one decision. A mutant is a subclass that injects a
-bug by overriding exactly one rule.
+bug by overriding one or more rules.
 """
 
 import inspect
@@ -10,7 +10,7 @@ from functools import cache
 from types import ModuleType
 from typing import Any, TypeVar
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial._compat.rules import RenamedRules
 from seatrial._compat.stored_names import stored_rule
@@ -41,7 +41,9 @@ class Rule:
 @former_fields(sentence="description")
 @frozen
 class Mutant:
-    """A protocol class with an injected bug, and the name of the `rule` that it overrides.
+    """A protocol class with an injected bug, and the name of the first `rule` that it overrides.
+
+    `correct` is the ancestor without the bug. If it is None, the bases of `protocol` are correct.
 
     For a subclass of `seatrial.Process`, `rule` is the first overridden method or field. It need not be pure.
     """
@@ -51,9 +53,21 @@ class Mutant:
     cites: str
     protocol: type
     rule: str
+    other_rules: tuple[str, ...] = field(default=(), kw_only=True, repr=False)
+    correct: type | None = field(default=None, kw_only=True, repr=False, eq=False)
 
     def __attrs_post_init__(self) -> None:
         object.__setattr__(self, "rule", comparable(self.rule, stored_rule(self.protocol, self.rule)))
+
+    @property
+    def rules(self) -> tuple[str, ...]:
+        """The names of all the rules that it overrides."""
+        return (self.rule, *self.other_rules)
+
+    def correct_owner(self, rule: str) -> type | None:
+        """Return the class that defines the correct version of a rule, if there is one."""
+        ancestors = self.protocol.__mro__[1:] if self.correct is None else self.correct.__mro__
+        return next((cls for cls in ancestors if rule in vars(cls)), None)
 
 
 def rule(*, cites: str) -> Callable[[F], F]:
@@ -137,7 +151,7 @@ def mutant(name: str, *, cites: str) -> Callable[[C], C]:
         A decorator that marks the class and returns it.
 
     Raises:
-        TypeError: Unless the class overrides exactly one rule, with the same arguments, and nothing else.
+        TypeError: Unless the class overrides at least one rule, with the same arguments, and only rules.
 
     Example:
         >>> from seatrial.model.raft.rules import Raft
@@ -161,20 +175,22 @@ def _is_helper(name: str, member: object) -> bool:
 def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | None = None) -> Mutant:
     """Describe a class as a mutant of its bases, or of the ancestor `correct`.
 
-    Raises TypeError unless it overrides exactly one rule, with the same arguments, and nothing else.
+    Raises TypeError unless it overrides at least one rule, with the same arguments, and only rules.
     """
     rules = overridden(protocol, correct)
-    if len(rules) != 1:
+    if not rules:
         others = [key for key, value in vars(protocol).items() if _is_helper(key, value)]
-        actual = ", ".join(rules) or (f"none (not rules: {', '.join(others)})" if others else "none")
-        raise TypeError(f"a mutant must override exactly one rule; {protocol.__name__} overrides {actual}")
+        actual = f"none (not rules: {', '.join(others)})" if others else "none"
+        raise TypeError(f"a mutant must override at least one rule; {protocol.__name__} overrides {actual}")
     if non_rules := _overridden_non_rules(protocol, correct):
         raise TypeError(
-            f"a mutant must override only one rule; {protocol.__name__} overrides {rules[0]} and also "
+            f"a mutant must override only rules; {protocol.__name__} overrides {', '.join(rules)} and also "
             f"{', '.join(non_rules)}; give helpers new names"
         )
-    _check_arguments(protocol, rules[0])
-    return Mutant(name, description_of(protocol), cites, protocol, rules[0])
+    for overriding in rules:
+        _check_arguments(protocol, overriding)
+    description = description_of(protocol)
+    return Mutant(name, description, cites, protocol, rules[0], other_rules=rules[1:], correct=correct)
 
 
 def mutants_in(*modules: ModuleType) -> tuple[Mutant, ...]:

@@ -404,7 +404,7 @@ class Scenario:
         object.__setattr__(self, "independent_properties", questions)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
-        """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
+        """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides a rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)
 
     def adopt_mutant(self, protocol: type) -> type | None:

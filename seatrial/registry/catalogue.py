@@ -458,9 +458,10 @@ def _users_mutant(scenario: Scenario, name: str) -> Mutant:
         mutant = scenario.describe_mutant(protocol, name)
     except TypeError as error:
         raise WrongUsage(f"{name}: {error}") from error
-    # A field with a mutable default is not a class attribute.
-    if mutant.rule and iscoroutinefunction(getattr(protocol, mutant.rule, None)):
-        raise WrongUsage(f"{name}: {mutant.rule} is a coroutine and would never be awaited; remove async")
+    for rule in mutant.rules:
+        # A field with a mutable default is not a class attribute.
+        if iscoroutinefunction(getattr(protocol, rule, None)):
+            raise WrongUsage(f"{name}: {rule} is a coroutine and would never be awaited; remove async")
     return mutant
 
 

@@ -53,7 +53,9 @@ def _rule(narrative: Narrative, language: str) -> Iterator[str]:
     if not (narrative.mutated_source and narrative.correct_source):
         return
     yield ""
-    yield f"## {escaped(say('The rule {}', Identifier(narrative.rule or '')), language)}"
+    rules = [Identifier(name) for name in (narrative.rule or "", *narrative.other_rules)]
+    heading = say("The rules {}" if narrative.other_rules else "The rule {}", rules)
+    yield f"## {escaped(heading, language)}"
     yield ""
     correct = localize(say("Correct:"), language)
     if narrative.rule_description:
@@ -112,7 +114,11 @@ def _summary(narrative: Narrative) -> Iterator[str]:
     )
     if narrative.mutant is not None:
         yield phrases.describe_mutant(
-            narrative.mutant, narrative.rule or "", narrative.bug or "", narrative.bug_cites
+            narrative.mutant,
+            narrative.rule or "",
+            narrative.bug or "",
+            narrative.bug_cites,
+            *narrative.other_rules,
         )
 
 

@@ -161,9 +161,13 @@ def describe_property(
     return with_source(say("{}: “{}”", outcome, description), cites) if description else outcome
 
 
-def describe_mutant(mutant: str, rule: str, description: str, cites: str) -> str:
-    """Describe a mutant: the rule that it overrides, and its bug if documented."""
-    text = say("the mutant {} overrides the rule {}", Identifier(mutant), Identifier(rule))
+def describe_mutant(mutant: str, rule: str, description: str, cites: str, *other_rules: str) -> str:
+    """Describe a mutant: the rules that it overrides, and its bug if documented."""
+    text = say(
+        "the mutant {} overrides the rules {}" if other_rules else "the mutant {} overrides the rule {}",
+        Identifier(mutant),
+        [Identifier(name) for name in (rule, *other_rules)],
+    )
     return with_source(say("{}: {}", text, description) if description else text, cites)
 
 

@@ -880,10 +880,7 @@ def test_user_mutant_must_override_exactly_one_rule(
         "    def vote_quorums(self): return 1\n",
     )
     assert run("check", "raft-election", "--mutant", "heirs_raft:Heir", *REFERENCE).code == 12
-    message = (
-        "heirs_raft:Two: a mutant must override exactly one rule; Two overrides commit_quorum, vote_quorum"
-    )
-    assert_usage_error(run("check", "raft", "--mutant", "heirs_raft:Two"), message)
+    assert run("check", "raft-election", "--mutant", "heirs_raft:Two", *REFERENCE).code == 12
     assert_usage_error(
         run("check", "raft", "--mutant", "heirs_raft:Typo"), "Typo overrides none (not rules: vote_quorums)"
     )
@@ -966,9 +963,8 @@ def test_violation_in_initial_state(run: Run, write_module: Callable[[str, str],
 @pytest.mark.parametrize(
     ("name", "message"),
     [
-        ("dining:TwoMistakes", "must override exactly one rule; TwoMistakes overrides first, is_free"),
-        ("dining:NoMistake", "a mutant must override exactly one rule; NoMistake overrides none"),
-        ("dining:Manners", "a mutant must override exactly one rule; Manners overrides none"),
+        ("dining:NoMistake", "a mutant must override at least one rule; NoMistake overrides none"),
+        ("dining:Manners", "a mutant must override at least one rule; Manners overrides none"),
         ("dining:Fork", "dining:Fork is not a mutant of dining; it must be a subclass of dining.Manners"),
         ("dining:build", "dining:build is not a mutant of dining; it must be a subclass of dining.Manners"),
         ("dining:Nowhere", "the module 'dining' has no 'Nowhere'; expected a mutant"),
@@ -976,7 +972,7 @@ def test_violation_in_initial_state(run: Run, write_module: Callable[[str, str],
     ],
 )  # fmt: skip
 def test_invalid_mutant_is_rejected(run: Run, name: str, message: str) -> None:
-    """A mutant must subclass the protocol and override exactly one rule."""
+    """A mutant must subclass the protocol and override a rule."""
     assert_usage_error(run("check", "dining:scenario", "--mutant", name), name, message)
 
 

@@ -1,4 +1,4 @@
-"""Every protocol decision is a named rule with a citation, and every mutant overrides exactly one rule."""
+"""Every protocol decision is a named rule with a citation, and a built-in mutant overrides exactly one."""
 
 import inspect
 import re
@@ -189,13 +189,11 @@ def test_mutant_that_overrides_no_rule_is_rejected() -> None:
             raise NotImplementedError
 
     assert overridden(Helpless) == ()
-    with pytest.raises(TypeError, match="exactly one rule; Helpless overrides none"):
+    with pytest.raises(TypeError, match="at least one rule; Helpless overrides none"):
         mutant_of(Helpless, name="helpless")
 
 
-def test_mutant_that_overrides_two_rules_is_rejected() -> None:
-    """A violation could not be attributed to either rule."""
-
+def test_mutant_may_override_two_rules() -> None:
     class Ghost(Greeter):
         def leaves(self) -> bool:
             return True
@@ -204,8 +202,8 @@ def test_mutant_that_overrides_two_rules_is_rejected() -> None:
             return False
 
     assert overridden(Ghost) == ("leaves", "greets")
-    with pytest.raises(TypeError, match="exactly one rule; Ghost overrides leaves, greets"):
-        mutant("ghost", cites="")(Ghost)
+    described = mutant("ghost", cites="")(Ghost).__mutant__
+    assert (described.rule, described.rules) == ("leaves", ("leaves", "greets"))
 
 
 @pytest.mark.parametrize("correct", [None, Greeter])
@@ -220,7 +218,7 @@ def test_mutant_that_overrides_a_helper_is_rejected(correct: type | None) -> Non
             raise NotImplementedError
 
     with pytest.raises(
-        TypeError, match="only one rule; Liar overrides leaves and also helps; give helpers new names"
+        TypeError, match="only rules; Liar overrides leaves and also helps; give helpers new names"
     ):
         mutant_of(Liar, name="liar", correct=correct)
 

@@ -44,18 +44,29 @@ class Deviation:
 @former_fields(asked="calls", otherwise="deviations")
 @frozen
 class RuleCalls:
-    """The number of distinct calls to a mutated rule, and how many deviated from the correct rule."""
+    """The number of distinct calls to a mutated rule, and how many deviated from the correct rule.
+
+    For a mutant of several rules, the numbers are totals, `parts` has the statistics of each rule, and
+    `rule` names the first that deviated, if any did.
+    """
 
     rule: str
     calls: int
     deviations: int
     first: Deviation | None
+    parts: tuple["RuleCalls", ...] = attrs.field(default=(), kw_only=True, repr=False)
+
+    @property
+    def by_rule(self) -> tuple["RuleCalls", ...]:
+        """The statistics of each mutated rule."""
+        return self.parts or (self,)
 
     def as_json(self) -> Json:
         """Return the statistics as a JSON object."""
         call = self.first
         first = call and {"arguments": dict(call.arguments), "wrong": call.mutated, "right": call.correct}
-        return {"name": self.rule, "asked": self.calls, "otherwise": self.deviations, "first": first}
+        totals = {"name": self.rule, "asked": self.calls, "otherwise": self.deviations, "first": first}
+        return {**totals, "rules": [part.as_json() for part in self.parts]} if self.parts else totals
 
 
 def format_result(value: Any) -> str:

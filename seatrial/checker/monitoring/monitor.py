@@ -1,14 +1,14 @@
-"""Monitor the calls to a mutated rule, and compare each result with the correct rule's.
+"""Monitor the calls to mutated rules, and compare each result with the correct rule's.
 
-A mutant overrides one method of its protocol. The monitor subclasses the mutant, calls both versions with the
-same arguments, and records the calls in which they deviate.
+A mutant overrides methods of its protocol. The monitor subclasses the mutant, calls both versions of each
+with the same arguments, and records the calls in which they deviate.
 
 Engines memoize rules, so a rule must be a pure function. To detect nondeterminism, each new call is evaluated
 twice, again whenever it recurs, and once more after the search.
 """
 
 import inspect
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
@@ -72,23 +72,72 @@ class _Comparison:
 
 
 class RuleMonitor:
-    """Monitors a mutant's rule. Build the system with the instrumented subclass `protocol`.
+    """Monitors a mutant's rules. Build the system with the instrumented subclass `protocol`.
 
-    The monitored rule raises WrongUsage if it returns the wrong type or is nondeterministic.
+    A monitored rule raises WrongUsage if it returns the wrong type or is nondeterministic.
     """
 
     def __init__(self, mutant: Mutant) -> None:
+        self.stopped_by: str | None = None
+        """The limit that interrupted `check_determinism`, if any."""
+        self._recorders = [_Recorder(self, mutant, rule) for rule in mutant.rules]
+        mutated = mutant.protocol
+        metadata = {name: getattr(mutated, name) for name in ("__module__", "__doc__", "__qualname__")}
+        methods = {recorder.rule: recorder.make_method() for recorder in self._recorders}
+        self.protocol: type = type(mutated.__name__, (mutated,), {**methods, **metadata})
+
+    def take_deviations(self) -> tuple[Deviation, ...]:
+        """Return the distinct deviations since the previous call."""
+        return tuple(deviation for recorder in self._recorders for deviation in recorder.take_deviations())
+
+    def rule_calls(self) -> RuleCalls:
+        """Count all distinct calls and deviations so far."""
+        parts = tuple(recorder.rule_calls() for recorder in self._recorders)
+        if len(parts) == 1:
+            return parts[0]
+        example = next((part for part in parts if part.deviations), parts[0])
+        calls = sum(part.calls for part in parts)
+        deviations = sum(part.deviations for part in parts)
+        return RuleCalls(example.rule, calls, deviations, example.first, parts=parts)
+
+    def check_determinism(self) -> None:
+        """Repeat every recorded call. Raises WrongUsage if a result changes."""
+        try:
+            for recorder in self._recorders:
+                Budget().call(recorder.repeat_calls)
+        except LimitReached as error:
+            self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
+
+    @contextmanager
+    def checking_determinism(self) -> Iterator[None]:
+        """Check determinism after a block, even if it fails: nondeterminism may have caused the failure."""
+        try:
+            yield
+        except WrongUsage:
+            raise
+        except Exception:
+            self.check_determinism()
+            raise
+        self.check_determinism()
+
+
+class _Recorder:
+    """Records the calls to one mutated rule, including those that another mutated rule makes."""
+
+    def __init__(self, monitor: RuleMonitor, mutant: Mutant, rule: str) -> None:
+        self.rule = rule
+        self._monitor = monitor
+        self._mutant = mutant
         self._comparisons: dict[object, _Comparison] = {}
         self._pending: dict[object, _Comparison] = {}
         self._raised: dict[object, Deviation] = {}
         self._in_call = False
-        self.stopped_by: str | None = None
-        """The limit that interrupted `check_determinism`, if any."""
-        self._mutant = mutant
-        self._owner = next(base for base in mutant.protocol.__mro__[1:] if mutant.rule in vars(base))
-        self._correct_method = vars(self._owner)[mutant.rule]
-        self._return_type = return_type(self._correct_method, self._owner)
-        self.protocol = self._make_subclass()
+        owner = mutant.correct_owner(rule)
+        assert owner is not None, "a mutant overrides only the rules of its ancestors"
+        ancestors = mutant.protocol.__mro__
+        self._before_owner = ancestors[ancestors.index(owner) - 1]
+        self._correct_method = vars(owner)[rule]
+        self._return_type = return_type(self._correct_method, owner)
 
     def take_deviations(self) -> tuple[Deviation, ...]:
         """Return the distinct deviations since the previous call."""
@@ -103,42 +152,24 @@ class RuleMonitor:
         deviating = [comparison for comparison in self._comparisons.values() if comparison.deviates]
         examples = [*map(self._to_deviation, deviating[:1]), *self._raised.values()]
         calls, deviations = (len(group) + len(self._raised) for group in (self._comparisons, deviating))
-        return RuleCalls(self._mutant.rule, calls, deviations, examples[0] if examples else None)
+        return RuleCalls(self.rule, calls, deviations, examples[0] if examples else None)
 
-    def check_determinism(self) -> None:
+    def repeat_calls(self) -> None:
         """Repeat every recorded call. Raises WrongUsage if a result changes."""
-
-        def repeat() -> None:
-            for _ in range(max(1, MIN_FINAL_CALLS // max(1, len(self._comparisons)))):
-                for comparison in self._comparisons.values():
-                    self._check_same_result(
-                        comparison.call, comparison.mutated, self._call_mutated(comparison.call)
-                    )
-
+        comparisons = list(self._comparisons.values())
         self._in_call = True
         try:
-            Budget().call(repeat)
-        except LimitReached as error:
-            self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
+            for _ in range(max(1, MIN_FINAL_CALLS // max(1, len(comparisons)))):
+                for comparison in comparisons:
+                    call = comparison.call
+                    self._check_same_result(call, comparison.mutated, self._call_mutated(call))
         finally:
             self._in_call = False
 
-    @contextmanager
-    def checking_determinism(self) -> Iterator[None]:
-        """Check determinism after a block, even if it fails: nondeterminism may have caused the failure."""
-        try:
-            yield
-        except WrongUsage:
-            raise
-        except Exception:
-            self.check_determinism()
-            raise
-        self.check_determinism()
-
-    def _make_subclass(self) -> type:
+    def make_method(self) -> Callable[..., Any]:
         def monitored_rule(rules: Any, *args: Any, **kwargs: Any) -> Any:
             call = RuleCall(rules, args, kwargs)
-            if self._in_call:  # nested calls are not recorded
+            if self._in_call:  # recursive calls are not recorded
                 return self._call_mutated(call)
             self._in_call = True
             try:
@@ -146,9 +177,7 @@ class RuleMonitor:
             finally:
                 self._in_call = False
 
-        mutated = self._mutant.protocol
-        metadata = {name: getattr(mutated, name) for name in ("__module__", "__doc__", "__qualname__")}
-        return type(mutated.__name__, (mutated,), {self._mutant.rule: monitored_rule, **metadata})
+        return monitored_rule
 
     def _record_call(self, call: RuleCall) -> Any:
         key = call.key
@@ -177,7 +206,7 @@ class RuleMonitor:
                 expected = format_result(self._call_correct(call))
             except Exception:  # noqa: BLE001  # the correct rule may fail too
                 expected = "none"
-            self._raised[call.key] = Deviation(self._mutant.rule, arguments, actual, expected)
+            self._raised[call.key] = Deviation(self.rule, arguments, actual, expected)
             raise
         if isinstance(mutated, Iterator):
             raise WrongUsage(f"{self._name} returned an iterator{self._called_with(call)}; {ITERATOR_REMEDY}")
@@ -195,12 +224,12 @@ class RuleMonitor:
         return _Comparison(call, mutated, correct, failure, failure is not None or bool(mutated != correct))
 
     def _call_correct(self, call: RuleCall) -> Any:
-        rule = getattr(super(self._mutant.protocol, call.rules), self._mutant.rule)
+        rule = getattr(super(self._before_owner, call.rules), self.rule)
         return rule(*call.args, **call.kwargs)
 
     def _call_mutated(self, call: RuleCall) -> Any:
         try:
-            rule = getattr(super(self.protocol, call.rules), self._mutant.rule)
+            rule = getattr(super(self._monitor.protocol, call.rules), self.rule)
             return rule(*call.args, **call.kwargs)
         except SystemExit as error:
             raise WrongUsage(f"{self._name} raised SystemExit; remove the call to exit") from error
@@ -219,7 +248,7 @@ class RuleMonitor:
 
     @property
     def _name(self) -> str:
-        return f"{self._mutant.rule} of the mutant {self._mutant.name}"
+        return f"{self.rule} of the mutant {self._mutant.name}"
 
     def _called_with(self, call: RuleCall) -> str:
         arguments = format_fields(self._arguments(call))
@@ -230,7 +259,7 @@ class RuleMonitor:
             mutated, correct = format_difference(comparison.mutated, comparison.correct)
         else:
             mutated, correct = format_result(comparison.mutated), comparison.failure
-        return Deviation(self._mutant.rule, tuple(self._arguments(comparison.call)), mutated, correct)
+        return Deviation(self.rule, tuple(self._arguments(comparison.call)), mutated, correct)
 
     def _arguments(self, call: RuleCall) -> Iterator[tuple[str, str]]:
         """Yield the name and formatted value of each argument except ``self``."""

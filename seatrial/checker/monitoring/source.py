@@ -28,11 +28,23 @@ NO_SOURCE = RuleSource("", "", "", ())
 
 
 def correct_and_mutated(mutant: Mutant) -> tuple[RuleSource, RuleSource]:
-    """Return the source of the correct rule and of the mutated rule."""
-    sources = [source_of(cls, mutant.rule) for cls in mutant.protocol.__mro__ if mutant.rule in vars(cls)]
-    # If the mutant overrides a field that is not a class attribute, fewer than two classes define the name.
-    mutated, correct, *_ = [*sources, NO_SOURCE, NO_SOURCE]
-    return correct, mutated
+    """Return the source of the correct rules and of the mutated rules."""
+    correct, mutated = [], []
+    for rule in mutant.rules:
+        # If the mutant overrides a field that is not a class attribute, a version may have no class.
+        if owner := mutant.correct_owner(rule):
+            correct.append(source_of(owner, rule))
+        if owner := next((cls for cls in mutant.protocol.__mro__ if rule in vars(cls)), None):
+            mutated.append(source_of(owner, rule))
+    return _combine(correct), _combine(mutated)
+
+
+def _combine(sources: Sequence[RuleSource]) -> RuleSource:
+    """Return one listing of several rules, with an empty line between them."""
+    if len(sources) < 2:
+        return sources[0] if sources else NO_SOURCE
+    text = "\n\n".join("\n".join(source.lines) for source in sources)
+    return RuleSource(sources[0].owner, "", "", tuple(text.strip().splitlines()))
 
 
 def source_of(owner: type, rule: str) -> RuleSource:

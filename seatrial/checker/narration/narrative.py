@@ -265,6 +265,7 @@ class Narrative:
     named: tuple[str, ...] = ()
     headline: str = ""
     chapters: tuple[Chapter, ...] = ()
+    other_rules: tuple[str, ...] = ()
 
     @builtins.property
     def command(self) -> str:

@@ -133,6 +133,7 @@ def _describe_mutant(mutant: Mutant) -> dict[str, Any]:
         "bug": mutant.description if mutant.protocol.__doc__ else "",
         "bug_cites": mutant.cites,
         "rule": mutant.rule,
+        "other_rules": mutant.other_rules,
         "rule_description": correct.description,
         "rule_cites": correct.cites,
         "correct_source": correct.lines,

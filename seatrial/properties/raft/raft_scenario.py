@@ -123,7 +123,7 @@ def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):
         raise TypeError(
-            f"a mutant must override exactly one rule, and its base classes add no feature; {FEATURE_HINT}"
+            f"a mutant must override at least one rule, and its base classes add no feature; {FEATURE_HINT}"
         )
     for name in rules:
         if name not in rules_of(target):

@@ -359,7 +359,7 @@ def rule_notes(report: Report) -> Iterator[str]:
     calls = _most_informative_calls(report)
     if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return
-    yield clauses(_describe_calls(calls), _conclusion(report, calls))
+    yield clauses(joined("; ", map(_describe_calls, calls.by_rule)), _conclusion(report, calls))
     searches: tuple[Report | SearchSummary, ...] = (report, *report.other_searches)
     is_reduced = any(search.result.method and search.rule_calls is calls for search in searches)
     if calls.first is not None and not is_reduced:  # a reduction also makes calls that no run does

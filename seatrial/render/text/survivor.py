@@ -5,7 +5,9 @@ from seatrial.render.phrases import describe_deviation
 
 
 def describe_survivor(calls: RuleCalls) -> str:
-    """Say whether the mutated rule ever disagreed with the correct one."""
+    """Say whether each mutated rule ever disagreed with the correct one."""
+    if calls.parts:
+        return "; ".join(map(describe_survivor, calls.parts))
     subject = f"the mutated rule {calls.rule}"
     if not calls.calls:
         return f"{subject} was never called, so the runs did not test it"

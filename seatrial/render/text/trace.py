@@ -83,7 +83,8 @@ def trace_lines(
         mutant = find_mutant(scenario, trace.mutant)[0]
         # An inherited docstring describes the correct protocol, not the bug.
         bug = mutant.description if mutant.protocol.__doc__ else ""
-        yield from wrap(phrases.describe_mutant(mutant.name, mutant.rule, bug, mutant.cites), "  ")
+        summary = phrases.describe_mutant(mutant.name, mutant.rule, bug, mutant.cites, *mutant.other_rules)
+        yield from wrap(summary, "  ")
     yield ""
     if narrative is not None and narrative.timeline:
         yield from (f"  {line}".rstrip() for line in (*narrative.timeline, ""))
