@@ -19,7 +19,7 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import INTERRUPTED, Limits
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.forecast import quicker_commands, refuse_oversized, with_forecast
+from seatrial.cli.forecast import is_routine, quicker_commands, refuse_oversized, with_forecast
 from seatrial.cli.limits import LimitedCommand
 from seatrial.cli.options import (
     COUNT,
@@ -182,6 +182,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     is_planned = max_states or max_depth or time_limit or open_checkpoint or cluster or should_deepen
+    is_planned = is_planned or is_routine(model, given, _search_options())
     advice = quicker_commands(model, given, _search_options())
     with (
         progress_line() as show_progress,

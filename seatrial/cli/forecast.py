@@ -74,12 +74,7 @@ def quicker_commands(
     if values is None:  # the search explains it
         return []
     chosen = [item for item in scenario.parameters if item.name in given]
-    raised = [
-        item.option
-        for item in chosen
-        if item.metavar == "N" and is_lower(item.default_value(values), values[item.name])
-    ]
-    bounds = " or ".join(raised) or "the bounds"
+    bounds = " or ".join(_costly_options(scenario, given, options)) or "the bounds"
     if not _can_simulate(scenario, options):
         return [f"  Lower {bounds}, or set --time-limit."]
     lines = [f"  Lower {bounds}, or try random runs:", f"    {_simulation(scenario, given, options)}"]
@@ -94,6 +89,22 @@ def quicker_commands(
                 f"    {_command('check', scenario, larger)}",
             ]
     return lines
+
+
+def is_routine(scenario: Scenario, given: Mapping[str, object], options: Mapping[str, Any]) -> bool:
+    """Return whether a check only runs the reduced searches that the scenario has chosen for its size."""
+    is_reduced = options.keys() <= {"workers"} and _is_reduced(scenario, given)
+    return is_reduced and not _costly_options(scenario, given, options)
+
+
+def _costly_options(scenario: Scenario, given: Mapping[str, object], options: Mapping[str, Any]) -> list[str]:
+    """Return the options that are above their defaults. With a reduction, fewer servers are no quicker."""
+    values = scenario.with_defaults(scenario.complete(given))
+    names = set(given)
+    if options.keys() <= {"workers"} and _is_reduced(scenario, given):
+        names.discard("servers")
+    chosen = (item for item in scenario.parameters if item.name in names and item.metavar == "N")
+    return [item.option for item in chosen if is_lower(item.default_value(values), values[item.name])]
 
 
 def _values(scenario: Scenario, given: Mapping[str, object]) -> dict[str, Any] | None:

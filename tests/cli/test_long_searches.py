@@ -90,6 +90,30 @@ def test_advice_names_a_lifted_bound_and_keeps_exemptions():
     ] == lines
 
 
+@pytest.mark.parametrize(
+    ("given", "options", "lower"),
+    [
+        ({"servers": 5}, {}, None),
+        ({"servers": 7, "terms": 1}, {"workers": 2}, None),
+        ({"servers": 5, "terms": 3}, {}, "--terms"),
+        ({"servers": 5}, {"engine": "compiled"}, "--servers"),
+        ({"servers": 4}, {}, "--servers"),
+    ],
+)
+def test_fewer_servers_are_advised_only_for_the_ordinary_search(given, options, lower):
+    raft = resolve_scenario("raft")
+    assert (lower is None) == forecast.is_routine(raft, given, options)
+    if lower:
+        assert f"  Lower {lower}, or try random runs:" == forecast.quicker_commands(raft, given, options)[0]
+
+
+@pytest.mark.slow
+def test_five_servers_get_no_warning(capsys, monkeypatch):
+    monkeypatch.setattr(forecast, "SMALL_PATIENCE", 0)
+    command = "check raft --servers 5 --terms 1 --entries 0 --requests 0 --crashes 0"
+    assert "may take minutes" not in run_in_process(capsys, *command.split()).err
+
+
 @pytest.mark.parametrize("width", [30, 78, 98])
 def test_progress_line_fits(width):
     line = fit_status(format_search_progress(Progress(8_276_916, 31_592_838, 22, 1_535_228, 5)), width)
