@@ -2,7 +2,7 @@
 
 import re
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from io import StringIO
 from shutil import get_terminal_size
 from textwrap import wrap
@@ -29,6 +29,11 @@ def terminal_width() -> int | None:
     return get_terminal_size().columns if sys.stdout.isatty() else None
 
 
+def line_width() -> int:
+    """Return the width to which text is wrapped."""
+    return min(WIDTH, terminal_width() or WIDTH)
+
+
 def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
     """Format parameters as ``name value, name value``."""
     return ", ".join(f"{name} {'none' if value is None else value}" for name, value in parameters.items())
@@ -49,7 +54,7 @@ def label_of(scenario: Scenario, name: str) -> str:
 def paragraph(text: str, first: str, rest: str | None = None, *, language: str = ENGLISH) -> list[str]:
     """Translate and wrap text, indenting the first line with `first` and the others with `rest`."""
     text = printable(localize(text, language))
-    width, rest = min(WIDTH, terminal_width() or WIDTH), f"{first}  " if rest is None else rest
+    width, rest = line_width(), f"{first}  " if rest is None else rest
     if re.search(HAN, text):
         return wrap_chinese(text, width, first, rest)
     return wrap(
@@ -73,6 +78,21 @@ def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list
             lines.append(rest)
         lines[-1] += part if lines[-1] != rest else part.lstrip()
     return lines
+
+
+def grid_lines(rows: Sequence[Sequence[str]], language: str) -> list[str]:
+    """Translate and align an indented table, whose first row has the headings."""
+    from rich.table import Table  # noqa: PLC0415  # slow to import
+    from rich.text import Text  # noqa: PLC0415
+
+    # A plain string would be read as markup.
+    headings, *body = ([Text(printable(localize(cell, language))) for cell in row] for row in rows)
+    table = Table(box=None, pad_edge=False, header_style="")
+    for heading in headings:
+        table.add_column(heading, overflow="fold")
+    for cells in body:
+        table.add_row(*cells)
+    return [f"  {line}" for line in render_rich(table, line_width() - 2)]
 
 
 def render_rich(renderable: "RenderableType", width: int = WIDTH) -> list[str]:

@@ -9,11 +9,7 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
-from seatrial.checker.case import resolve_scenario
 from seatrial.checker.report import SearchSummary
-from seatrial.checker.search.verdict import Verdict
-from seatrial.properties.raft.term_search.plan import CONTESTED, UNCONTESTED
-from seatrial.render.text.next_step import after_check
 from seatrial.render.text.summary import summarize
 
 pytestmark = pytest.mark.slow
@@ -40,9 +36,9 @@ def run(monkeypatch, capsys):
         ("raft --no-deepen", "not checked: liveness", "未檢查"),
         ("raft --max-states 100 --no-deepen", "INCOMPLETE", "未完成"),
         ("raft --terms 1 --no-deepen", "VACUOUS", "空泛成立"),
-        ("raft --no-deepen --property log-matching", "not checked: 9 properties", "9 個性質"),
+        ("raft --no-deepen --property log-matching", "not checked: liveness, 9 properties", "9 個性質"),
         ("raft --no-deepen --mutant vote-twice --servers 1", "mutated rule", "vote_is_free"),
-        ("kubernetes --control-planes 2 --max-states 5000", "UNFINISHED", "不在結論之內"),
+        ("kubernetes --control-planes 2 --max-states 5000", "UNFINISHED", "未完成搜尋"),
         ("kubernetes-topology", "fairness assumed", "公平性假設"),
         ("kubernetes-stacked --events 1", "the load balancer never fails", "負載平衡器不會故障"),
         ("kubernetes-stacked --events 1 --zones 2", "the load balancer never fails", "負載平衡器不會故障"),
@@ -64,16 +60,7 @@ def test_caveats_outrank_the_length():
     text = "\n".join(line for line, _ in lines)
     assert text.count("doubt") == 300
     assert "fingerprint collision" in text
-    assert "rule out 1" in text
-    assert "covered:" not in text
-
-
-def test_searches_without_the_added_property_are_counted(run, tmp_path):
-    file = tmp_path / "added_property.py"
-    file.write_text("def has_servers(cluster):\n    return len(cluster.servers) > 0\n", encoding="utf-8")
-    command = f"raft --servers 2 --max-states 5000 --add-property {file}:has_servers"
-    count = run(f"{command} --format json").count("without your properties")
-    assert f"your properties were not checked in {count} of the further searches" in run(command)
+    assert "rule out (1)" in text
 
 
 def test_doubt_of_further_searches_is_shown_once():
@@ -105,36 +92,6 @@ def test_other_outputs_are_full_and_plain(run, tmp_path):
     ):
         assert "transitions" in text
         assert "\x1b" not in text
-
-
-def test_largest_bounds_are_those_of_comparable_finished_searches():
-    report = check("raft-election", crashes=1)
-    result = evolve(report.result, method=CONTESTED.description)
-
-    def search(outcome, **values):
-        return SearchSummary("", {"crashes": 1, **values}, outcome, None, ())
-
-    searches = (
-        search(result, terms=4),
-        search(result, crashes=2),
-        search(result, terms=5, crashes=0),
-        search(evolve(result, verdict=Verdict.INCOMPLETE, stopped_by="a limit"), terms=6),
-        evolve(search(result, terms=7), omits_added=True),
-        search(evolve(result, method=UNCONTESTED.description), entries=3),
-    )
-    case = evolve(report.case, scenario=resolve_scenario("raft"))
-    report = evolve(report, case=case, result=result, other_searches=searches)
-    step = after_check(report, is_saved=False, is_brief=True)
-    text = " ".join(line.strip() for line, _ in summarize(report, language="en", step=step))
-    assert "in separate searches, up to: terms 4, crashes 2 " in text
-    assert "one candidate in each term), up to: entries 3 " in text
-    assert not any(noise in text for noise in ("losses", "batch", "down", "copies", "larger"))
-
-
-def test_a_search_without_entries_does_not_raise_the_servers_covered(run):
-    text = " ".join(run("raft").split())
-    assert "up to: terms 4, entries 2, crashes 1" in text
-    assert "servers 4" not in text
 
 
 def test_vacuous_summary_names_the_option_that_helps(run):

@@ -71,7 +71,7 @@ def test_a_default_limit_in_a_further_search_is_no_pass(is_interrupted, exit_cod
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
 def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     text = run_in_process(capsys, "check", "raft-election", *limit).out
-    assert "HOLDS. Some further searches are unfinished." in text.splitlines()[0]
+    assert "HOLDS. 1 of 2 searches finished" in text.splitlines()[0]
     assert "UNFINISHED" in text
 
 

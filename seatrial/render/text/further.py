@@ -1,11 +1,67 @@
 """The lines of a report about the further searches of a check."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
+from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.lines import format_pairs, label_of, paragraph
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, as_typed, clauses, joined, say
+
+NETWORK_PARAMETERS = ("losses", "duplicates", "cuts", "in-flight", "copies")
+
+
+def all_searches(report: Report) -> list[SearchSummary]:
+    """Return the search that a report describes, and then the others."""
+    case = report.case
+    uncalled = () if case.coverage is None else case.coverage.never_called()
+    values = case.scenario.display_values(case.parameters)
+    first = SearchSummary(say("the first search"), values, report.result, report.rule_calls, uncalled)
+    return [first, *report.other_searches]
+
+
+def count_unfinished(report: Report) -> int:
+    """Return how many searches a limit has ended."""
+    return sum(bool(search.result.stopped_by) for search in all_searches(report))
+
+
+def real_bounds(case: Case, search: SearchSummary) -> dict[str, int | str | None]:
+    """Return what limited a search. The parameters that a reduction replaces only limit its trace."""
+    shared = {name: value for name, value in case.parameters.items() if name in search.parameters}
+    defaults = case.scenario.display_values(case.scenario.with_defaults(shared))
+    return {**defaults, **search.parameters, **({} if search.result.violated else search.result.bounds)}
+
+
+def bounds_in_words(case: Case, search: SearchSummary) -> dict[str, str]:
+    """Return the real bounds of a search by their labels, with one phrase for those of the network."""
+    bounds = real_bounds(case, search)
+    network: dict[str, str] = {}
+    if bounds.keys() >= set(NETWORK_PARAMETERS):
+        network = {say("network faults"): _network({name: bounds.pop(name) for name in NETWORK_PARAMETERS})}
+    return {**_labelled(case, bounds), **network}
+
+
+def format_bounds(bounds: Mapping[str, str]) -> str:
+    """Like `format_pairs`, for labels and values that may be translatable."""
+    return clauses(*(say("{} {}", name, value) for name, value in bounds.items()))
+
+
+def _labelled(case: Case, bounds: Mapping[str, int | str | None]) -> dict[str, str]:
+    return {
+        as_typed(label_of(case.scenario, name)): say("any") if value is None else Identifier(str(value))
+        for name, value in bounds.items()
+    }
+
+
+def _network(bounds: Mapping[str, int | str | None]) -> str:
+    if all(value is None for value in bounds.values()):
+        return say("any")
+    usual = {"losses": 0, "duplicates": 0, "cuts": 0, "in-flight": bounds["in-flight"], "copies": 1}
+    unusual = {
+        name: "any" if value is None else value for name, value in bounds.items() if value != usual[name]
+    }
+    faults = format_pairs(unusual) or say("none")
+    return say("{} (up to {} in flight)", faults, bounds["in-flight"]) if bounds["in-flight"] else faults
 
 
 def further_lines(report: Report, language: str) -> Iterator[str]:
@@ -17,11 +73,8 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
         if report.result.violated:
             heading = say("earlier searches, where they differ from the above:")
         yield from paragraph(heading, "  ", language=language)
-        lines = [_search_line(report, search) for search in report.other_searches]
-        if report.result.verdict is Verdict.HOLDS:
-            lines.extend(_added_coverage(report))
-        for line in lines:
-            yield from paragraph(line, "    ", language=language)
+        for search in report.other_searches:
+            yield from paragraph(_search_line(report, search), "    ", language=language)
     if report.skipped_searches:
         line = say("further searches that your settings rule out: {}", joined("; ", report.skipped_searches))
         yield from paragraph(line, "  ", language=language)
@@ -50,11 +103,16 @@ def cut_short_warning(report: Report) -> str | None:
 
 
 def _search_line(report: Report, search: SearchSummary) -> str:
-    scenario = report.case.scenario
-    above = scenario.display_values(scenario.with_defaults(report.case.parameters))
-    changed = {
-        label_of(scenario, name): value for name, value in search.parameters.items() if value != above[name]
-    }
+    case = report.case
+    first = all_searches(report)[0]
+    if search.result.method:
+        above = bounds_in_words(case, first)
+        words = bounds_in_words(case, search)
+        changed = format_bounds({name: value for name, value in words.items() if value != above.get(name)})
+    else:  # as users type them
+        values = real_bounds(case, first)
+        differing = (name for name, value in search.parameters.items() if value != values[name])
+        changed = format_pairs({label_of(case.scenario, name): search.parameters[name] for name in differing})
     states = f"{search.result.states:,}"
     outcome = say("holds in {} states", states)
     if search.result.verdict is Verdict.INCOMPLETE and not search.result.states:
@@ -67,18 +125,4 @@ def _search_line(report: Report, search: SearchSummary) -> str:
         outcome = say("UNFINISHED after {} states; pass these bounds to search them all", states)
     if detail := search.result.doubt or search.result.method:
         outcome = say("{} ({})", outcome, detail)
-    return say("{} ({}): {}", search.purpose, format_pairs(changed), outcome)
-
-
-def _added_coverage(report: Report) -> Iterator[str]:
-    """Name the witnesses and rules that only the further searches exercised."""
-    searches = [search for search in report.other_searches if search.result.states]
-    reached = {name for search in searches for name in search.result.witnesses}
-    witnesses = sorted(reached.difference(report.result.witnesses))
-    if witnesses:
-        yield say("they also reach: {}", joined(", ", map(Identifier, witnesses)))
-    coverage = report.case.coverage
-    uncalled = () if coverage is None else coverage.never_called()
-    rules = [name for name in uncalled if any(name not in search.uncalled_rules for search in searches)]
-    if rules:
-        yield say("they also call: {}", joined(", ", map(Identifier, rules)))
+    return say("{} ({}): {}", search.purpose, changed, outcome)

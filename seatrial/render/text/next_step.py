@@ -14,6 +14,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import paragraph
+from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
@@ -34,12 +35,14 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
     case, verdict = report.case, report.result.verdict
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
-    if verdict is Verdict.VACUOUS or case.mutant or report.deepened:
+    if verdict is Verdict.VACUOUS or report.deepened:
         return None
-    is_unfinished = not report.survival and any(search.result.stopped_by for search in report.other_searches)
-    if verdict is Verdict.INCOMPLETE or (is_brief and is_unfinished):
+    if verdict is Verdict.INCOMPLETE or (count_unfinished(report) and not report.survival):
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
-    if is_brief and report.result.method:  # its further searches already go as far as is quick
+    if case.mutant:
+        return None
+    # With a reduction, the searches already go as far as is quick.
+    if is_brief and any(search.result.method for search in all_searches(report)):
         return say("try larger bounds in random runs with seatrial simulate")
     return _larger_or_mutant(report, is_brief=is_brief)
 
@@ -91,12 +94,16 @@ def _larger_models(report: Report) -> Iterator[str]:
     values = scenario.with_defaults(report.case.parameters)
     # The bound on a field is called process.field, and its parameter usually has the name of the field.
     reached = {name.rpartition(".")[2].replace("_", "-") for name in report.result.bounds_reached}
+    finished = [
+        real_bounds(report.case, search) for search in all_searches(report) if not search.result.stopped_by
+    ]
     for parameter in sorted(scenario.parameters, key=lambda parameter: parameter.name not in reached):
         value = values[parameter.name]
         if parameter.metavar != "N" or not parameter.can_grow(value, values):
             continue
-        finished = [search for search in report.other_searches if not search.result.stopped_by]
-        searched = [search.parameters.get(parameter.name) for search in finished]
+        searched = [bounds[parameter.name] for bounds in finished]
+        if None in searched:
+            continue
         value = max([value, *(other for other in searched if isinstance(other, int))])
         try:
             scenario.complete({**values, parameter.name: value + 1})

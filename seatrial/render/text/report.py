@@ -15,7 +15,15 @@ from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
-from seatrial.render.text.further import further_lines, method_lines
+from seatrial.render.text.further import (
+    all_searches,
+    bounds_in_words,
+    count_unfinished,
+    format_bounds,
+    further_lines,
+    method_lines,
+    real_bounds,
+)
 from seatrial.render.text.survival import relevant_parameters, survival_lines
 from seatrial.support.text import Identifier, Text, clauses, joined, listed, say
 
@@ -66,7 +74,7 @@ def _report_lines(
 ) -> Iterator[str]:
     wrap = partial(paragraph, language=language)
     yield from wrap(headline(report), "", "  ")
-    for line in remarks(report):
+    for line in (*remarks(report), *method_lines(report)):
         yield from wrap(line, "  ")
     if report.survival is None:
         yield from scope_lines(report.case, language, has_trace=report.trace is not None)
@@ -96,7 +104,7 @@ def headline(report: Report) -> str:
 def remarks(report: Report) -> list[str]:
     """Return the sentences that directly follow the verdict."""
     answers = [say("{} {}", QUESTIONS.get(key, key), answer) for key, answer in report.answers().items()]
-    return [*filter(None, [joined("  ", answers)]), *report.case.remarks(), *method_lines(report)]
+    return [*filter(None, [joined("  ", answers)]), *report.case.remarks()]
 
 
 def counterexample_lines(
@@ -163,9 +171,10 @@ def _size(result: Result, *, verbose: bool) -> str:
 def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     """Describe the parameters, size and coverage of the search."""
     result = report.result
-    yield say(
-        "parameters: {}", format_parameters(report.case.scenario, relevant_parameters(report)) or "none"
-    )
+    parameters = format_parameters(report.case.scenario, relevant_parameters(report))
+    if result.method and not result.violated:
+        parameters = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
+    yield say("parameters: {}", parameters or "none")
     yield _size(result, verbose=verbose)
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
@@ -181,10 +190,32 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
         yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
     if result.taken and verbose and not result.method:
         yield say("actions taken: {}", names_of(f"{kind} {count:,}" for kind, count in result.taken.items()))
-    exempt = [kind for kind, count in result.taken.items() if not count and kind not in report.unexercised]
-    if exempt and result.verdict is Verdict.HOLDS:
+    taken = _occurred(report)
+    exempt = [kind for kind in result.taken if kind not in taken and kind not in report.unexercised]
+    if exempt and result.verdict is Verdict.HOLDS and not result.method:  # a reduction only samples actions
         yield say("actions never taken, and not required here: {}", names_of(exempt))
     yield from _rule_coverage(report)
+
+
+def _counted_searches(report: Report) -> list[SearchSummary]:
+    """Return the searches whose coverage a report describes: with a trace, only the one that found it."""
+    first, *others = all_searches(report)
+    return [first] if report.trace else [first, *(search for search in others if search.result.states)]
+
+
+def _witnesses(report: Report) -> dict[str, str]:
+    return dict(item for search in _counted_searches(report) for item in search.result.witnesses.items())
+
+
+def _occurred(report: Report) -> set[str]:
+    """Return the witnesses and kinds of action that occurred in any search."""
+    counts = (item for search in _counted_searches(report) for item in search.result.taken.items())
+    return {*_witnesses(report), *(kind for kind, count in counts if count)}
+
+
+def unreached_witnesses(report: Report) -> tuple[str, ...]:
+    """Return the witnesses that no search has reached."""
+    return witnesses_missed(report.case.checked, _witnesses(report))
 
 
 def collision_lines(result: Result, *, verbose: bool) -> Iterator[str]:
@@ -213,7 +244,10 @@ def _rule_coverage(report: Report) -> Iterator[str]:
     called = [f"{name} {count:,}" for name, count in coverage.called().items() if count]
     if coverage.counts:
         yield say("rules called (distinct argument sets): {}", names_of(called) or "none")
-    uncalled = coverage.never_called()
+    searches = _counted_searches(report)
+    uncalled = [
+        name for name in coverage.never_called() if all(name in search.uncalled_rules for search in searches)
+    ]
     names = names_of(uncalled)
     if uncalled and not coverage.counts and len(names) > MAX_RULE_LIST_WIDTH:
         names = say("{} of {} (--coverage names them)", len(uncalled), len(coverage.called()))
@@ -255,6 +289,7 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
         exhausted = say("Every sequence of events up to length {} was searched.", report.survival.events)
     if result.method:
         exhausted = say("Every run within the bounds was covered.")
+    partly = _finished_part(report)
     stop = _limit(result.stopped_by or "")
     violated = listed(map(Glossed, result.violated))
     if witness is not None and report.is_reached is not None:
@@ -262,13 +297,9 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
         return say("REACHED: {}.", name) if report.is_reached else say("NOT REACHED: {}. {}", name, exhausted)
     match result.verdict:
         case Verdict.HOLDS:
-            return _holds(report, exhausted)
+            return _holds(report, exhausted, partly)
         case Verdict.VACUOUS:
-            outcome = (
-                say("The mutant survived") if report.case.mutant else say("{} Nothing is violated", exhausted)
-            )
-            missing = listed(map(Glossed, report.unexercised))
-            return say("VACUOUS. {}, but this never occurred: {}.", outcome, missing)
+            return _vacuous(report, exhausted, partly)
         case Verdict.INCOMPLETE if result.violated:
             return say(
                 "INCOMPLETE ({}). The search found a run for {} but stopped before it had the trace; "
@@ -276,6 +307,8 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
                 stop,
                 violated,
             )
+        case Verdict.INCOMPLETE if partly:
+            return say("INCOMPLETE ({}). {}, and none found a violation.", stop, partly)
         case Verdict.INCOMPLETE if result.liveness:
             return say("INCOMPLETE ({}).", stop)
         case Verdict.INCOMPLETE:
@@ -291,13 +324,28 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
             return say("VIOLATED: {}.", violated)
 
 
-def _holds(report: Report, exhausted: str) -> str:
+def _finished_part(report: Report) -> str:
+    """Say how many of several searches finished, unless all did."""
+    total = len(report.other_searches) + 1
+    unfinished = count_unfinished(report)
+    return say("{} of {} searches finished", total - unfinished, total) if unfinished and total > 1 else ""
+
+
+def _vacuous(report: Report, exhausted: str, partly: str) -> str:
+    outcome = say("The mutant survived") if report.case.mutant else say("{} Nothing is violated", exhausted)
+    if partly:
+        outcome = say("{}. Nothing is violated so far", partly)
+    missing = listed(map(Glossed, report.unexercised))
+    if _occurred(report).isdisjoint(report.unexercised):
+        return say("VACUOUS. {}, but this never occurred: {}.", outcome, missing)
+    return say("VACUOUS. {}, but this never occurred in the first search: {}.", outcome, missing)
+
+
+def _holds(report: Report, exhausted: str, partly: str) -> str:
     survived = say("The mutant survived: it violates no checked property within these bounds.")
-    detail = survived if report.case.mutant else exhausted
-    holds = say("HOLDS. {}", detail)
-    if any(search.result.stopped_by for search in report.other_searches):
-        detail = survived if report.case.mutant else say("The first search is complete.")
-        holds = say("HOLDS. Some further searches are unfinished. {}", detail)
+    holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
+    if partly:
+        holds = say("HOLDS. {}, and none found a violation.", partly)
     return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
 
@@ -332,15 +380,14 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
         yield say("violated"), [name for name, status in by_name.items() if status == "violated"]
     yield say("not violated in the visited states"), [name for name in unchecked if name in checked]
     yield say("not checked"), [name for name in unchecked if name not in checked]
-    yield say("witnesses reached"), sorted(report.result.witnesses)
+    yield say("witnesses reached"), sorted(_witnesses(report))
     if report.trace is None:
-        is_partial = verdict is Verdict.INCOMPLETE
-        missed = witnesses_missed(report.case.checked, report.result.witnesses)
+        is_partial = count_unfinished(report) > 0
         yield (
             say(
                 "witnesses not reached so far" if is_partial else "witnesses not reached within these bounds"
             ),
-            missed,
+            unreached_witnesses(report),
         )
 
 
@@ -368,7 +415,7 @@ def rule_notes(report: Report) -> Iterator[str]:
         yield say("first difference: {}", phrases.describe_deviation(calls.first))
     if not _survived(report):
         return
-    incomplete = report.result.verdict is Verdict.INCOMPLETE
+    incomplete = count_unfinished(report) > 0
     yield say("the unvisited states may expose the bug") if incomplete else suggest_bounds(report)
     for test in report.case.scenario.mutation_tests:
         hint = _zoo_hint(report, calls, test)
@@ -442,9 +489,11 @@ def suggest_bounds(report: Report) -> str:
     """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
     if report.survival is not None:
         return say("try a larger model with {}", Identifier(f"--events {report.survival.events + 1}"))
-    parameters = report.case.scenario.parameters
+    # Only the first search decides whether a check is vacuous, and its witnesses need real runs.
+    covered = set() if report.result.verdict is Verdict.VACUOUS else _lifted(report)
+    parameters = [item for item in report.case.scenario.parameters if item.name not in covered]
     bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK_BOUNDS
-    reached = _dashed(report.result.bounds_reached)
+    reached = _dashed(report.result.bounds_reached) - covered
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
     without_option = reached - {parameter.name for parameter in at_limit}
     values = report.case.scenario.with_defaults(report.case.parameters)
@@ -469,6 +518,13 @@ def suggest_bounds(report: Report) -> str:
         return say("try raising a parameter ({})", advice)
     unbounded = say("no bound was reached, and none is 0")
     return say("{}; try larger {}", unbounded, advice) if advice else unbounded
+
+
+def _lifted(report: Report) -> set[str]:
+    """Return the parameters that a search has left without a limit, or has raised from 0."""
+    values = report.case.scenario.with_defaults(report.case.parameters)
+    bounds = (item for search in all_searches(report) for item in real_bounds(report.case, search).items())
+    return {name for name, bound in bounds if bound is None or (bound and values.get(name) == 0)}
 
 
 def _options(parameters: Iterable[Parameter]) -> list[str]:

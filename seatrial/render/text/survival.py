@@ -4,9 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
-from seatrial.render.language import localize
-from seatrial.render.lines import WIDTH, paragraph, render_rich, terminal_width
-from seatrial.support.printable import printable
+from seatrial.render.lines import grid_lines, paragraph
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -26,19 +24,9 @@ def survival_lines(report: Report, survival: Survival, language: str) -> Iterato
 
 def table_lines(rows: Sequence[Row], language: str) -> list[str]:
     """Return the table of the effects of each failure."""
-    from rich.table import Table  # noqa: PLC0415  # slow to import
-    from rich.text import Text  # noqa: PLC0415
-
-    def cell(text: str) -> Text:
-        return Text(printable(localize(text, language)))  # a plain string would be read as markup
-
-    table = Table(box=None, pad_edge=False, header_style="")
-    for heading in (say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())):
-        table.add_column(cell(heading), overflow="fold")
-    for row in rows:
-        table.add_row(cell(row.failure), *(cell(effect.text) for effect in row.effects.values()))
-    width = min(WIDTH, terminal_width() or WIDTH)
-    return [f"  {line}" for line in render_rich(table, width - 2)]
+    headings = [say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())]
+    body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in rows)
+    return grid_lines([headings, *body], language)
 
 
 def unfinished_lines(report: Report, survival: Survival) -> Iterator[str]:

@@ -109,7 +109,8 @@ class _CombinedScenario(RaftScenario):
         features = features_of(self.name)
         lines = [say("features: {}", _names(features))]
         if idle := features & idle_features(parameters):
-            lines.append(say("features that these parameters leave unused: {}", _names(idle)))
+            brief = say("not checked in the first search: {}", _names(idle))
+            lines.append(say("features that these parameters leave unused: {}", _names(idle), brief=brief))
         return lines
 
 
