@@ -72,7 +72,7 @@ def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress
         evaluated=frozenset(search.inspector.evaluated),
         method=reduction.description,
         doubt=doubt,
-        bounds=reduction.bounds,
+        bounds={**reduction.bounds, **dict.fromkeys(exploration.unlimited)},
         is_restricted=reduction.is_restricted,
     )
 

@@ -81,7 +81,9 @@ class ViewCheck:
         self, function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str]
     ) -> None:
         self.name, self.function = property_name(function), function
-        self._view, self._project, self._processes = view, _projection(view), processes  # type: ignore[arg-type]  # a class is hashable
+        self.view = view
+        self._processes = processes
+        self._project = _projection(view)  # type: ignore[arg-type]  # a class is hashable
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
         )
@@ -185,10 +187,12 @@ class ViewCheck:
             # pytest.fail and pytest.raises end a test with an exception that is not an Exception.
             raise AssertionError(str(error)).with_traceback(error.__traceback__) from None
 
-    def _view_of(self, local_states: tuple[Any, ...]) -> ClusterView | None:
+    def _view_of(self, local_states: tuple[Any, ...] | ClusterView) -> ClusterView | None:
+        if isinstance(local_states, ClusterView):
+            return local_states
         parts = tuple(map(self._project, local_states))
         has_failed = not {Failure, *Failure.__subclasses__()}.isdisjoint(map(type, parts))
-        return None if has_failed else self._view.of(self._processes, parts)
+        return None if has_failed else self.view.of(self._processes, parts)
 
     def _call(self, function: Callable[..., Any], views: Sequence[ClusterView | None]) -> Any:
         __tracebackhide__ = True

@@ -34,6 +34,7 @@ class Exploration:
         protocol: The class with the rules, which may be a mutant.
         monitored: Its subclass that records calls for the report.
         doubt: Why the search cannot show that the properties hold. It may still find violations.
+        unlimited: The parameters whose values turned out not to limit the search.
     """
 
     values: Mapping[str, Any]
@@ -47,6 +48,7 @@ class Exploration:
     frontier: int = 0
     bounds_reached: set[str] = Factory(set)
     doubt: str | None = None
+    unlimited: Sequence[str] = ()
 
     def add_doubt(self, reason: str) -> None:
         """Record a doubt, unless there is an earlier one."""

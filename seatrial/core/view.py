@@ -2,11 +2,11 @@
 
 import warnings
 from abc import ABC
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cache
-from typing import Any, ClassVar, Self, SupportsIndex, TypeVar
+from typing import Any, ClassVar, Protocol, Self, SupportsIndex, TypeVar, runtime_checkable
 
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 
@@ -58,6 +58,16 @@ class ClusterView:
 
     def __repr__(self) -> str:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
+
+
+@runtime_checkable
+class ViewFunction(Protocol):
+    """The check of a property that is a user's `function` of a `view`. It takes local states, or a view."""
+
+    function: Callable[..., Any]
+    view: type[ClusterView]
+
+    def __call__(self, *states: Any) -> str | None: ...
 
 
 class Label(str):

@@ -3,15 +3,24 @@
 from collections.abc import Iterator
 from functools import cache
 from itertools import product
+from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.core.system import System
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import ElectionTimeout
-from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse, Payload, RequestVoteResponse
+from seatrial.model.raft.messages import (
+    AppendEntries,
+    AppendEntriesResponse,
+    Payload,
+    PreVoteResponse,
+    RequestPreVote,
+    RequestVoteResponse,
+)
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Server
+from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.support.text import say
 
 MAX_LOCAL_STATES = 20_000
@@ -20,10 +29,12 @@ MAX_LOCAL_STATES = 20_000
 MAX_ROUNDS = 200
 """The longest chain of silent steps. A correct server needs about one for each peer and each entry."""
 
-SPONTANEOUS_KINDS = frozenset({"send", "heartbeat", "time-out", "crash", "restart"})
+SPONTANEOUS_KINDS = frozenset({"send", "heartbeat", "time-out", "lease", "quorum", "crash", "restart"})
 KNOWN_KINDS = SPONTANEOUS_KINDS | {"request", "deliver", "duplicate", "lose", "cut", "heal"}
 
 TERM_ORDER = say("terms do not advance only by elections and newer messages")
+MISREAD = say("a server ignores a current message, or misreads its term")
+PRE_VOTE = say("a pre-vote does more than let a candidate begin the next term")
 UNBOUNDED = say("a server's state grows without a bound")
 
 
@@ -31,6 +42,14 @@ UNBOUNDED = say("a server's state grows without a bound")
 def refusals(term: int) -> tuple[Payload, ...]:
     """Return the responses that the search treats as always in flight."""
     return RequestVoteResponse(term, vote_granted=False), AppendEntriesResponse(term, success=False)
+
+
+def pre_vote_responses(term: int) -> Iterator[PreVoteResponse]:
+    """A10: yield all responses that a server can count without leaving its term. They are always in flight."""
+    for earlier in range(term + 1):
+        yield PreVoteResponse(earlier, vote_granted=False)
+    for asked in range(term + 2):
+        yield PreVoteResponse(asked, vote_granted=True)
 
 
 def is_plain_group(system: System) -> bool:
@@ -49,6 +68,8 @@ def adopts_newer_terms(rules: Raft, terms: int) -> bool:
 
 def may_adopt_before(rules: Raft, payload: Payload) -> bool:
     """A4: a message carries its own term, and is not ignored by a server that has just adopted that."""
+    if isinstance(payload, PreVoteResponse) and payload.vote_granted:  # A10
+        return rules.message_term(payload) == 0
     for role, leader, term in product(Role, (None, *rules.servers), range(payload.term)):
         rules.ignores(payload, role, leader, term)  # it may do so in an older term, but must not raise
     is_ignored = any(rules.ignores(payload, role, None, payload.term) for role in Role)
@@ -68,11 +89,14 @@ def broken_by_step(
     """Yield the assumptions that a step breaks. Without an `event`, it is an adoption or a commit."""
     after: Server = outcome.local
     term = after.durable.current_term
-    may_advance = event is None or isinstance(event, ElectionTimeout)
+    payload = event.message.payload if isinstance(event, Receive) else None
+    may_advance = event is None or isinstance(event, ElectionTimeout) or isinstance(payload, PreVoteResponse)
     if term - before.durable.current_term not in ({0, 1} if may_advance else {0}):  # A3
         yield TERM_ORDER
     if after.volatile is None:
         return
+    if payload is not None and after.volatile.role is Role.PRE_CANDIDATE is not before.running().role:  # A10
+        yield PRE_VOTE
     progress = after.volatile.progress
     is_elected = after.history.elected != before.history.elected
     if after.leads() and (is_elected or not before.leads()):  # A6
@@ -92,7 +116,7 @@ def broken_by_step(
 
 
 def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
-    """A7: return whether a message of an older term may do more than cause a refusal.
+    """A7: return whether a message of no newer term may do more than cause a refusal.
 
     Except for a vote request, the handler's first decision settles it. None of them reads the tallies.
     """
@@ -106,9 +130,20 @@ def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
         return rules.counts_append(payload, volatile.role, term)
     if isinstance(payload, RequestVoteResponse):
         return rules.counts_vote(payload, volatile.role, term)
+    if isinstance(payload, PreVoteResponse):
+        return cast("PreVote", rules).counts_pre_vote(payload, volatile.role, term)
     for peer in (peer for peer in rules.servers if peer != server.id):
         outcome = handlers.react(rules, server, Receive(Message(peer, server.id, payload)))
         assert outcome is not None, "a running server handles every message"
-        if outcome.local != server or any(sent.payload not in refusals(term) for sent in outcome.sends):
+        if outcome.local != server or not all(
+            _is_in_flight(sent.payload, payload, term) for sent in outcome.sends
+        ):
             return True
     return False
+
+
+def _is_in_flight(response: object, request: Payload, term: int) -> bool:
+    """Return whether the search has a response anyway, which a server gives in some term."""
+    if isinstance(request, RequestPreVote) and isinstance(response, PreVoteResponse):  # A10
+        return 0 <= response.term <= (request.term if response.vote_granted else term)
+    return response in refusals(term)

@@ -1,12 +1,12 @@
 """A node is all that one server may be and know, between two changes of its visible part."""
 
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import cache
 from itertools import count
 from typing import Any, NamedTuple
 
 from seatrial.core.process import Message, Receive, replace
-from seatrial.model.raft.events import Crash, ElectionTimeout, SendAppendEntries, SendHeartbeat
+from seatrial.model.raft.events import Crash, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.model.raft.state import Committed, History, Log, Progress, Role, Server, ServerId, Volatile
 from seatrial.properties.raft.term_search import assumptions
@@ -63,10 +63,13 @@ class Move(NamedTuple):
 
 
 class Image(NamedTuple):
-    """What one event does to a set of local states. `visible` has an effect for each new visible part."""
+    """What some events do to a set of local states.
+
+    `visible` has an effect for each new visible part, and for whether a crash leads there.
+    """
 
     silent: Effect
-    visible: dict[int, Effect]
+    visible: dict[tuple[int, bool], Effect]
     pruned: list[Step]
 
 
@@ -83,17 +86,20 @@ class Nodes:
         self._values = steps.numbers.of
         self._nodes = Numbering()
         self._crash = self._numbers[Crash()]
-        self._timeout = self._numbers[ElectionTimeout()]
         self._visible = cache(lambda local: self._numbers[visible(self._values[local])])
         self._renamed = cache(self._rename_value)
+        self._renamed_set = cache(self._rename_set)
         self._renaming = cache(self._make_renaming)
         self._image = cache(self._compute_image)
+        self._joint_image = cache(self._compute_joint_image)
         self._commits = cache(self._compute_commits)
         self._closed: dict[int, Move] = {}
         self._facts_of = cache(self._select_facts)
         self._spontaneous = cache(self._list_spontaneous)
+        self._by_peer = cache(self._group_by_peer)
         self._peer_of = cache(self._find_peer)
         self._mail = cache(self._address)
+        self._payloads = cache(self._list_payloads)
         self.post = cache(self._post)
         self.moves = cache(self._moves)
         self.request = cache(self._request)
@@ -104,6 +110,10 @@ class Nodes:
 
     def initial(self, server: Server) -> int:
         return self._nodes[Node(frozenset({self._numbers[server]}), NOTHING, NOTHING)]
+
+    def states(self, node: int) -> Numbers:
+        states: Numbers = self._nodes.of[node].states
+        return states
 
     def example(self, node: int) -> Server:
         """Return one of a node's local states."""
@@ -122,7 +132,7 @@ class Nodes:
             return self._closed[number]
         node = self._nodes.of[number]
         for rounds in count():
-            images = [self._image(node.states, event, progress) for event, progress in self._stimuli(node)]
+            images = self._images(node)
             commits = self._commits(node.states, self._facts_of(node.facts, Progress))
             effect = _union([commits, *[image.silent for image in images]])
             if effect.states <= node.states and effect.facts <= node.facts:
@@ -131,7 +141,7 @@ class Nodes:
             if len(node.states) > assumptions.MAX_LOCAL_STATES or rounds > assumptions.MAX_ROUNDS:
                 raise UnboundedError
         for local in node.states:
-            self._steps.check_stale_messages(local)
+            self._steps.check_dropped_messages(local)
         findings = effect.findings.union(*(self._failures(node, image) for image in images if image.pruned))
         closed = Move(self._nodes[node], self._mail(effect.sends), findings)
         self._closed[number] = closed
@@ -146,10 +156,10 @@ class Nodes:
         node = self._nodes.of[number]
         term = self.example(number).durable.current_term
         effects: dict[tuple[int, bool], list[Effect]] = {}
-        for event, progress in self._stimuli(node):
-            for part, effect in self._image(node.states, event, progress).visible.items():
+        for image in self._images(node):
+            for (part, is_crash), effect in image.visible.items():
                 if self._values[part].term == term:
-                    effects.setdefault((part, event == self._crash), []).append(effect)
+                    effects.setdefault((part, is_crash), []).append(effect)
         return [(self._move(node, _union(group)), is_crash) for (_, is_crash), group in effects.items()]
 
     def _request(self, number: int, index: int) -> list[Move]:
@@ -170,41 +180,51 @@ class Nodes:
                 findings |= commit.findings
         return frozenset(findings)
 
-    def _stimuli(self, node: Node) -> Iterator[tuple[int, int | None]]:
-        """Yield each possible event, once with every `Progress` of the peer that it concerns."""
-        server = self._values[min(node.states)]
-        by_peer: dict[str | None, list[int | None]] = {}
-        for fact in self._facts_of(node.facts, Progress):
-            by_peer.setdefault(self._values[fact].peer, []).append(fact)
-        for event in (*node.inbox, *self._spontaneous(server.id, server.durable.current_term)):
-            for progress in by_peer.get(self._peer_of(event), (None,)):
-                yield event, progress
+    def _images(self, node: Node) -> list[Image]:
+        """Try each possible event. Grouping them by peer lets similar nodes share the results."""
+        progress = self._by_peer(self._facts_of(node.facts, Progress))
+        return [
+            self._joint_image(node.states, events, progress.get(peer, NOTHING))
+            for source in (node.inbox, self._spontaneous(node.states))
+            for peer, events in self._by_peer(source).items()
+        ]
 
-    def _list_spontaneous(self, server: ServerId, term: int) -> list[int]:
-        system = self._steps.exploration.system
-        kinds = (kind for kind in system.kinds if kind.name in assumptions.SPONTANEOUS_KINDS)
-        parts = (part for kind in kinds for action in kind.static for part in action.parts)
-        events = [self._numbers[event] for process, event in parts if process == server]
-        return [*events, *self._refusals(server, term)]
+    def _list_spontaneous(self, states: Numbers) -> Numbers:
+        return NOTHING.union(*map(self._steps.spontaneous, states))
 
-    def _refusals(self, server: ServerId, term: int) -> list[int]:
-        payloads = assumptions.refusals(term)
-        self._steps.note_payloads(payloads)
-        peers = [peer for peer in self._steps.servers if peer != server]
-        return [self._numbers[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
+    def _group_by_peer(self, items: Numbers) -> dict[str | None, Numbers]:
+        groups: dict[str | None, list[int]] = {}
+        for item in items:
+            groups.setdefault(self._peer_of(item), []).append(item)
+        return {peer: frozenset(group) for peer, group in groups.items()}
 
-    def _find_peer(self, event: int) -> str | None:
-        match self._values[event]:
-            case SendAppendEntries(peer) | SendHeartbeat(peer):
+    def _find_peer(self, item: int) -> str | None:
+        """Return the peer whose indexes a fact records, or an event needs."""
+        match self._values[item]:
+            case Progress(peer) | SendAppendEntries(peer) | SendHeartbeat(peer):
                 return peer
             case Receive(Message(source, _, AppendEntriesResponse())):
                 return source
         return None
 
-    def _compute_image(self, states: Numbers, event: int, progress: int | None) -> Image:
-        return self._image_of(states, [self._steps.react(local, event, progress) for local in states])
+    def _compute_joint_image(self, states: Numbers, events: Numbers, progress: Numbers) -> Image:
+        """Try some events, each with every `Progress` of the peer that they concern."""
+        images = [self._image(states, event, record) for event in events for record in progress or (None,)]
+        visible: dict[tuple[int, bool], list[Effect]] = {}
+        for image in images:
+            for key, effect in image.visible.items():
+                visible.setdefault(key, []).append(effect)
+        return Image(
+            _union([image.silent for image in images]),
+            {key: _union(effects) for key, effects in visible.items()},
+            [step for image in images for step in image.pruned],
+        )
 
-    def _image_of(self, states: Numbers, steps: Iterable[Step | None]) -> Image:
+    def _compute_image(self, states: Numbers, event: int, progress: int | None) -> Image:
+        steps = [self._steps.react(local, event, progress) for local in states]
+        return self._image_of(states, steps, is_crash=event == self._crash)
+
+    def _image_of(self, states: Numbers, steps: Iterable[Step | None], *, is_crash: bool = False) -> Image:
         by_part: dict[int, list[Step]] = {}
         pruned = []
         for step in filter(None, steps):
@@ -212,8 +232,8 @@ class Nodes:
                 pruned.append(step)
             else:
                 by_part.setdefault(self._visible(step.after), []).append(step)
-        effects = {part: _effect(group) for part, group in by_part.items()}
-        return Image(effects.pop(self._visible(min(states)), Effect()), effects, pruned)
+        silent = _effect(by_part.pop(self._visible(min(states)), ()))
+        return Image(silent, {(part, is_crash): _effect(group) for part, group in by_part.items()}, pruned)
 
     def _move(self, node: Node, effect: Effect) -> Move:
         facts = node.facts | effect.facts
@@ -242,7 +262,7 @@ class Nodes:
         if all(server.volatile is None for server in servers):  # it began crashed, and cannot restart
             return (Move(self._nodes[Node(states, NOTHING, facts)], (), NOTHING),), ()
         term = servers[0].durable.current_term
-        messages = (*inbox, *self._refusals(servers[0].id, term))
+        messages = (*inbox, *self._steps.receptions(servers[0].id, assumptions.refusals(term)))
         kept = (
             event for event in messages if isinstance(self._values[event].message.payload, self._steps.kept)
         )
@@ -254,11 +274,12 @@ class Nodes:
         node = Node(states, frozenset(kept), self._facts_of(facts, Progress).union(commits))
 
         def advancing(image: Image) -> tuple[Move, ...]:
-            effects = (effect for part, effect in image.visible.items() if self._values[part].term > term)
+            effects = (item for (part, _), item in image.visible.items() if self._values[part].term > term)
             return tuple(self._move(node, effect) for effect in effects)
 
         adoptions = self._image_of(states, map(self._steps.adopt, states))
-        return advancing(adoptions), advancing(self._image(states, self._timeout, None))
+        events = self._by_peer(self._spontaneous(states))[None]
+        return advancing(adoptions), advancing(self._joint_image(states, events, NOTHING))
 
     # Symmetry and properties
 
@@ -269,16 +290,21 @@ class Nodes:
         servers = self._steps.servers
         return renaming({servers[old]: new for old, new in zip(order, servers, strict=True)})
 
+    def _rename_set(self, values: Numbers, order: Order) -> Numbers:
+        return frozenset([self._renamed(value, order) for value in values])
+
     def _rename(self, node: int, order: Order) -> int:
-        parts = (frozenset([self._renamed(value, order) for value in part]) for part in self._nodes.of[node])
-        return self._nodes[Node(*parts)]
+        return self._nodes[Node(*[self._renamed_set(part, order) for part in self._nodes.of[node]])]
+
+    def _list_payloads(self, inbox: Numbers) -> list[int]:
+        return sorted(self._numbers[self._values[event].message.payload] for event in inbox)
 
     def _rank(self, number: int) -> tuple[Any, int | None]:
         """Return a sort key without names, and the position of the server that has the node's vote."""
         node = self._nodes.of[number]
         server = self.example(number)
         part: Visible = self._values[self._visible(min(node.states))]
-        payloads = sorted(self._numbers[self._values[event].message.payload] for event in node.inbox)
+        payloads = self._payloads(node.inbox)
         is_candidate = any(self._values[local].durable.voted_for == server.id for local in node.states)
         details: Hashable = (part.log, len(node.states), self._facts_of(node.facts, Committed), *payloads)
         key = (-part.elections, not is_candidate, self._numbers[part.log], self._numbers[details])

@@ -1,0 +1,73 @@
+"""Entries and views that record which of their fields are read.
+
+Code that has not read a field gives the same answer for each of its values, so those need not be tried.
+"""
+
+from typing import Any, ClassVar
+
+from attrs import field, frozen
+
+from seatrial.model.raft.state import Entry
+from seatrial.properties.raft.view import EntryView, RaftView, ServerView
+
+
+class _Watched:
+    __slots__ = ()
+
+    _read: set[str]
+    _fields: ClassVar[frozenset[str]] = frozenset({"value"})
+
+    def __getattribute__(self, name: str) -> Any:
+        if name in type(self)._fields:  # noqa: SLF001  # its own class
+            self._read.add(name)
+        return super().__getattribute__(name)
+
+
+@frozen(eq=False, repr=False)
+class WatchedEntry(_Watched, Entry):
+    """An entry for a rule."""
+
+    _read: set[str]
+
+    def __eq__(self, other: object) -> bool:
+        return Entry(self.term, self.value) == other
+
+    def __hash__(self) -> int:
+        return hash(Entry(self.term, self.value))
+
+
+@frozen(eq=False, repr=False)
+class WatchedEntryView(_Watched, EntryView):
+    """An entry for an invariant. Comparing two of them depends on no particular value."""
+
+    _read: set[str]
+    _entry: Entry
+
+    def __eq__(self, other: object) -> bool:
+        return self._entry == other._entry if isinstance(other, WatchedEntryView) else super().__eq__(other)
+
+    __hash__ = EntryView.__hash__
+
+
+@frozen(eq=False, repr=False)
+class WatchedServerView(_Watched, ServerView):
+    """A server for an invariant."""
+
+    _fields = frozenset({"role", "term", "vote", "commit_index"})
+    _read: set[str] = field(kw_only=True)
+
+    def __eq__(self, other: object) -> bool:
+        return self is other if isinstance(other, WatchedServerView) else super().__eq__(other)
+
+    __hash__ = ServerView.__hash__
+
+
+@frozen(repr=False)
+class WatchedRaftView(_Watched, RaftView):
+    """A cluster with fixed members for an invariant."""
+
+    _fields = frozenset({"cut_links"})
+    _read: set[str] = field(kw_only=True)
+
+    def _best_informed(self) -> ServerView:
+        return self.servers[0]
