@@ -36,6 +36,10 @@ class Interruption(BaseException):
     """Raised into a model's code from outside to stop it. It is never the model's failure."""
 
 
+class MeaninglessAnswerError(Exception):
+    """A rule returned a value of the right type on which no process can act. The message is complete."""
+
+
 @frozen
 class Failed:
     """The event that a failed part of a joint action passes on. Every process accepts and forwards it."""
@@ -272,7 +276,7 @@ def describe_exception(error: BaseException) -> str:
     """
     if isinstance(error, MemoryError | KeyboardInterrupt | Interruption):
         raise error
-    if isinstance(error, ModelError):
+    if isinstance(error, ModelError | MeaninglessAnswerError):
         return str(error)
     return " ".join(f"{type(error).__name__}: {error}".split()).rstrip(": ") + _location(error)
 

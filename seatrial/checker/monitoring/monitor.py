@@ -25,7 +25,7 @@ from seatrial.checker.monitoring.deviation import (
 )
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import describe_exception, guarded
+from seatrial.core.guard import MeaninglessAnswerError, describe_exception, guarded
 from seatrial.core.rule import Mutant, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -188,7 +188,15 @@ class _Recorder:
         self._check_same_result(call, comparison.mutated, result)
         if comparison.deviates:
             self._pending[key] = comparison
+            self._check_meaning(call, result)
         return result
+
+    def _check_meaning(self, call: RuleCall, result: Any) -> None:
+        """Fail the step if the protocol has a method ``__why_meaningless__``, and that gives a reason."""
+        explain = getattr(call.rules, "__why_meaningless__", None)
+        if explain and (reason := explain(self.rule, result, (*call.args, *call.kwargs.values()))):
+            answer = f"{format_result(result)}{self._called_with(call)}"
+            raise MeaninglessAnswerError(f"the mutated rule {self.rule} returned {answer}, but {reason}")
 
     def _compare(self, call: RuleCall) -> _Comparison:
         """Call both versions of the rule. Raises WrongUsage if the mutated one is invalid."""

@@ -4,6 +4,7 @@ Handlers delegate every decision to `rules`, so that a subclass can override it.
 """
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from seatrial.core.process import Message, Outcome, replace
@@ -24,12 +25,12 @@ def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> 
     return ON_TIMEOUT[rules.campaign_role()](rules, server)
 
 
-def start_election(rules: Raft, server: Server) -> Outcome:
+def start_election(rules: Raft, server: Server, role: Role = Role.CANDIDATE) -> Outcome:
     """Start an election: increment the term, vote for self and send RequestVote."""
     durable = server.durable
     term = rules.campaign_term(durable.current_term)
     durable = replace(durable, current_term=term, voted_for=rules.self_vote(server.id))
-    server = replace(server, durable=durable, volatile=_candidate_state(rules, server, Role.CANDIDATE))
+    server = replace(server, durable=durable, volatile=_candidate_state(rules, server, role))
     return _request_votes(rules, server, RequestVote(term, *rules.last_entry_id(durable.log)))
 
 
@@ -48,7 +49,9 @@ def become_leader(rules: Raft, server: Server) -> Outcome:
     indexes = rules.initial_next_index(durable.log), rules.initial_match_index(durable.log)
     progress = frozenset(Progress(peer, *indexes) for peer in rules.replication_targets(server.id))
     log = durable.log + rules.entries_on_election(durable.current_term)
-    elected = (*server.history.elected, durable.current_term)
+    elected = server.history.elected
+    if not (server.leads() and durable.current_term in elected):  # a mutant may count a leader's votes again
+        elected = (*elected, durable.current_term)
     leader = replace(
         server,
         durable=replace(durable, log=log),
@@ -107,7 +110,7 @@ def _resolve_election(rules: Raft, server: Server) -> Outcome:
     volatile = server.running()
     match rules.vote_result(volatile.votes_granted, volatile.votes_refused):
         case VoteResult.WON:
-            return ON_VICTORY[volatile.role](rules, server)
+            return ON_VICTORY.get(volatile.role, become_leader)(rules, server)
         case VoteResult.LOST:
             return Outcome(replace(server, volatile=volatile.as_role(Role.FOLLOWER)))
         case VoteResult.PENDING:
@@ -187,8 +190,12 @@ def on_pre_vote_response(
 
 Transition = Callable[[Any, Server], Outcome]
 
-ON_TIMEOUT: dict[Role, Transition] = {Role.CANDIDATE: start_election, Role.PRE_CANDIDATE: start_pre_vote}
+ON_TIMEOUT: dict[Role, Transition] = {
+    **{role: partial(start_election, role=role) for role in (Role.FOLLOWER, Role.LEADER)},
+    Role.CANDIDATE: start_election,
+    Role.PRE_CANDIDATE: start_pre_vote,
+}
 """The transition after an election timeout, keyed by the role to enter."""
 
 ON_VICTORY: dict[Role, Transition] = {Role.CANDIDATE: become_leader, Role.PRE_CANDIDATE: start_election}
-"""The transition after winning a round of votes, keyed by the current role."""
+"""The transition after winning a round of votes, keyed by the current role. Any other role becomes leader."""

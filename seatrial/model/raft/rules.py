@@ -10,6 +10,7 @@ from typing import Self
 from attrs import frozen
 
 from seatrial.core.rule import RulesMeta, rule
+from seatrial.model.raft.answers import why_meaningless
 from seatrial.model.raft.messages import AppendEntriesResponse, Payload, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult, majority
 from seatrial.model.raft.state import (
@@ -43,6 +44,8 @@ class Raft(metaclass=RulesMeta):
 
     servers: tuple[ServerId, ...]
     batch: int = 1
+
+    __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
 
     # Cluster membership
 

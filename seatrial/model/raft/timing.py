@@ -65,6 +65,8 @@ PEER_GUARDS: dict[Timing, Event | None] = {
 TIMEOUT_DESCRIPTIONS = {
     Role.CANDIDATE: "{} times out and becomes a candidate",
     Role.PRE_CANDIDATE: "{} times out and asks for pre-votes",
+    Role.FOLLOWER: "{} times out and asks for votes as a follower",
+    Role.LEADER: "{} times out and asks for votes as a leader",
 }
 
 
