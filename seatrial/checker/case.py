@@ -61,6 +61,7 @@ class Case:
         coverage: Records which rules are called, if there is no mutant.
         secondary: Properties that get a verdict of their own, such as availability beside safety.
         start: The run after which `system` begins, if the user gave one.
+        warnings: Findings beside the verdict. They are the first `remarks`.
     """
 
     scenario: Scenario
@@ -75,6 +76,7 @@ class Case:
     coverage: RuleCoverage | None = None
     secondary: tuple[Property, ...] = ()
     start: Start | None = None
+    warnings: tuple[str, ...] = ()
 
     @property
     def whole_system(self) -> System:
@@ -106,7 +108,7 @@ class Case:
 
     def remarks(self) -> list[str]:
         """Return the scenario's remarks for a report, and where the runs start."""
-        remarks = [*self.scenario.remarks(self.parameters)]
+        remarks = [*self.warnings, *self.scenario.remarks(self.parameters)]
         if self.is_outdated:
             remarks.append(OLDER_MODEL)
         if self.start is not None:

@@ -11,6 +11,7 @@ from attrs import evolve
 from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as check_states
 from seatrial.checker.further import Searches, search_first, search_further
+from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
 from seatrial.checker.search import budget
 from seatrial.checker.search.checkpoint import CheckpointOpener
@@ -239,6 +240,7 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             report = search(given, limits)
         else:
             report = all_searches(given, limits)
+    report = with_progress_warning(report)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     _publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
     _print_notices(

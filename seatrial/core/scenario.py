@@ -428,6 +428,10 @@ class Scenario:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
         return None
 
+    def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
+        """Return parameter values for the random runs whose `recovery` tests a user's mutant for progress."""
+        return ()
+
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         """Return the searches with a `reduction` that suit these parameter values."""
         return ()

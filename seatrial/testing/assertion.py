@@ -13,6 +13,7 @@ from seatrial.checker.check import check as check_states
 from seatrial.checker.construction import while_building
 from seatrial.checker.further import Searches, search_first, search_further
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -151,6 +152,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
                 report = run(values, Limits(seconds=seconds if events is None else requested_seconds), never)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
+    report = with_progress_warning(report)
     if report.case.start is not None:
         warn_if_outdated(resolved, report.case.start.trace)
     if target is None and report.verdict != "holds":

@@ -1,7 +1,7 @@
 """The class of the Raft scenarios."""
 
 import warnings
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from copy import copy
 from functools import cache
 from typing import Any
@@ -16,6 +16,7 @@ from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
 from seatrial.model.raft.features import VARIANTS, Feature
+from seatrial.model.raft.quorum import tolerated
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
@@ -78,6 +79,14 @@ class RaftScenario(Scenario):
             return None  # links that are cut from the start never heal
         members = values.get("members", system.constants.get("voters", _members(values)))
         return recovery_of(system, self.protocol or Raft, members, forwards=values.get("forwarding") != 0)
+
+    def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
+        """Try a cluster with faults, and then one whose largest minority starts crashed."""
+        voters = _members(values)
+        sizes = {"terms": 4, "entries": 3, "requests": 3, "in-flight": None}
+        faults = ({"down": 0, "crashes": 1, "losses": 2}, {"down": tolerated(voters), "crashes": 0})
+        wanted = ({**values, **sizes, **changes} for changes in faults)
+        return [{name: each[name] for name in values} for each in wanted]
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         from seatrial.properties.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it

@@ -126,6 +126,8 @@ class _Run:
     def recover(self) -> None:
         for action in self._script.candidates("heal"):
             self._script.try_take(action)
+        if self._setting.kinds.isdisjoint({"restart", "change"}):
+            self._elect_without_the_crashed()
         for name in self._servers:
             self._take(name, events.Restart())
         self._deliver()
@@ -158,6 +160,23 @@ class _Run:
             yield f"{name}: {', '.join(parts)}"
 
     # Goals
+
+    def _elect_without_the_crashed(self) -> None:
+        """The model never restarts these servers, so a quorum must make progress without them."""
+        everyone = self._names
+        running = [name for name, server in self._servers.items() if server.volatile is not None]
+        if running == everyone or not self._setting.initial.has_quorum(frozenset(running)):
+            return
+        self._names = running
+        try:
+            self._deliver()
+            self._elect()
+        except _StalledError:
+            goal, message = self.unmet
+            self.unmet = (goal, f"{message}, although a majority is running ({', '.join(running)})")
+            raise
+        finally:
+            self._names = everyone
 
     def _elect(self) -> None:
         """Let the servers campaign in turn, until a leader serves the whole cluster."""
@@ -294,7 +313,8 @@ class _Run:
 
     def _members(self, leader: Server) -> list[ServerId]:
         configuration = self._configuration(leader)
-        return sorted(configuration.voters | configuration.outgoing | configuration.learners)
+        members = configuration.voters | configuration.outgoing | configuration.learners
+        return sorted(members.intersection(self._names))
 
     def _follows(self, name: ServerId) -> bool:
         """Return whether a server gets the heartbeats of a leader of its term."""

@@ -75,7 +75,7 @@ def _report_lines(
     wrap = partial(paragraph, language=language)
     yield from wrap(headline(report), "", "  ")
     for line in (*remarks(report), *method_lines(report)):
-        yield from wrap(line, "  ")
+        yield from [f"    {line}"] if isinstance(line, Identifier) else wrap(line, "  ")
     if report.survival is None:
         yield from scope_lines(report.case, language, has_trace=report.trace is not None)
     else:

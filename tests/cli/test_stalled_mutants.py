@@ -1,0 +1,103 @@
+"""`check` says below the verdict if a user's mutant is safe but stops making progress."""
+
+import json
+import shlex
+
+import pytest
+from console import run_in_process
+
+from seatrial import check
+from seatrial.model.raft.quorum import VoteResult
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Role
+from seatrial.render.text.summary import summarize
+
+pytestmark = pytest.mark.slow
+
+WARNING = "This mutant can stop making progress"
+ELECTION = ("check", "raft-election", "--no-deepen")
+
+
+class NeverElected(Raft):
+    def vote_quorum(self):
+        return len(self.servers) + 1
+
+
+class NeverRepairs(Raft):
+    def next_index_after_rejection(self, next_index, match_index):
+        return next_index
+
+
+class HidesCommitIndex(Raft):
+    def commit_index_to_send(self, commit_index, match_index):
+        return 0
+
+
+class KeepsVote(Raft):
+    def vote_after_term_update(self, voted_for):
+        return voted_for
+
+
+class CommitsOnAll(Raft):
+    def commit_quorum(self):
+        return len(self.servers)
+
+
+class CampaignsOnce(Raft):
+    def may_campaign(self, server, role):
+        return role is Role.FOLLOWER
+
+
+class Harmless(Raft):
+    """It skips terms, waits out a lost election, and resends its log from the last match."""
+
+    def campaign_term(self, current_term):
+        return current_term + 1 + current_term % 2
+
+    def vote_result(self, granted, refused):
+        return VoteResult.WON if len(granted) >= self.vote_quorum() else VoteResult.PENDING
+
+    def next_index_after_rejection(self, next_index, match_index):
+        return match_index + 1
+
+
+def as_json(*arguments):
+    return json.loads(run_in_process(*arguments, "--format", "json").out)
+
+
+@pytest.mark.parametrize(
+    ("mutant", "exit_code", "goal"),
+    [
+        ("NeverElected", 14, "a-leader-is-elected"),
+        ("NeverRepairs", 0, "followers-catch-up"),
+        ("CommitsOnAll", 0, "a-request-commits"),
+        pytest.param("HidesCommitIndex", 0, "followers-catch-up", marks=pytest.mark.deep),
+        pytest.param("KeepsVote", 0, "a-leader-is-elected", marks=pytest.mark.deep),
+        pytest.param("CampaignsOnce", 0, "a-leader-is-elected", marks=pytest.mark.deep),
+    ],
+)
+def test_command_below_the_verdict_shows_the_stall(mutant, exit_code, goal):
+    result = run_in_process(*ELECTION, "--mutant", f"{__name__}:{mutant}", "--format", "json")
+    assert result.code == exit_code
+    finding, command = json.loads(result.out)["remarks"]
+    assert finding.startswith(WARNING)
+    _, verb, scenario, option, name, *options = shlex.split(command)
+    assert as_json(verb, scenario, option, name, *options)["unmet"]["property"] == goal
+    assert as_json(verb, scenario, *options)["unmet"] is None
+
+
+@pytest.mark.parametrize("is_terminal", [True, False])
+def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
+    report = check("raft-election", mutant=HidesCommitIndex, deepen=False)
+    lines = (
+        [line for line, _ in summarize(report, language="en", step=None)]
+        if is_terminal
+        else str(report).splitlines()
+    )
+    details = [line.strip() for line in lines if line.startswith("  ")]
+    assert any(line.startswith(WARNING) for line in details[:2])
+    assert report.as_json()["remarks"][1] in details
+
+
+def test_harmless_mutant_gets_no_warning():
+    assert check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"] == []
