@@ -240,9 +240,16 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             report = search(given, limits)
         else:
             report = all_searches(given, limits)
-    report = with_progress_warning(report)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
-    _publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
+    _publish_report(
+        with_progress_warning(report),
+        form,
+        output,
+        language,
+        verbose=verbose,
+        coverage=coverage,
+        can_resume=can_resume,
+    )
     _print_notices(
         report, workers, is_bare_trace=form in TRACE_FORMATS and output is None, can_resume=can_resume
     )
