@@ -61,8 +61,8 @@ class Harmless(Raft):
         return match_index + 1
 
 
-def as_json(*arguments):
-    return json.loads(run_in_process(*arguments, "--format", "json").out)
+def as_json(capsys, *arguments):
+    return json.loads(run_in_process(capsys, *arguments, "--format", "json").out)
 
 
 @pytest.mark.parametrize(
@@ -76,14 +76,14 @@ def as_json(*arguments):
         pytest.param("CampaignsOnce", 0, "a-leader-is-elected", marks=pytest.mark.deep),
     ],
 )
-def test_command_below_the_verdict_shows_the_stall(mutant, exit_code, goal):
-    result = run_in_process(*ELECTION, "--mutant", f"{__name__}:{mutant}", "--format", "json")
+def test_command_below_the_verdict_shows_the_stall(capsys, mutant, exit_code, goal):
+    result = run_in_process(capsys, *ELECTION, "--mutant", f"{__name__}:{mutant}", "--format", "json")
     assert result.code == exit_code
     finding, command = json.loads(result.out)["remarks"]
     assert finding.startswith(WARNING)
     _, verb, scenario, option, name, *options = shlex.split(command)
-    assert as_json(verb, scenario, option, name, *options)["unmet"]["property"] == goal
-    assert as_json(verb, scenario, *options)["unmet"] is None
+    assert as_json(capsys, verb, scenario, option, name, *options)["unmet"]["property"] == goal
+    assert as_json(capsys, verb, scenario, *options)["unmet"] is None
 
 
 @pytest.mark.parametrize("is_terminal", [True, False])
