@@ -1,5 +1,6 @@
 """Run a scenario's searches in order: the first, and the further ones that cover what its bounds leave out.
 
+`next_search` is a pure function from the results so far to the next search, and `run_searches` follows it.
 Further searches look only for violations. Whether the expected things happened is judged on the first alone.
 """
 
@@ -7,14 +8,12 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from attrs import Factory, define, evolve
+from attrs import evolve, field, frozen
 
 from seatrial.checker.case import Case
-from seatrial.checker.further_plan import MAX_REFERENCE_STATES as MAX_REFERENCE_STATES  # noqa: PLC0414  # released here
-from seatrial.checker.further_plan import MAX_STATES as MAX_STATES  # noqa: PLC0414
-from seatrial.checker.further_plan import Job, plan_jobs
+from seatrial.checker.further_plan import MAX_REDUCED_STATES, Job, is_valid, plan_jobs
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search.budget import requested_limit, time_limit
+from seatrial.checker.search.budget import requested_limit
 from seatrial.checker.search.verdict import Limits, Result, Verdict, not_started
 from seatrial.core.errors import WrongUsage
 from seatrial.core.reduction import Reduction
@@ -25,10 +24,10 @@ Search = Callable[[Mapping[str, object], Limits], Report]
 
 LARGE_STATES = 500_000
 LARGE_REDUCED_STATES = 5_000
-"""A first search that is larger than this starts again after the further ones."""
+"""A first search that is larger than this starts again, after smaller groups and the further searches."""
 
 EARLY_SHARE = 0.25
-"""The share of a time limit that they may then take. Those that are left follow the first search."""
+"""The share of a time limit that those may then take. The further ones that are left follow the first."""
 
 CITED_STATES = 10_000_000
 """If another search finds a violation, the engine's first still gets so many states. Its trace takes
@@ -39,44 +38,91 @@ QUICK_REDUCED_STATES = 400
 """A limit on states up to the first asks for a short check. The correct protocol then has a reduction only if
 that needs no more than the second, because its states are slow. A mutant keeps it, to find the violation."""
 
+SMALLER_GROUP_STATES = 10_000_000
 SYMMETRY_STATES = 1_000_000
-"""The states that the engine may count for ``--symmetry``, once a reduction has given the verdict."""
+"""The states that the engine may visit for a smaller group, and count for ``--symmetry``."""
 
 FIRST_PURPOSE = say("the first search")
+FOUND = "a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand"
 
 
-@define
-class Searches:
-    """Runs the further searches of one check, each at most once.
+@frozen
+class Request:
+    """The arguments of a check that decide which searches it runs.
 
     Attributes:
-        run: Takes parameters, limits, and optionally the ``properties`` and ``search`` of `check`.
+        given: The parameters that the user has set.
+        limits: The limits of the first search.
+        further_limits: The limits that the user has set. Those on states and depth apply to each search.
+            Those on time and memory end the further searches, and leave the verdict of the first.
         may_reduce: Whether the scenario's reductions may be used, and the order of the searches changed.
         may_reduce_first: Whether a reduction may also replace the first search. Deepening needs the engine's.
-        on_found: Called when a violation is certain, but the search for its trace goes on.
     """
 
-    run: Callable[..., Report]
+    scenario: Scenario
+    mutant: object
+    given: Mapping[str, object]
+    limits: Limits
+    further_limits: Limits
     may_reduce: bool = True
     may_reduce_first: bool = True
-    on_found: Callable[[], None] = lambda: None
-    _summaries: dict[str, SearchSummary] = Factory(dict)
 
-    def summary_of(self, job: Job, limits: Limits) -> SearchSummary | Report:
-        """Run a search. Return its whole report if it has found a violation."""
-        if repr(job) in self._summaries:
-            return self._summaries[repr(job)]
-        run = partial(self.run, job.given, properties=()) if job.omits_added else partial(self.run, job.given)
-        capped = evolve(limits, states=limits.states or job.max_states)
-        report = run(capped, **options_for(job.further.reduction))
-        if report.result.doubt and (report.result.states or job.is_only_cover):
-            report = _with_doubt(run(capped), report.result.doubt)
-        if report.result.violated:
-            return report
-        summary = evolve(_summary(job.purpose, report), omits_added=job.omits_added)
-        if _is_repeatable(report.result, capped):
-            self._summaries[repr(job)] = summary
-        return summary
+
+@frozen
+class Run:
+    """One search to run.
+
+    Attributes:
+        is_first: Whether it gets the user's exemptions, checkpoint and cluster.
+        omits_added: Whether the user's properties are left out.
+        is_smaller: Whether it has fewer members than the user asked for, which their code may refuse.
+        notice: What to tell the user before it begins.
+    """
+
+    given: Mapping[str, object]
+    limits: Limits
+    reduction: Reduction | None = None
+    is_first: bool = False
+    omits_added: bool = False
+    is_smaller: bool = False
+    notice: str | None = field(default=None, eq=False)
+
+    @property
+    def options(self) -> dict[str, Any]:
+        """The arguments of `check` that differ from the user's."""
+        return options_for(self.reduction) | ({"properties": ()} if self.omits_added else {})
+
+
+Results = Sequence[tuple[Run, Report | None]]
+"""The searches so far. The report is None for a smaller group that was refused."""
+
+
+def run_searches(
+    request: Request,
+    search: Callable[[Run], Report],
+    on_notice: Callable[[str], None] = lambda _: None,
+) -> Report:
+    """Return the report of the search that found a violation, or else of the first. It lists the others."""
+    results: list[tuple[Run, Report | None]] = []
+    while isinstance(step := next_search(request, results), Run):
+        if step.notice:
+            on_notice(step.notice)
+        try:
+            results.append((step, search(step)))
+        except WrongUsage:
+            if not step.is_smaller:
+                raise
+            results.append((step, None))
+    return step
+
+
+def next_search(request: Request, results: Results) -> Run | Report:
+    """Return the search that follows some results or, if none does, the report of the whole check."""
+    order = Order(request, results)
+    try:
+        return order.after(order.first())
+    except MissingResultError as error:
+        return error.run
 
 
 def options_for(reduction: Reduction | None) -> dict[str, Any]:
@@ -88,199 +134,233 @@ def options_for(reduction: Reduction | None) -> dict[str, Any]:
     return {"search": partial(search_reduced, reduction)}
 
 
-def search_first(
-    run: Callable[..., Report],
-    searches: Searches,
-    scenario: Scenario,
-    mutant: object,
-    given: Mapping[str, object],
-    *,
-    limits: Limits,
-) -> Report:
-    """Run the first search: with the scenario's main reduction if that applies, and else with the engine.
+class MissingResultError(Exception):
+    """The order depends on a search that has not run yet."""
 
-    If it turns out to be large, the further searches go first. The report may then be of their violation.
-    """
-    tests = (test for test in scenario.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))
-    try:
-        values = scenario.complete({**next((test.parameters for test in tests), {}), **given})
-    except WrongUsage:
-        return run(given, limits)  # which explains it
-    if not searches.may_reduce:
-        return run(given, limits)
-    doubt = None
-    may_replace = searches.may_reduce_first and "in-flight" not in given
-    for main in scenario.reduced_searches(values) if may_replace else ():
-        agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
-        is_usable = agrees and _is_valid(scenario, values, main.parameters)
-        if main.reduction and main.reduction.is_main and is_usable:
-            reduced = partial(run, {**given, **main.parameters}, **options_for(main.reduction))
-            is_short = mutant is None and limits.states is not None and limits.states <= SMALL_LIMIT
-            quick = reduced(_at_most(limits, QUICK_REDUCED_STATES)).result if is_short else None
-            if quick and quick.doubt is None and _is_cut_short(quick):
-                reason = say("a search term by term needs --max-states above {}", f"{SMALL_LIMIT:,}")
-                return _with_doubt(run(given, limits), reason)
-            report = _small_ones_first(reduced, searches, given, limits, LARGE_REDUCED_STATES)
+    def __init__(self, run: Run) -> None:
+        self.run = run
+
+
+class Order:
+    """The searches of a check, written as if their results were known. It runs none of them."""
+
+    def __init__(self, request: Request, results: Results) -> None:
+        self._request = request
+        self._results = results
+        self._early_seconds = request.limits.seconds and request.limits.seconds * EARLY_SHARE
+        self._notice: str | None = None
+
+    def first(self) -> Report:
+        """Return the first search, or an earlier one's violation. The main reduction is preferred."""
+        request = self._request
+        scenario = request.scenario
+        plain = Run(request.given, request.limits, is_first=True)
+        tests = (
+            test
+            for test in scenario.mutation_tests
+            if request.mutant in (test.mutant.name, test.mutant.protocol)
+        )
+        given = {**next((test.parameters for test in tests), {}), **request.given}
+        if not request.may_reduce or not is_valid(scenario, given):  # the search explains what is invalid
+            return self._report(plain)
+        values = scenario.complete(given)
+        doubt = None
+        if reduced := self._main_reduction(values):
+            states = request.limits.states
+            if request.mutant is None and states is not None and states <= SMALL_LIMIT:
+                quick = self._report(_at_most(reduced, QUICK_REDUCED_STATES)).result
+                if quick.doubt is None and _is_cut_short(quick):
+                    reason = say("a search term by term needs --max-states above {}", f"{SMALL_LIMIT:,}")
+                    return _with_doubt(self._report(plain), reason)
+            report = self._small_ones_first(reduced, LARGE_REDUCED_STATES)
             doubt = report.result.doubt
             if doubt is None or report.result.violated:
-                return _with_symmetry_counts(report, partial(run, given), limits)
-    if not given or not scenario.further_searches(scenario):
-        return _with_doubt(run(given, limits), doubt)
-    return _with_doubt(_small_ones_first(partial(run, given), searches, given, limits, LARGE_STATES), doubt)
+                return self._with_symmetry_counts(report, plain)
+        has_others = scenario.further_searches(scenario) or scenario.smaller_groups(values)
+        is_probed = request.given and has_others
+        return _with_doubt(
+            self._small_ones_first(plain, LARGE_STATES) if is_probed else self._report(plain), doubt
+        )
 
+    def after(self, first: Report) -> Report:
+        """Return the report of the whole check, given that of its first search."""
+        report = self._further(first, may_reduce=self._request.may_reduce) if _goes_on(first) else first
+        first_result = report.other_searches[0].result if report.other_searches else report.result
+        if not report.result.violated or first_result.method is None or report.result.interrupted:
+            return report
+        self._notice = FOUND
+        cited = self._report(_at_most(Run(self._request.given, self._request.further_limits), CITED_STATES))
+        cited = self._further(cited, may_reduce=False) if _goes_on(cited) else cited
+        return report if cited.trace is None else cited
 
-def _with_symmetry_counts(report: Report, run: Callable[[Limits], Report], limits: Limits) -> Report:
-    """Prefer the engine's report to a reduction's pass, if it is small. Only the engine has `stands_for`."""
-    if not report.symmetric or report.result.verdict not in {Verdict.HOLDS, Verdict.VACUOUS}:
-        return report
-    counted = run(_at_most(limits, SYMMETRY_STATES))
-    return report if _is_cut_short(counted.result) else counted
+    def _find(self, run: Run) -> Report | None:
+        """Return the report of a search. It is not repeated if it has gone as far as it now would."""
+        for earlier, report in self._results:
+            if earlier == run:
+                self._notice = None
+                return report
+            if report is not None and evolve(earlier, limits=run.limits) == run:
+                result = report.result
+                if result.stopped_by in {None, result.doubt} or run.limits.reached(
+                    result.states, result.depth
+                ):
+                    return report
+        raise MissingResultError(evolve(run, notice=self._notice))
 
-
-def _is_cut_short(result: Result) -> bool:
-    return result.verdict is Verdict.INCOMPLETE and not result.interrupted
-
-
-def _is_valid(scenario: Scenario, values: Mapping[str, object], changes: Mapping[str, object]) -> bool:
-    try:
-        scenario.complete({**values, **changes})
-    except WrongUsage:
-        return False
-    return True
-
-
-def _small_ones_first(
-    run: Callable[[Limits], Report],
-    searches: Searches,
-    given: Mapping[str, object],
-    limits: Limits,
-    large: int,
-) -> Report:
-    capped = _at_most(limits, large)
-    probe = run(capped)
-    if capped == limits or probe.result.stopped_by != capped.reached(large, 0) or probe.result.doubt:
-        return probe
-    if probe.result.violated or _has_own_bounds(probe.case):
-        return run(limits)
-    with time_limit(limits.seconds and limits.seconds * EARLY_SHARE):
-        early = _run_jobs(probe, searches, given, limits)
-    if early.result.violated and probe.result.method is None:
-        return _with_cited_trace(early, searches, run, limits)
-    if early.result.violated or early.result.interrupted:
-        return early
-    report = run(limits)
-    is_last = report.result.verdict is Verdict.INCOMPLETE
-    return evolve(report, other_searches=early.other_searches) if is_last else report
-
-
-def _with_cited_trace(
-    found: Report, searches: Searches, run: Callable[[Limits], Report], limits: Limits
-) -> Report:
-    """Return the report of the engine's search if that has a trace too; see `CITED_STATES`."""
-    if found.result.interrupted:
-        return found
-    searches.on_found()
-    report = run(_at_most(limits, CITED_STATES))
-    if report.trace is not None:
-        return report
-    if _is_reduced(found):
-        return found
-    _, *others = found.other_searches  # the first search has now gone further
-    return evolve(found, other_searches=(_summary(FIRST_PURPOSE, report), *others))
-
-
-def search_further(
-    first: Report, search: Searches | Callable[..., Report], given: Mapping[str, object], limits: Limits
-) -> Report:
-    """Run the further searches of a scenario until one finds a violation.
-
-    Args:
-        first: The report of the search with the `given` parameters.
-        search: Runs one search, with the same mutant, properties and options. It takes parameters, limits
-            and optionally ``properties``, which replaces the added ones.
-        given: The parameters that the user has set. Every search obeys them.
-        limits: The limits that the user has set. Those on states and depth apply to each search. Those on
-            time and memory end the further searches, and leave the verdict of the first.
-
-    Returns:
-        The report of the search that found a violation, or else `first`, with a summary of the others.
-    """
-    searches = search if isinstance(search, Searches) else Searches(search, may_reduce=False)
-    report = first
-    if first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not _has_own_bounds(first.case):
-        report = _run_jobs(first, searches, given, limits)
-    if not report.result.violated or not _is_reduced(report):
+    def _report(self, run: Run) -> Report:
+        report = self._find(run)
+        assert report is not None, "only a smaller group can be refused"
         return report
 
-    def without_reductions(capped: Limits) -> Report:
-        return search_further(searches.run(given, capped), searches.run, given, limits)
+    # The first search
 
-    return _with_cited_trace(report, searches, without_reductions, limits)
-
-
-def _is_reduced(report: Report) -> bool:
-    """Return whether the first search of a check has used a reduction."""
-    firsts = (search.result for search in report.other_searches if search.purpose == FIRST_PURPOSE)
-    return next(firsts, report.result).method is not None
-
-
-def _run_jobs(first: Report, searches: Searches, given: Mapping[str, object], limits: Limits) -> Report:
-    jobs, skipped = plan_jobs(first, given, may_reduce=searches.may_reduce)
-    first = evolve(first, skipped_searches=tuple(skipped))
-    done: list[tuple[Job, SearchSummary]] = []
-    while jobs:
-        job = jobs.pop(0)
-        outcome = searches.summary_of(job, limits)
-        if isinstance(outcome, Report):
-            return evolve(outcome, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
-        result = outcome.result
-        if result.method and result.doubt:  # it could not begin, and the engine has its own searches
-            first = _with_doubt(first, result.doubt)
-            continue
-        if result.stopped_by is None:
-            jobs = [other for other in jobs if not (other.is_optional and job.covers(other, first.case))]
-            done = [
-                (other, summary)
-                for other, summary in done
-                if not (summary.result.stopped_by and job.covers(other, first.case))
-            ]
-        done.append((job, outcome))
-        first = evolve(first, other_searches=tuple(summary for _, summary in done))
-        if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
-            return _cut_short(first, limit, jobs)
-        # By default, a pass must not depend on the machine.
-        if not _is_repeatable(result, evolve(limits, states=limits.states or job.max_states)):
-            stopped = evolve(
-                first.result,
-                verdict=Verdict.INCOMPLETE,
-                stopped_by=result.stopped_by,
-                interrupted=result.interrupted,
+    def _main_reduction(self, values: Mapping[str, Any]) -> Run | None:
+        request = self._request
+        may_replace = request.may_reduce_first and "in-flight" not in request.given
+        for main in request.scenario.reduced_searches(values) if may_replace else ():
+            agrees = all(
+                values[name] == value for name, value in main.parameters.items() if name in request.given
             )
-            return evolve(first, result=stopped, primary_verdict=Verdict.INCOMPLETE)
-    return first
+            is_usable = agrees and is_valid(request.scenario, {**values, **main.parameters})
+            if main.reduction and main.reduction.is_main and is_usable:
+                return Run(
+                    {**request.given, **main.parameters}, request.limits, main.reduction, is_first=True
+                )
+        return None
+
+    def _with_symmetry_counts(self, report: Report, plain: Run) -> Report:
+        """Prefer the engine's pass to a reduction's, if it is small, because it has `stands_for`."""
+        if not report.symmetric or report.result.verdict not in {Verdict.HOLDS, Verdict.VACUOUS}:
+            return report
+        counted = self._report(_at_most(plain, SYMMETRY_STATES))
+        return report if _is_cut_short(counted.result) else counted
+
+    def _small_ones_first(self, run: Run, large: int) -> Report:
+        """Run the first search. If it turns out to be large, let the other searches go before it."""
+        capped = _at_most(run, large)
+        probe = self._report(capped)
+        if capped == run or probe.result.stopped_by != capped.limits.reached(large, 0) or probe.result.doubt:
+            return probe
+        if probe.result.violated or _has_own_bounds(probe.case):
+            return self._report(run)
+        smaller = self._largest_smaller_group(run, probe.case)
+        if smaller and smaller.result.interrupted:
+            return _interrupted(probe, smaller.result)
+        early = self._further(probe, may_reduce=True, is_early=True)
+        if early.result.interrupted or (early.result.violated and run.reduction):
+            return early
+        if early.result.violated:
+            return self._with_first_trace(early, run)
+        report = self._report(run)
+        others = (smaller, *early.other_searches) if smaller else early.other_searches
+        return (
+            evolve(report, other_searches=others) if report.result.verdict is Verdict.INCOMPLETE else report
+        )
+
+    def _with_first_trace(self, found: Report, first: Run) -> Report:
+        """Prefer a violation in the engine's first search; see `CITED_STATES`."""
+        self._notice = FOUND
+        cited = self._report(_at_most(first, CITED_STATES))
+        _, *others = found.other_searches  # the first search has now gone further
+        return (
+            cited if cited.trace else evolve(found, other_searches=(_summary(FIRST_PURPOSE, cited), *others))
+        )
+
+    def _largest_smaller_group(self, first: Run, case: Case) -> SearchSummary | None:
+        """Search ever larger groups, below the user's size. Their verdicts say nothing about that size."""
+        largest = None
+        notice = None
+        for change in case.scenario.smaller_groups(case.parameters):
+            run = Run({**first.given, **change}, first.limits, first.reduction, is_smaller=True)
+            run = _at_most(run, MAX_REDUCED_STATES if first.reduction else SMALLER_GROUP_STATES)
+            report = self._find(self._early(run))
+            if report is None:
+                continue
+            self._spend(report)
+            if report.result.stopped_by and not report.result.interrupted:
+                break
+            largest = _summary(say("a smaller group"), report)
+            size = ", ".join(f"{name} {value}" for name, value in change.items())
+            verdict = " ".join([largest.result.verdict.value.upper(), *largest.result.violated])
+            notice = f"this search is large; with {size} instead, the verdict is {verdict}"
+            if report.result.violated or report.result.interrupted:
+                break
+        self._notice = notice
+        return largest
+
+    def _early(self, run: Run) -> Run:
+        return evolve(run, limits=evolve(run.limits, seconds=self._early_seconds))
+
+    def _spend(self, report: Report) -> None:
+        if self._early_seconds is not None:
+            self._early_seconds = round(max(self._early_seconds - report.result.seconds, 0.1), 1)
+
+    # The further searches
+
+    def _further(self, first: Report, *, may_reduce: bool, is_early: bool = False) -> Report:
+        """Run the jobs until one finds a violation. Skip those that a finished one contains."""
+        limits = self._request.further_limits
+        jobs, skipped = plan_jobs(first, self._request.given, may_reduce=may_reduce)
+        first = evolve(first, skipped_searches=tuple(skipped))
+        done: list[tuple[Job, SearchSummary]] = []
+        while jobs:
+            job = jobs.pop(0)
+            report = self._job(job, is_early=is_early)
+            result = report.result
+            if result.violated:
+                found = self._with_engine_trace(report, jobs) if job.further.reduction else report
+                return evolve(found, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
+            if result.doubt and report.case.added and job.further.reduction:
+                jobs = [later for other in (job, *jobs) for later in other.without_added(first.case)]
+            if result.doubt:
+                jobs.sort(key=lambda other: other.further.reduction is not None)
+            if result.method and result.doubt:
+                first = _with_doubt(first, result.doubt)
+                continue
+            if result.stopped_by is None:
+                finished = job.widened(result.bounds)
+                jobs = [other for other in jobs if not finished.replaces(other, first.case)]
+                done = [
+                    (other, summary)
+                    for other, summary in done
+                    if not (summary.result.stopped_by and finished.covers(other, first.case))
+                ]
+            done.append((job, evolve(_summary(job.purpose, report), omits_added=job.omits_added)))
+            first = evolve(first, other_searches=tuple(summary for _, summary in done))
+            if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
+                return evolve(_with_unstarted(first, limit, jobs), cut_short_by=limit)
+            # By default, a pass must not depend on the machine.
+            if result.stopped_by and not job.limits(limits).reached(result.states, result.depth):
+                return _interrupted(_with_unstarted(first, result.stopped_by, jobs), result)
+        return first
+
+    def _job(self, job: Job, *, is_early: bool = False) -> Report:
+        """Run a job. If its reduction cannot decide it, the engine tries the same bounds."""
+        limits = job.limits(self._request.further_limits)
+        run = Run(job.given, limits, job.further.reduction, omits_added=job.omits_added)
+        report = self._report(self._early(run) if is_early else run)
+        doubt = report.result.doubt
+        if doubt and not report.case.added and (report.result.states or job.is_only_cover):
+            self._spend(report)
+            run = evolve(run, reduction=None)
+            report = _with_doubt(self._report(self._early(run) if is_early else run), doubt)
+        self._spend(report)
+        return report
+
+    def _with_engine_trace(self, found: Report, jobs: Sequence[Job]) -> Report:
+        """Prefer a violation in one of the engine's remaining searches, whose id may have been cited."""
+        for job in () if found.result.interrupted else jobs:
+            if job.further.reduction is None:
+                report = self._job(evolve(job, max_states=min(job.max_states or CITED_STATES, CITED_STATES)))
+                if report.trace is not None:
+                    return report
+                if report.result.interrupted:
+                    break
+        return found
 
 
-def _is_repeatable(result: Result, limits: Limits) -> bool:
-    """Return whether a search has finished, or stopped at a limit on states or depth."""
-    return result.stopped_by is None or limits.reached(result.states, result.depth) is not None
-
-
-def _at_most(limits: Limits, states: int) -> Limits:
-    return evolve(limits, states=min(limits.states or states, states))
-
-
-def _with_doubt(report: Report, doubt: str | None) -> Report:
-    return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))
-
-
-def _cut_short(report: Report, limit: str, remaining: Sequence[Job]) -> Report:
-    """Record the limit that ended the further searches, and list the remaining ones as unfinished."""
-    scenario = report.case.scenario
-    result = not_started(limit, report.result.engine)
-    searches = [
-        SearchSummary(job.purpose, scenario.display_values(job.values), result, None, ()) for job in remaining
-    ]
-    return evolve(report, other_searches=(*report.other_searches, *searches), cut_short_by=limit)
+def _goes_on(first: Report) -> bool:
+    return first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not _has_own_bounds(first.case)
 
 
 def _has_own_bounds(case: Case) -> bool:
@@ -289,10 +369,45 @@ def _has_own_bounds(case: Case) -> bool:
     return is_built_in or case.start is not None or case.witness is not None
 
 
+def _is_cut_short(result: Result) -> bool:
+    return result.verdict is Verdict.INCOMPLETE and not result.interrupted
+
+
+def _at_most(run: Run, states: int) -> Run:
+    return evolve(run, limits=evolve(run.limits, states=min(run.limits.states or states, states)))
+
+
+def _with_doubt(report: Report, doubt: str | None) -> Report:
+    return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))
+
+
+def _interrupted(first: Report, other: Result) -> Report:
+    """Make a check incomplete, because another of its searches was stopped."""
+    result = evolve(
+        first.result, verdict=Verdict.INCOMPLETE, stopped_by=other.stopped_by, interrupted=other.interrupted
+    )
+    return evolve(first, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=first.result)
+
+
+def _with_unstarted(report: Report, limit: str, remaining: Sequence[Job]) -> Report:
+    """List the searches that a limit has prevented as unfinished."""
+    searches = list(report.other_searches)
+    for job in remaining:
+        result = not_started(limit, report.result.engine)
+        if reduction := job.further.reduction:
+            result = evolve(
+                result, engine=reduction.engine, method=reduction.description, bounds=reduction.bounds
+            )
+        searches.append(
+            SearchSummary(job.purpose, report.case.scenario.display_values(job.values), result, None, ())
+        )
+    return evolve(report, other_searches=tuple(searches))
+
+
 def _summary(purpose: str, report: Report) -> SearchSummary:
     case = report.case
     result = report.result
-    if result.verdict is Verdict.VACUOUS and purpose != FIRST_PURPOSE:
+    if result.verdict is Verdict.VACUOUS and purpose is not FIRST_PURPOSE:
         result = evolve(result, verdict=Verdict.HOLDS)
     uncalled = () if case.coverage is None else case.coverage.never_called()
     parameters = case.scenario.display_values(case.parameters)

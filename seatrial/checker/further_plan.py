@@ -9,8 +9,10 @@ from attrs import evolve, frozen
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import REFERENCE
+from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
-from seatrial.core.scenario import FurtherSearch
+from seatrial.core.parameter import is_lower
+from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.support.text import say
 
 MAX_STATES = 50_000
@@ -49,6 +51,23 @@ class Job:
         purpose = self.further.purpose
         return say("{}, without your properties", purpose) if self.omits_added else purpose
 
+    def limits(self, requested: Limits) -> Limits:
+        return evolve(requested, states=requested.states or self.max_states)
+
+    def widened(self, bounds: Mapping[str, int | None]) -> "Job":
+        """Return the job with the bounds that its reduction has really searched."""
+        return evolve(self, values={name: bounds.get(name, value) for name, value in self.values.items()})
+
+    def without_added(self, case: Case) -> list["Job"]:
+        """Return what is left of the job once the reductions are known not to cover the user's properties."""
+        if self.further.reduction is None:
+            return [self]
+        return [] if _is_about_added(case) else [evolve(self, omits_added=True)]
+
+    def replaces(self, other: "Job", case: Case) -> bool:
+        """Return whether another search is skipped once this one has finished."""
+        return (other.is_optional or self.further.reduction is not None) and self.covers(other, case)
+
     def covers(self, other: "Job", case: Case) -> bool:
         """Return whether finishing this search makes another needless."""
         if self.omits_added and not other.omits_added:
@@ -63,27 +82,34 @@ class Job:
 def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -> tuple[list[Job], list[str]]:
     """Return the further searches in order, and the purposes of those that the settings rule out.
 
-    Those of the engine come first, so that their traces keep their ids.
+    Those with a reduction come first, because they usually contain those of the engine.
     """
     case = first.case
     scenario = case.scenario
-    reduced = scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
-    reduced = tuple(further for further in reduced if further.reduction and not further.reduction.is_main)
+    offered = scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
+    reduced = [further for further in offered if further.reduction and not further.reduction.is_main]
+    declared = scenario.further_searches(scenario)
     if first.result.method is not None:
-        declared = tuple(
-            further for further in reduced if not _includes(case, case.parameters, further.parameters)
-        )
-        searches = declared
-    else:
-        declared = scenario.further_searches(scenario)
-        searches = (*declared, *reduced)
-    jobs = [*_jobs(first, searches, given), *_with_fewer_faults(first, searches, given)]
-    return jobs, [further.purpose for further in declared if all(job.further != further for job in jobs)]
+        reduced = [further for further in reduced if not _includes(case, case.parameters, further.parameters)]
+        declared = ()
+    uncapped = [further for further in (*reduced, *declared) if not further.capped]
+    jobs = [*_jobs(first, (*reduced, *declared), given), *_with_fewer_faults(first, uncapped, given)]
+    skipped = (further for further in reduced or declared if all(job.further != further for job in jobs))
+    return jobs, [further.purpose for further in skipped]
+
+
+def is_valid(scenario: Scenario, given: Mapping[str, object]) -> bool:
+    """Return whether a scenario accepts some parameters."""
+    try:
+        scenario.complete(given)
+    except WrongUsage:
+        return False
+    return True
 
 
 def _includes(case: Case, larger: Mapping[str, Any], smaller: Mapping[str, Any]) -> bool:
     """Return whether some parameter values differ from others only by higher bounds."""
-    bounds = {"in-flight", *(bound.name for bound in case.system.bounds)}
+    bounds = {"in-flight", "copies", *(bound.name for bound in case.system.bounds)}
     larger = case.scenario.with_defaults(larger)
     for name, value in smaller.items():
         limit = inf if larger[name] is None else larger[name]
@@ -113,20 +139,33 @@ def _with_fewer_faults(
 def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, object]) -> Iterator[Job]:
     case = first.case
     scenario = case.scenario
-    has_size_bound = any(item.name in given and item.wide != 0 for item in scenario.parameters)
-    is_about_added = bool(case.added) and any(prop not in case.checked for prop in scenario.properties)
+    values = scenario.with_defaults(case.parameters)
+    sizes = [item for item in scenario.parameters if item.name in given and item.wide != 0]
+    is_enlarged = any(is_lower(item.default_value(values), values[item.name]) for item in sizes)
     for further in searches:
         changes_setting = _changes_setting(further, case)
         # An added property may rightly assume the size of the cluster, and the faults that are off.
-        omits_added = bool(case.added) and (changes_setting or further.reduction is not None)
-        is_ruled_out = (has_size_bound and changes_setting) or (is_about_added and omits_added)
-        if not is_ruled_out and _is_allowed(further, case, given):
-            passed = {**further.parameters, **given}
+        omits_added = bool(case.added) and changes_setting
+        keeps_setting = bool(sizes) and not (is_enlarged and further.reduction)
+        is_ruled_out = (keeps_setting and changes_setting) or (_is_about_added(case) and omits_added)
+        own = {
+            name: further.parameters[name]
+            for name in further.capped
+            if is_lower(further.parameters[name], values[name])
+        }
+        passed = {**further.parameters, **given, **own}
+        if not is_ruled_out and _is_allowed(further, case, given, passed):
             limit = _max_states(first, further, given)
             is_optional = further.reduction is not None
             is_only_cover = first.result.method is not None
-            values = scenario.complete(passed)
-            yield Job(further, passed, values, limit, omits_added, is_optional, is_only_cover)
+            yield Job(
+                further, passed, scenario.complete(passed), limit, omits_added, is_optional, is_only_cover
+            )
+
+
+def _is_about_added(case: Case) -> bool:
+    """Return whether the user has selected one of their own properties."""
+    return bool(case.added) and any(prop not in case.checked for prop in case.scenario.properties)
 
 
 def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
@@ -141,23 +180,25 @@ def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, objec
     return further.max_states if all(values[name] == defaults[name] for name in given) else MAX_STATES
 
 
-def _is_allowed(further: FurtherSearch, case: Case, given: Mapping[str, object]) -> bool:
+def _is_allowed(
+    further: FurtherSearch, case: Case, given: Mapping[str, object], passed: Mapping[str, object]
+) -> bool:
     """Return whether a search agrees with the parameters that the user has set."""
     scenario = case.scenario
     values = scenario.with_defaults(case.parameters)
-    essential = further.parameters.keys() - further.flexible
+    essential = further.parameters.keys() - further.flexible - further.capped
     if any(further.parameters[name] != values[name] for name in given if name in essential):
         return False
-    try:
-        return scenario.complete({**further.parameters, **given}) != case.parameters
-    except WrongUsage:
-        return False
+    return is_valid(scenario, passed) and scenario.complete(passed) != case.parameters
 
 
 def _changes_setting(further: FurtherSearch, case: Case) -> bool:
     """Return whether a search adds a fault or changes the cluster, and not only its size bounds."""
     values = case.scenario.with_defaults(case.parameters)
+    lifted = further.reduction.bounds if further.reduction else {}
     for parameter in case.scenario.parameters:
+        if parameter.name in lifted:
+            continue
         value = further.parameters.get(parameter.name, values[parameter.name])
         removes_fault = parameter.is_fault and value == 0
         if value != values[parameter.name] and parameter.wide == 0 and not removes_fault:

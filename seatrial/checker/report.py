@@ -90,6 +90,7 @@ class Report:
             and ``outage``.
         cut_short_by: The time or memory limit of yours that ended the further searches, if one did. The
             verdict covers only the searches that finished.
+        own_result: The result of the first search alone, if another search has made `result` incomplete.
 
     Example:
         >>> from seatrial import check
@@ -110,6 +111,7 @@ class Report:
     skipped_searches: tuple[str, ...] = ()
     survival: Survival | None = None
     cut_short_by: str | None = None
+    own_result: Result | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:
         return str(resolve_name(COMPONENTS["report"])(self))

@@ -10,7 +10,7 @@ from attrs import evolve
 
 from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as check_states
-from seatrial.checker.further import Searches, search_first, search_further
+from seatrial.checker.further import Request, Run, run_searches
 from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
 from seatrial.checker.search import budget
@@ -220,17 +220,16 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and not is_further)
             return report
 
+        def one_search(run: Run) -> Report:
+            return search(run.given, run.limits, is_further=not run.is_first, **run.options)
+
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
+            # With a checkpoint, --max-memory only sizes its store.
+            further = limits if open_checkpoint is None else evolve(limits, memory=None)
+            resolved = resolve_scenario(scenario)
+            request = Request(resolved, mutant, parameters, limits, further, may_reduce, not should_deepen)
             with budget.time_limit(limits.seconds):
-                searches = Searches(
-                    partial(search, is_further=True), may_reduce, not should_deepen, _announce_violation
-                )
-                first = search_first(
-                    search, searches, resolve_scenario(scenario), mutant, parameters, limits=limits
-                )
-                if open_checkpoint is not None:  # --max-memory then only sizes the checkpoint's store
-                    limits = evolve(limits, memory=None)
-                return search_further(first, searches, parameters, limits)
+                return run_searches(request, one_search, print_error)
 
         if should_deepen:
             from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
@@ -295,10 +294,6 @@ def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_res
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
             "a --time-limit must also cover re-verifying the checkpoint"
         )
-
-
-def _announce_violation() -> None:
-    print_error("a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand")
 
 
 def _search_options() -> dict[str, Any]:

@@ -313,6 +313,7 @@ class FurtherSearch:
         flexible: The parameters that only keep the search small. A user's value replaces one of these, and
             rules the search out if it contradicts any other.
         reduction: The scenario's own way to search, instead of an engine.
+        capped: The parameters for which a user's value is only an upper limit.
 
     Example:
         >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
@@ -323,6 +324,7 @@ class FurtherSearch:
     max_states: int | None = None
     flexible: frozenset[str] = frozenset()
     reduction: Reduction | None = field(default=None, kw_only=True)
+    capped: frozenset[str] = field(default=frozenset(), kw_only=True)
 
 
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
@@ -434,6 +436,10 @@ class Scenario:
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         """Return the searches with a `reduction` that suit these parameter values."""
+        return ()
+
+    def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
+        """Return the changes that give smaller groups, smallest first, if this one may be too large."""
         return ()
 
     def settled_goals(self) -> Sequence[Property]:

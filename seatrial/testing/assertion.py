@@ -11,7 +11,7 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as check_states
 from seatrial.checker.construction import while_building
-from seatrial.checker.further import Searches, search_first, search_further
+from seatrial.checker.further import Request, Run, run_searches
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
@@ -139,15 +139,16 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             **options,
         )
 
+    def one_search(step: Run) -> Report:
+        return run(step.given, step.limits, never if step.is_first else (), **step.options)
+
     try:
         with deadline, parameter_values(resolved, parameters) as values:
             if events is None and start_from is None and (deepen is None or deepen):
-                searches = Searches(run)
-                first = partial(run, never=never)
-                report = search_first(
-                    first, searches, resolved, mutant, values, limits=Limits(seconds=seconds)
+                request = Request(
+                    resolved, mutant, values, Limits(seconds=seconds), Limits(seconds=requested_seconds)
                 )
-                report = search_further(report, searches, values, Limits(seconds=requested_seconds))
+                report = run_searches(request, one_search)
             else:
                 report = run(values, Limits(seconds=seconds if events is None else requested_seconds), never)
     except WrongUsage as error:

@@ -93,6 +93,10 @@ class RaftScenario(Scenario):
 
         return term_searches(self, values)
 
+    def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
+        servers = values.get("servers", 0)
+        return [{"servers": size} for size in range(3, servers)] if servers >= 5 else ()
+
     def earlier_model(self) -> Scenario | None:
         has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
         return with_removed_leaders(self) if has_membership else None

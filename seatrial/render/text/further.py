@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.render.lines import format_pairs, label_of, paragraph
 from seatrial.support.text import Identifier, as_typed, clauses, joined, say
 
@@ -16,7 +16,9 @@ def all_searches(report: Report) -> list[SearchSummary]:
     case = report.case
     uncalled = () if case.coverage is None else case.coverage.never_called()
     values = case.scenario.display_values(case.parameters)
-    first = SearchSummary(say("the first search"), values, report.result, report.rule_calls, uncalled)
+    first = SearchSummary(
+        say("the first search"), values, report.own_result or report.result, report.rule_calls, uncalled
+    )
     return [first, *report.other_searches]
 
 
@@ -88,7 +90,12 @@ def method_lines(report: Report) -> Iterator[str]:
         if report.trace is not None:
             yield say("the trace was shrunk, but a shorter one may exist")
     if result.doubt:
-        yield say("{}; the ordinary search was used", result.doubt)
+        yield doubt_line(result)
+
+
+def doubt_line(result: Result) -> str:
+    """Say why a reduction could not decide. Unless it has searched, the engine took its place."""
+    return say("{}", result.doubt) if result.method else say("{}; the ordinary search was used", result.doubt)
 
 
 def cut_short_warning(report: Report) -> str | None:

@@ -14,7 +14,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import localize
 from seatrial.render.lines import format_parameters, paragraph
 from seatrial.render.text import report as full
-from seatrial.render.text.further import all_searches, count_unfinished, method_lines
+from seatrial.render.text.further import all_searches, count_unfinished, doubt_line, method_lines
 from seatrial.render.text.next_step import restored_defaults
 from seatrial.render.text.search_table import search_table
 from seatrial.render.text.survival import (
@@ -138,9 +138,9 @@ def _abridged(line: str) -> str:
 
 def _caveats(report: Report) -> Iterator[str]:
     """Yield what a search that found nothing assumes, and why a reduction was not used."""
-    for doubt in dict.fromkeys(search.result.doubt for search in all_searches(report)):
-        if doubt:
-            yield say("{}; the ordinary search was used", doubt)
+    yield from dict.fromkeys(
+        doubt_line(search.result) for search in all_searches(report) if search.result.doubt
+    )
     yield from full.collision_lines(report.result, verbose=False)
     yield from full.fairness_lines(report)
 

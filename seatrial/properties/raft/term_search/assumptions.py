@@ -45,7 +45,7 @@ def refusals(term: int) -> tuple[Payload, ...]:
 
 
 def pre_vote_responses(term: int) -> Iterator[PreVoteResponse]:
-    """A10: yield all responses that a server can count without leaving its term. They are always in flight."""
+    """A10: yield the responses that a server can count within its term. They are always in flight."""
     for earlier in range(term + 1):
         yield PreVoteResponse(earlier, vote_granted=False)
     for asked in range(term + 2):
@@ -98,7 +98,8 @@ def broken_by_step(
     if payload is not None and after.volatile.role is Role.PRE_CANDIDATE is not before.running().role:  # A10
         yield PRE_VOTE
     progress = after.volatile.progress
-    is_elected = after.history.elected != before.history.elected
+    known = before.volatile.progress if before.volatile else ()
+    is_elected = after.history.elected != before.history.elected or len(progress) > len(known)
     if after.leads() and (is_elected or not before.leads()):  # A6
         peers = sorted(set(rules.servers) - {after.id})
         was_leader = before.leads() and before.durable.current_term == term
@@ -132,6 +133,11 @@ def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
         return rules.counts_vote(payload, volatile.role, term)
     if isinstance(payload, PreVoteResponse):
         return cast("PreVote", rules).counts_pre_vote(payload, volatile.role, term)
+    return _request_has_effect(rules, server, payload)
+
+
+def _request_has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
+    term = server.durable.current_term
     for peer in (peer for peer in rules.servers if peer != server.id):
         outcome = handlers.react(rules, server, Receive(Message(peer, server.id, payload)))
         assert outcome is not None, "a running server handles every message"

@@ -8,8 +8,10 @@ from attrs import evolve
 
 from seatrial.core.reduction import Exploration, Reduction, Suspicion
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft.further_searches import further_searches
 from seatrial.properties.raft.parameters import RAFT_PARAMETERS, PlainBuilder
+from seatrial.properties.raft.term_search import grid
 from seatrial.properties.raft.term_search.search import explore
 from seatrial.properties.raft.term_search.symmetry import COVERED_PROTOCOLS
 from seatrial.support.text import say
@@ -38,43 +40,13 @@ UNCONTESTED = Reduction(
 
 ANY_NETWORK = {"in-flight": None, "copies": 1}
 
+OWN_BOUNDS = FurtherSearch(say("any number of messages in flight"), ANY_NETWORK, reduction=CONTESTED)
 
-def _search(purpose: str, reduction: Reduction, **values: int | None) -> FurtherSearch:
-    return FurtherSearch(purpose, {**values, **ANY_NETWORK}, reduction=reduction)
+DUPLICATES = 2
+"""The duplicates that a run may use to confirm a suspicion."""
 
-
-OWN_BOUNDS = _search(say("any number of messages in flight"), CONTESTED)
-CRASH = _search(say("a crash"), CONTESTED, crashes=1)
-REPEATED_VOTES = _search(
-    say("a crash and duplicates during an election"),
-    CONTESTED,
-    terms=1,
-    entries=0,
-    requests=0,
-    crashes=1,
-    duplicates=2,
-)
-FOUR_SERVERS = _search(
-    say("two elections among four servers"), CONTESTED, servers=4, entries=0, requests=0, duplicates=2
-)
-TWO_ENTRIES = _search(say("logs that differ"), CONTESTED, entries=2)
-FIGURE_8 = _search(say("four leaders in turn, as in Figure 8"), CONTESTED, terms=4)
-LONGER_LOGS = (
-    _search(
-        say("four leaders, with room for entries of their own"), UNCONTESTED, terms=4, entries=3, requests=1
-    ),
-    _search(say("logs of three entries"), UNCONTESTED, entries=3, requests=3),
-    _search(say("three leaders with different logs"), UNCONTESTED, terms=3, entries=2, requests=3),
-)
-
-BY_SIZE = {
-    3: (REPEATED_VOTES, FOUR_SERVERS, *LONGER_LOGS),
-    4: (OWN_BOUNDS, REPEATED_VOTES, CRASH, TWO_ENTRIES, FIGURE_8, *LONGER_LOGS),
-    5: (REPEATED_VOTES, CRASH, *LONGER_LOGS, FIGURE_8),
-    6: (REPEATED_VOTES, CRASH, evolve(FIGURE_8, reduction=UNCONTESTED), *LONGER_LOGS),
-    7: tuple(evolve(search, reduction=UNCONTESTED) for search in (CRASH, TWO_ENTRIES, FIGURE_8)),
-}
-"""The further searches of ``raft``, by the number of servers."""
+LEASE_COST = 3
+"""With leases or pre-votes, a state takes so many times as long."""
 
 
 def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
@@ -84,27 +56,62 @@ def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[Furthe
     if not _is_covered(scenario):
         refusal = FurtherSearch("", {}, reduction=evolve(CONTESTED, explore=_refuse, is_main=True))
         return (refusal,) if servers >= MAIN_FROM > defaults["servers"] else ()
-    if scenario.parameters != RAFT_PARAMETERS or scenario.further_searches is not further_searches:
-        declared = scenario.further_searches(scenario)
-        converted = [_by_terms(search) for search in declared if servers > 3]
-        searches = (OWN_BOUNDS, *converted) if declared else ()
-    elif servers == 3 and values != defaults:  # the engine's further searches may then be cut short
-        searches = (*BY_SIZE[4], FOUR_SERVERS)
-    else:
-        searches = BY_SIZE.get(servers, ())
-    main = [evolve(OWN_BOUNDS, reduction=evolve(CONTESTED, is_main=True))] if servers >= MAIN_FROM else []
-    return *main, *(_growing_with(search, values) for search in searches)
+    searches = []
+    if servers >= MAIN_FROM:
+        searches.append(evolve(OWN_BOUNDS, reduction=evolve(CONTESTED, is_main=True)))
+    is_built_in = scenario.further_searches is further_searches
+    is_plain = is_built_in and scenario.parameters == RAFT_PARAMETERS
+    is_one_election = defaults["terms"] == 1 and not defaults["entries"]
+    if is_plain or (is_built_in and servers > 3 and not is_one_election):
+        searches += _from_grid(scenario, values, defaults)
+    if is_plain or (servers > 3 and scenario.further_searches(scenario)):
+        searches.append(OWN_BOUNDS)
+    if servers > 3 and not is_plain:
+        searches += (_by_terms(search, values) for search in scenario.further_searches(scenario))
+    return tuple(searches)
 
 
-def _by_terms(search: FurtherSearch) -> FurtherSearch:
-    return evolve(search, parameters={**search.parameters, **ANY_NETWORK}, reduction=CONTESTED)
+def _from_grid(
+    scenario: Scenario, values: Mapping[str, Any], defaults: Mapping[str, Any]
+) -> list[FurtherSearch]:
+    servers = values["servers"]
+    is_large = servers > 3 or any(values[name] > defaults[name] for name in ("terms", "entries"))
+    budget: float = grid.LARGE_BUDGET if is_large else grid.BUDGET
+    if issubclass(scenario.protocol or object, CheckQuorum):
+        budget /= LEASE_COST
+    neighbours = grid.NEIGHBOURS if servers == 3 else ()
+    cells = grid.grid(
+        servers, neighbours, max(grid.MAX_TERMS, values["terms"]), max(3, values["entries"]), budget
+    )
+    # These run only if the user's bounds or properties keep the searches with a crash from containing them.
+    spare = [cell._replace(has_crash=False) for cell in cells if cell.has_crash and cell.servers == servers]
+    return [_search(cell, values) for cell in (*cells, *spare)]
 
 
-def _growing_with(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch:
-    """Let the user's bounds replace those of a search if they are larger, so that they find no less."""
+def _search(cell: grid.Cell, values: Mapping[str, Any]) -> FurtherSearch:
+    bounds = {
+        "terms": cell.terms,
+        "entries": cell.entries,
+        "requests": cell.terms * cell.entries + 1,  # more than the logs can hold, so that it limits nothing
+        "crashes": max(1, values["crashes"]) if cell.has_crash else 0,
+        "duplicates": max(DUPLICATES, values["duplicates"]),
+    }
+    leaders = say("competing candidates") if cell.is_contested else say("successive leaders")
+    purpose = say("{} and a crash", leaders) if cell.has_crash else leaders
+    return FurtherSearch(
+        say("{} among {} servers", purpose, cell.servers),
+        {"servers": cell.servers, **bounds, **ANY_NETWORK},
+        reduction=CONTESTED if cell.is_contested else UNCONTESTED,
+        capped=frozenset(bounds),
+    )
+
+
+def _by_terms(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch:
+    """Convert a search of the engine. The user's bounds replace its own if they are larger."""
     sizes = {"terms", "entries", "requests", "crashes", "duplicates"}.intersection(search.parameters)
     larger = {name for name in sizes if values[name] >= search.parameters[name]}
-    return evolve(search, flexible=search.flexible | larger)
+    parameters = {**search.parameters, **ANY_NETWORK}
+    return evolve(search, parameters=parameters, flexible=search.flexible | larger, reduction=CONTESTED)
 
 
 def _is_covered(scenario: Scenario) -> bool:
@@ -118,5 +125,7 @@ def _is_covered(scenario: Scenario) -> bool:
 
 
 def _refuse(exploration: Exploration) -> Iterator[Suspicion | None]:
-    exploration.add_doubt(say("it covers only plain Raft, with heartbeats, no-ops or etcd's differences"))
+    exploration.add_doubt(
+        say("it covers no setup, and only the features no-op, etcd, check-quorum and pre-vote")
+    )
     return iter(())

@@ -21,7 +21,6 @@ from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, History, Progress, Role, Server, ServerId, Value, Volatile
 from seatrial.properties.raft.pre_vote import quorum_check_needs_majority, term_begins_with_a_candidate
-from seatrial.properties.raft.safety import election_safety
 from seatrial.properties.raft.term_search import assumptions
 from seatrial.properties.raft.term_search.symmetry import changed_methods, checking_symmetry
 from seatrial.support.text import say
@@ -241,18 +240,15 @@ class Steps:
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
         findings = self._findings(before, event, after)
-        if broken is not None:
-            return Step(local, findings=findings)
+        if broken is not None:  # the search cannot follow this step, so let runs of the plain model try it
+            return Step(local, findings=findings | {no_failure.name})
         return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
 
     def _findings(self, before: Server, event: Event, after: Server) -> frozenset[str]:
         """Return the properties that one server's step shows."""
         shown = [prop for prop in self._properties if prop.check(before, after)]
-        if after.history is not before.history:
-            if quorum_check_needs_majority.check(after):
-                shown.append(quorum_check_needs_majority)
-            if election_safety.check(after, after):  # this breaks A6, so no node shows it
-                shown.append(election_safety)
+        if quorum_check_needs_majority.check(after):
+            shown.append(quorum_check_needs_majority)
         is_later = after.durable.current_term > before.durable.current_term
         is_candidate = event is not None if is_later else before.durable.voted_for == before.id
         if is_candidate and after.durable.voted_for != after.id:

@@ -18,7 +18,7 @@ class _Watched:
     _fields: ClassVar[frozenset[str]] = frozenset({"value"})
 
     def __getattribute__(self, name: str) -> Any:
-        if name in type(self)._fields:  # noqa: SLF001  # its own class
+        if name in type(self)._fields:
             self._read.add(name)
         return super().__getattribute__(name)
 

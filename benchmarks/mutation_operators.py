@@ -1,0 +1,137 @@
+"""Change the source of each Raft rule in every way that a few operators allow. Nobody chooses the bugs."""
+
+import ast
+import inspect
+from collections.abc import Callable, Iterator
+from copy import deepcopy
+from textwrap import dedent
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.model.raft import rules
+from seatrial.model.raft.rules import Raft
+
+LAST_TERM = "(term_at({0}, last_index({0})) or 0)"
+
+NUMBERS = {
+    "int": ["{0}"],
+    "Log": ["last_index({0})", LAST_TERM],
+    "tuple[Entry, ...]": ["len({0})"],
+    "Entry": ["{0}.term"],
+    "Durable": ["{0}.current_term", "last_index({0}.log)", LAST_TERM.format("{0}.log")],
+    "Payload": ["{0}.term"],
+    "RequestVote": ["{0}.term", "{0}.last_log_index", "{0}.last_log_term"],
+    "RequestVoteResponse": ["{0}.term"],
+    "AppendEntriesResponse": ["{0}.term", "{0}.match_index"],
+}
+"""The terms and indexes that an argument of each type offers."""
+
+WRONG_RESULTS = {
+    "bool": ["True", "False"],
+    "int": ["{0} + 1", "{0} - 1", "0"],
+    "Role": ["Role.FOLLOWER", "Role.CANDIDATE", "Role.LEADER"],
+    "VoteResult": ["VoteResult.WON", "VoteResult.LOST", "VoteResult.PENDING"],
+    "ServerId | None": ["None"],
+    "tuple[int, int]": ["{0}[::-1]", "(0, 0)"],
+    "tuple[ServerId, ...]": ["()", "self.servers"],
+    "Durable": [
+        "evolve({0}, voted_for=None)",
+        "evolve({0}, current_term=0)",
+        "evolve({0}, log={0}.log[:-1])",
+    ],
+    "Volatile": ["Volatile(Role.CANDIDATE)", "Volatile(Role.LEADER)", "Volatile(commit_index=1)"],
+}
+
+COMPARISONS = {
+    ast.Eq: (ast.GtE, ast.LtE, ast.NotEq),
+    ast.NotEq: (ast.Gt, ast.Lt, ast.Eq),
+    ast.GtE: (ast.Gt, ast.Eq, ast.LtE),
+    ast.Gt: (ast.GtE, ast.NotEq, ast.Lt),
+    ast.Lt: (ast.LtE, ast.Gt),
+    ast.Is: (ast.IsNot,),
+    ast.IsNot: (ast.Is,),
+    ast.In: (ast.NotIn,),
+    ast.NotIn: (ast.In,),
+}
+
+
+def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
+    """Return the changed versions of a rule, by a description of the change."""
+    (definition,) = ast.parse(dedent(inspect.getsource(getattr(Raft, rule)))).body
+    assert isinstance(definition, ast.FunctionDef)
+    definition.decorator_list = []
+    del definition.body[0]  # the docstring
+    seen = {ast.unparse(definition)}
+    variants: dict[str, Callable[..., Any]] = {}
+    for position, node in enumerate(_expressions(definition)):
+        for replacement in _replacements(node, definition):
+            changed = deepcopy(definition)
+            _Replace(_expressions(changed)[position], replacement).visit(changed)
+            source = ast.unparse(changed)
+            if source not in seen:
+                seen.add(source)
+                namespace = {**vars(rules), "evolve": evolve, "__name__": __name__}
+                exec(source, namespace)  # noqa: S102  # our own source
+                name = f"{rule}: {ast.unparse(node)} -> {replacement}"
+                variants[f"{name} (at {position})" if name in variants else name] = namespace[rule]
+    return variants
+
+
+def _expressions(definition: ast.FunctionDef) -> list[ast.expr]:
+    return [
+        node for statement in definition.body for node in ast.walk(statement) if isinstance(node, ast.expr)
+    ]
+
+
+def _replacements(node: ast.expr, definition: ast.FunctionDef) -> Iterator[str]:
+    text = ast.unparse(node)
+    types = {item.arg: ast.unparse(item.annotation) for item in definition.args.args if item.annotation}
+    numbers = [form.format(name) for name, kind in types.items() for form in NUMBERS.get(kind, ())]
+    if text in numbers:  # the wrong term or index
+        yield from (*numbers, f"{text} + 1", f"{text} - 1")
+    if types.get(text) == "Log" or text == "durable.log":  # the wrong end of the log
+        yield from (f"{text}[:-1]", f"{text}[:1]")
+    if any(isinstance(item, ast.Return) and item.value is node for item in ast.walk(definition)):
+        assert definition.returns is not None
+        result = ast.unparse(definition.returns)
+        yield from (form.format(f"({text})") for form in WRONG_RESULTS.get(result, ()))
+        yield from (name for name, kind in types.items() if kind in result.split(" | ") or kind == result)
+    yield from map(ast.unparse, _with_other_operators(node))
+
+
+def _with_other_operators(node: ast.expr) -> Iterator[ast.expr]:
+    match node:
+        case ast.Compare(left, [operator], right):
+            yield from (ast.Compare(left, [other()], right) for other in COMPARISONS[type(operator)])
+        case ast.BoolOp(operator, values):
+            yield ast.BoolOp(ast.And() if isinstance(operator, ast.Or) else ast.Or(), values)
+            for dropped in values:
+                yield ast.BoolOp(operator, [value for value in values if value is not dropped])
+        case ast.BinOp(left, _, right):
+            yield from (left, right)
+        case ast.IfExp(_, body, otherwise):
+            yield from (body, otherwise)
+        case ast.Call(ast.Name("max" | "min" as name), arguments):
+            yield ast.Call(ast.Name("min" if name == "max" else "max"), arguments, [])
+            yield from arguments
+        case ast.Call(ast.Name("majority"), [size]):
+            forms = ("({0} + 1) // 2", "{0} // 2", "2", "{0} - 1")
+            yield from (_parse(form.format(ast.unparse(size))) for form in forms)
+        case ast.Subscript(log, index) if not isinstance(index, ast.Slice):  # the wrong entry
+            yield from (ast.Subscript(log, ast.Constant(other)) for other in (0, -1))
+        case ast.Attribute(owner, "match_index") if ast.unparse(owner) == "follower":
+            yield ast.Attribute(owner, "next_index")
+
+
+def _parse(text: str) -> ast.expr:
+    return ast.parse(text, mode="eval").body
+
+
+class _Replace(ast.NodeTransformer):
+    def __init__(self, old: ast.expr, new: str) -> None:
+        self._old = old
+        self._new = _parse(new)
+
+    def visit(self, node: ast.AST) -> Any:
+        return self._new if node is self._old else self.generic_visit(node)
