@@ -4,12 +4,14 @@ A search has a shape: the length of its logs, whether candidates compete, and wh
 shape gets as many terms as a budget allows. Searches that others contain are dropped.
 """
 
-from collections.abc import Iterator
 from math import comb
+from operator import ge
 from typing import NamedTuple
 
 MAX_TERMS = 5
 """Figure 8 needs four terms. Counting an old acknowledgement among three servers needs five."""
+
+MAX_ENTRIES = 3
 
 NEIGHBOURS = (2, 4, 5)
 """The sizes that a check of three servers also tries: both even ones, and the next odd one."""
@@ -23,51 +25,47 @@ SHARE = 0.4
 
 
 class Cell(NamedTuple):
-    """The bounds of one search."""
+    """The bounds of one search. With `many_requests` there is no limit on them, and otherwise one."""
 
     servers: int
     terms: int
     entries: int
-    is_contested: bool
-    has_crash: bool
+    is_contested: bool = False
+    has_crash: bool = False
+    many_requests: bool = True
 
     @property
     def size(self) -> float:
-        """A rough number of states: the logs that servers can have, and their progress within a term."""
-        logs = comb(self.terms + self.entries, self.entries)
-        states: int = (
-            comb(logs + self.servers - 1, self.servers) + self.terms**2 * (self.entries + 1) ** self.servers
-        )
+        """A rough number of states: the logs that the servers can have, and their progress within a term."""
+        entries = self.entries if self.many_requests else 1
+        logs = comb(self.terms + entries, entries)
+        states: int = comb(logs + self.servers - 1, self.servers)
+        states += self.terms**2 * (entries + 1) ** self.servers
         return states * self.servers**2 / 2 if self.is_contested else states
 
     def contains(self, other: "Cell") -> bool:
-        return self.servers == other.servers and all(
-            own >= bound for own, bound in zip(self, other, strict=True)
-        )
+        return self.servers == other.servers and all(map(ge, self, other))
 
 
 def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, budget: float) -> list[Cell]:
     """Return the searches with up to so many terms and entries, cheapest first."""
-    cells = set(_deepest(Cell(servers, terms, 2, is_contested=False, has_crash=False), budget))
-    shapes = [
-        Cell(servers, terms, entries, is_contested=False, has_crash=False),
-        Cell(servers, terms, 1, is_contested=False, has_crash=True),
-        *(
-            Cell(size, terms, length, is_contested=True, has_crash=True)
-            for size in (servers, *neighbours)
-            for length in (1, 2)
-        ),
-    ]
-    for shape in shapes:
-        cells.update(_deepest(shape, SHARE * (budget if shape.servers == servers else min(budget, BUDGET))))
-    largest = (cell for cell in cells if not any(other.contains(cell) for other in cells - {cell}))
+    cells = {
+        _deepest(Cell(servers, terms, 2), budget),  # Figure 8, and most other bugs of several leaders
+        _deepest(Cell(servers, terms, 1), SHARE * budget),
+        _deepest(Cell(servers, terms, entries), SHARE * budget),
+        # A mutant's leaders may append entries of their own, which need room.
+        _deepest(Cell(servers, terms, entries, has_crash=True, many_requests=False), SHARE * budget),
+    }
+    for size in (servers, *neighbours):
+        share = SHARE * (budget if size == servers else min(budget, BUDGET))
+        for length in (1, 2):
+            cells.add(_deepest(Cell(size, terms, length, is_contested=True, has_crash=True), share))
+    found = {cell for cell in cells if cell is not None}
+    largest = (cell for cell in found if not any(other.contains(cell) for other in found - {cell}))
     return sorted(largest, key=lambda cell: (cell.size, cell))
 
 
-def _deepest(shape: Cell, budget: float) -> Iterator[Cell]:
-    """Yield the search of a shape with the most terms that a budget allows. It may allow none."""
-    for terms in range(shape.terms, 0, -1):
-        cell = shape._replace(terms=terms)
-        if cell.size <= budget:
-            yield cell
-            return
+def _deepest(shape: Cell, budget: float) -> Cell | None:
+    """Return the search of a shape with the most terms that a budget allows, if it allows any."""
+    cells = (shape._replace(terms=terms) for terms in range(shape.terms, 0, -1))
+    return next((cell for cell in cells if cell.size <= budget), None)

@@ -81,7 +81,11 @@ def _from_grid(
         budget /= LEASE_COST
     neighbours = grid.NEIGHBOURS if servers == 3 else ()
     cells = grid.grid(
-        servers, neighbours, max(grid.MAX_TERMS, values["terms"]), max(3, values["entries"]), budget
+        servers,
+        neighbours,
+        max(grid.MAX_TERMS, values["terms"]),
+        max(grid.MAX_ENTRIES, values["entries"]),
+        budget,
     )
     # These run only if the user's bounds or properties keep the searches with a crash from containing them.
     spare = [cell._replace(has_crash=False) for cell in cells if cell.has_crash and cell.servers == servers]
@@ -92,7 +96,7 @@ def _search(cell: grid.Cell, values: Mapping[str, Any]) -> FurtherSearch:
     bounds = {
         "terms": cell.terms,
         "entries": cell.entries,
-        "requests": cell.terms * cell.entries + 1,  # more than the logs can hold, so that it limits nothing
+        "requests": cell.terms * cell.entries + 1 if cell.many_requests else 1,  # the first limits nothing
         "crashes": max(1, values["crashes"]) if cell.has_crash else 0,
         "duplicates": max(DUPLICATES, values["duplicates"]),
     }
