@@ -199,7 +199,7 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     confirm = RuleMonitor.check_determinism
 
     def confirm_slowly(watch):
-        monkeypatch.setattr(watch, "_call_mutated", lambda _: hang())
+        monkeypatch.setattr("seatrial.checker.monitoring.monitor._Recorder._call_mutated", lambda *_: hang())
         confirm(watch)
 
     monkeypatch.setattr(RuleMonitor, "check_determinism", confirm_slowly)

@@ -11,7 +11,7 @@ from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.guard import Refusal, describe_exception
+from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Local, Message
 from seatrial.core.property import Property, PropertyKind, Shape
@@ -147,7 +147,10 @@ class Inspector:
         of = properties[0].of
         matching = tuple([local for local in local_states if isinstance(local, of)])
         applicable = [prop for prop in properties if matching and not (prop.skips and prop.skips(matching))]
-        return self.evaluate(applicable, (), matching)
+        observations = self.evaluate(applicable, (), matching)
+        if observations and of is not Failure and any(isinstance(local, Failure) for local in local_states):
+            return ()  # a failed process is missing from `matching`, which could fake the loss of a quorum
+        return observations
 
     def evaluate(self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any) -> Observations:
         """Call each property whose type matches all `subjects`. An exception counts as a violation."""
