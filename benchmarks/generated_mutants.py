@@ -114,7 +114,7 @@ def finder_of(mutant: type[Raft]) -> str:
             "in-flight": None,
         }
         options = further.options_for(reduction)
-        if search_once("raft", given, mutant=mutant, limits=Limits(states=8_000), **options).trace:
+        if search_once("raft", given, mutant=mutant, limits=Limits(states=6_000), **options).trace:
             return f"a search with {bounds}"
     return HARMLESS
 

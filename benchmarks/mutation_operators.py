@@ -4,13 +4,28 @@ import ast
 import inspect
 from collections.abc import Callable, Iterator
 from copy import deepcopy
+from random import Random
 from textwrap import dedent
-from typing import Any
+from types import NoneType, UnionType
+from typing import Any, Union, get_args, get_origin, get_type_hints
 
 from attrs import evolve
 
 from seatrial.model.raft import rules
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Configuration, Role, ServerId, Value
+
+SAMPLE_CALLS = 3_000
+SERVERS = tuple(ServerId(f"n{number}") for number in range(1, 6))
+ATOMS: dict[Any, tuple[Any, ...]] = {
+    int: (0, 1, 2, 3),
+    bool: (False, True),
+    NoneType: (None,),
+    Role: (Role.FOLLOWER, Role.CANDIDATE, Role.LEADER),
+    ServerId: SERVERS,
+    Value: (Value("v1"),),
+    Configuration: (Value("v2"),),  # plain Raft has no configurations
+}
 
 LAST_TERM = "(term_at({0}, last_index({0})) or 0)"
 
@@ -57,25 +72,56 @@ COMPARISONS = {
 
 
 def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
-    """Return the changed versions of a rule, by a description of the change."""
+    """Return the changed versions of a rule, by a description. Of those that behave alike, keep the first."""
     (definition,) = ast.parse(dedent(inspect.getsource(getattr(Raft, rule)))).body
     assert isinstance(definition, ast.FunctionDef)
     definition.decorator_list = []
     del definition.body[0]  # the docstring
-    seen = {ast.unparse(definition)}
+    calls = _sample_calls(getattr(Raft, rule))
+    seen = {_behaviour(getattr(Raft, rule), calls)}
     variants: dict[str, Callable[..., Any]] = {}
     for position, node in enumerate(_expressions(definition)):
         for replacement in _replacements(node, definition):
             changed = deepcopy(definition)
             _Replace(_expressions(changed)[position], replacement).visit(changed)
-            source = ast.unparse(changed)
-            if source not in seen:
-                seen.add(source)
-                namespace = {**vars(rules), "evolve": evolve, "__name__": __name__}
-                exec(source, namespace)  # noqa: S102  # our own source
+            namespace = {**vars(rules), "evolve": evolve, "__name__": __name__}
+            exec(ast.unparse(changed), namespace)  # noqa: S102  # our own source
+            behaviour = _behaviour(namespace[rule], calls)
+            if behaviour not in seen:
+                seen.add(behaviour)
                 name = f"{rule}: {ast.unparse(node)} -> {replacement}"
                 variants[f"{name} (at {position})" if name in variants else name] = namespace[rule]
     return variants
+
+
+def _sample_calls(rule: Callable[..., Any]) -> list[tuple[Any, ...]]:
+    """Return seeded arguments for a rule, with small terms, indexes and logs."""
+    random = Random(0)  # noqa: S311
+    types = [kind for name, kind in get_type_hints(rule).items() if name != "return"]
+    groups = [Raft(SERVERS[:size], batch) for size in (2, 3, 4, 5) for batch in (1, 2)]
+    return [(random.choice(groups), *(_example(kind, random) for kind in types)) for _ in range(SAMPLE_CALLS)]
+
+
+def _example(kind: Any, random: Random) -> Any:
+    origin = get_origin(kind)
+    if origin in {Union, UnionType}:
+        return _example(random.choice(get_args(kind)), random)
+    if origin is not None:  # a collection
+        items = [_example(get_args(kind)[0], random) for _ in range(random.randrange(4))]
+        return tuple(items) if origin is tuple else frozenset(items)
+    if kind in ATOMS:
+        return random.choice(ATOMS[kind])
+    return kind(*(_example(field, random) for field in get_type_hints(kind).values()))
+
+
+def _behaviour(rule: Callable[..., Any], calls: list[tuple[Any, ...]]) -> tuple[Any, ...]:
+    results = []
+    for call in calls:
+        try:
+            results.append(rule(*call))
+        except Exception as error:  # noqa: BLE001
+            results.append(type(error))
+    return tuple(results)
 
 
 def _expressions(definition: ast.FunctionDef) -> list[ast.expr]:

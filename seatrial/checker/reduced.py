@@ -30,6 +30,7 @@ STATES_AFTER_DOUBT = 5_000
 """A search that can no longer show that the properties hold seeks a violation in so many more states."""
 
 SAMPLE = Plan(runs=200, steps=200)
+FURTHER_SAMPLE = Plan(runs=40, steps=200)
 """Random runs, which show that the expected things happen, and look for what a doubt may hide."""
 
 POLL_INTERVAL = 64
@@ -172,7 +173,8 @@ class _Search:
             self.violation = replayed(system, self.inspector, run)
 
     def _sample(self) -> None:
-        simulation = walk(self._case.system, self._case.checked, SAMPLE, memory=self._limits.memory)
+        plan = SAMPLE if self._reduction.is_main else FURTHER_SAMPLE
+        simulation = walk(self._case.system, self._case.checked, plan, memory=self._limits.memory)
         if simulation.interrupted:
             raise KeyboardInterrupt
         if simulation.stopped_by:
