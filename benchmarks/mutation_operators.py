@@ -78,7 +78,7 @@ def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
     definition.decorator_list = []
     del definition.body[0]  # the docstring
     calls = _sample_calls(getattr(Raft, rule))
-    seen = {_behaviour(getattr(Raft, rule), calls)}
+    seen = [_behaviour(getattr(Raft, rule), calls)]
     variants: dict[str, Callable[..., Any]] = {}
     for position, node in enumerate(_expressions(definition)):
         for replacement in _replacements(node, definition):
@@ -88,7 +88,7 @@ def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
             exec(ast.unparse(changed), namespace)  # noqa: S102  # our own source
             behaviour = _behaviour(namespace[rule], calls)
             if behaviour not in seen:
-                seen.add(behaviour)
+                seen.append(behaviour)
                 name = f"{rule}: {ast.unparse(node)} -> {replacement}"
                 variants[f"{name} (at {position})" if name in variants else name] = namespace[rule]
     return variants
