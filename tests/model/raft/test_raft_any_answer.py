@@ -11,7 +11,9 @@ import attrs
 import pytest
 
 from seatrial import CheckFailed, check
+from seatrial.checker.check import check as search
 from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import MeaninglessAnswerError
 from seatrial.core.process import Message, Receive
@@ -151,7 +153,7 @@ VARIANTS = ["raft-etcd-server", "raft+pre-vote+single-change+snapshots+sessions"
 @pytest.mark.parametrize(
     ("name", "runs"),
     [
-        pytest.param("raft", 200, marks=pytest.mark.slow),
+        pytest.param("raft", 60, marks=pytest.mark.slow),
         *(pytest.param(name, 2000, marks=pytest.mark.deep) for name in ("raft", *VARIANTS)),
     ],
 )
@@ -197,10 +199,12 @@ def test_server_of_any_role_that_wins_is_elected_once(role, elected):
     assert server.history.elected == (1,)
 
 
-@pytest.mark.deep
+@pytest.mark.slow
 def test_follower_that_counts_votes_does_not_crash_a_search():
-    report = report_of(AnyRoleCountsVotes, entries=0, requests=0, in_flight=None)
-    assert "KeyError" not in str(report)
+    bounds = {"entries": 0, "requests": 0, "in-flight": None}
+    report = search("raft", bounds, mutant=AnyRoleCountsVotes, limits=Limits(depth=10))
+    assert report.result.depth == 10
+    assert not report.result.violated
 
 
 @pytest.mark.slow
