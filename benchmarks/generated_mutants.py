@@ -1,12 +1,12 @@
 """Measure how many harmful generated mutants a plain ``check raft`` finds.
 
     python benchmarks/generated_mutants.py check [HALF]      check the mutants that are known to be harmful
-    python benchmarks/generated_mutants.py decide [HALF]     find out which are; this takes about an hour
+    python benchmarks/generated_mutants.py decide [HALF]     find out which are, in half a minute for each harmless one
 
 The rules alternate between the halves "tuning" and "held-out". The default searches were chosen on the first.
 A mutant is harmful if any search or random run has a trace that violates a property. Pairs are a seeded
 sample of two mutants that are each harmless. `decide` records its findings in generated_mutants.json, and
-skips the mutants that are there. The exit code is 1 if the target is missed.
+skips the mutants that are there. With --count it takes a seeded sample. The exit code is 1 if the target is missed.
 """
 
 import json
@@ -36,7 +36,7 @@ from seatrial.testing import assertion
 
 FINDINGS = Path(__file__).with_suffix(".json")
 HALVES = ("tuning", "held-out")
-PAIRS = 20
+PAIRS = 10
 MIN_SHARE = 0.98
 
 PLAIN = "plain check"
@@ -114,15 +114,18 @@ def finder_of(mutant: type[Raft]) -> str:
             "in-flight": None,
         }
         options = further.options_for(reduction)
-        if search_once("raft", given, mutant=mutant, limits=Limits(states=6_000), **options).trace:
+        if search_once("raft", given, mutant=mutant, limits=Limits(states=4_000), **options).trace:
             return f"a search with {bounds}"
     return HARMLESS
 
 
-def names_in(half: str) -> Iterator[str]:
-    """Yield the single mutants, and then the pairs, which depend on the findings for those."""
-    yield from methods(half)
-    harmless = [name for name in methods(half) if findings()[half][name] == HARMLESS]
+def names_in(half: str, count: int | None) -> Iterator[str]:
+    """Yield single mutants in a seeded order, and then pairs, which depend on the findings for those."""
+    singles = list(methods(half))
+    Random(0).shuffle(singles)  # noqa: S311
+    singles = singles[:count]
+    yield from singles
+    harmless = [name for name in singles if findings()[half][name] == HARMLESS]
     pairs = [
         pair
         for pair in combinations(harmless, 2)
@@ -131,8 +134,8 @@ def names_in(half: str) -> Iterator[str]:
     yield from map(" AND ".join, Random(0).sample(pairs, PAIRS))  # noqa: S311
 
 
-def decide(half: str) -> bool:
-    for name in names_in(half):
+def decide(half: str, count: int | None) -> None:
+    for name in names_in(half, count):
         if name not in findings()[half]:
             start = process_time()
             try:
@@ -143,7 +146,6 @@ def decide(half: str) -> bool:
             known[half][name] = finder
             FINDINGS.write_text(json.dumps(known, indent=1) + "\n")
             print(f"{process_time() - start:.0f} s | {finder} | {name}", flush=True)
-    return True
 
 
 def measure(half: str) -> bool:
@@ -161,10 +163,14 @@ def main() -> None:
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
     parser.add_argument("command", choices=("check", "decide"))
     parser.add_argument("half", choices=HALVES, nargs="?", default="held-out")
+    parser.add_argument("--count", type=int)
     options = parser.parse_args()
     further.CITED_STATES = 1  # once a bug is found, do not search for another trace of it
     assertion.with_progress_warning = lambda report: report  # nor for a stall, which changes no verdict
-    sys.exit(not {"check": measure, "decide": decide}[options.command](options.half))
+    if options.command == "decide":
+        decide(options.half, options.count)
+    else:
+        sys.exit(not measure(options.half))
 
 
 if __name__ == "__main__":

@@ -392,7 +392,9 @@ def _interrupted(first: Report, other: Result) -> Report:
 def _with_unstarted(report: Report, limit: str, remaining: Sequence[Job]) -> Report:
     """List the searches that a limit has prevented as unfinished."""
     searches = list(report.other_searches)
-    for job in remaining:
+    for index, job in enumerate(remaining):
+        if any(earlier.widened().replaces(job, report.case) for earlier in remaining[:index]):
+            continue
         result = not_started(limit, report.result.engine)
         if reduction := job.further.reduction:
             result = evolve(

@@ -54,8 +54,10 @@ class Job:
     def limits(self, requested: Limits) -> Limits:
         return evolve(requested, states=requested.states or self.max_states)
 
-    def widened(self, bounds: Mapping[str, int | None]) -> "Job":
-        """Return the job with the bounds that its reduction has really searched."""
+    def widened(self, bounds: Mapping[str, int | None] | None = None) -> "Job":
+        """Return the job with the bounds that its reduction has really searched, or else will search."""
+        if bounds is None:
+            bounds = self.further.reduction.bounds if self.further.reduction else {}
         return evolve(self, values={name: bounds.get(name, value) for name, value in self.values.items()})
 
     def without_added(self, case: Case) -> list["Job"]:

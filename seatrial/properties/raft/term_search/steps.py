@@ -240,8 +240,8 @@ class Steps:
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
         findings = self._findings(before, event, after)
-        if broken is not None:  # the search cannot follow this step, so let runs of the plain model try it
-            return Step(local, findings=findings | {no_failure.name})
+        if broken is not None:
+            return Step(local, findings=findings)
         return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
 
     def _findings(self, before: Server, event: Event, after: Server) -> frozenset[str]:
