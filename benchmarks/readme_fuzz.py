@@ -1,22 +1,25 @@
 """Measure the README's `Fuzz` test: the bugs that it finds, and the time that it takes to pass.
 
-python benchmarks/readme_fuzz.py bugs           add each bug of mistakes.py as `mutant`, and nothing else
-python benchmarks/readme_fuzz.py bugs --quick   a lower bound: only the wide examples, and no shrinking
-python benchmarks/readme_fuzz.py time           CPU time, relative to release 0.3.0 and its README's test
+python benchmarks/readme_fuzz.py SUITE [NAME...]   add each bug as `mutant`, and time the first failure
+python benchmarks/readme_fuzz.py time              CPU time on the correct protocol, relative to release 0.5
+
+The suites are `mistakes`, `built-in`, and the `tuning` and `held-out` halves of generated_mutants.py.
 """
 
+import gc
 import os
+import signal
 import subprocess
 import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from importlib import import_module
-from math import ceil
+from math import inf
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 from time import process_time
-from typing import Any
 from unittest.mock import patch
 
 from hypothesis import Verbosity, seed, settings
@@ -24,22 +27,23 @@ from hypothesis import strategies as st
 from hypothesis.stateful import invariant
 
 from seatrial import Fuzz
-from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.model.raft.rules import Raft
+from seatrial.properties.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
 ROOT = Path(__file__).resolve().parents[1]
-BASELINE = "c1399734"
-BASELINE_PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2}
-PARAMETERS = {**BASELINE_PARAMETERS, "duplicates": 2}
+BASELINE = "5a2424da"
+SUITES = ("mistakes", "built-in", "tuning", "held-out")
+PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2, "duplicates": 2}
 EXAMPLES = 100
 
 
 class Readme(Fuzz):
-    """The README's test, without its parameters."""
+    """The README's test, with the invariant of the guide."""
 
     scenario = "raft"
+    parameters = PARAMETERS
 
     @invariant()
     def commits_are_in_the_log(self) -> None:
@@ -48,15 +52,15 @@ class Readme(Fuzz):
             assert server.commit_index <= len(server.log)
 
 
-def fails(
-    bug: type | None, number: int, parameters: Mapping[str, Any] = PARAMETERS, examples: int = EXAMPLES
-) -> bool:
+class OutOfTime(KeyboardInterrupt):
+    """Ends a test at its limit on CPU time. Another exception would count as a failure of the model."""
+
+
+def fails(bug: type | None, number: int) -> bool:
     """Run the test with one seed, and return whether it finds a violation."""
-    options = settings(
-        max_examples=examples, database=None, verbosity=Verbosity.quiet, report_multiple_bugs=False
-    )
+    options = settings(max_examples=EXAMPLES, database=None, verbosity=Verbosity.quiet)
     with TemporaryDirectory() as directory:
-        members = {"mutant": bug, "parameters": parameters, "settings": options, "traces": directory}
+        members = {"mutant": bug, "settings": options, "traces": directory}
         try:
             seed(number)(type("TestRaft", (Readme,), members))().test_keeps_its_properties()
         except Violated:
@@ -64,33 +68,52 @@ def fails(
     return False
 
 
-def fails_with_wide_bounds(bug: type, number: int) -> bool:
-    """Like `fails`, but run only the test's second series of examples."""
-    from seatrial.checker.fuzzing.widening import wide_values  # noqa: PLC0415  # not in the baseline
+def time_to_failure(bug: type, number: int, limit: float) -> float:
+    """Return the CPU seconds until the test fails, without shrinking, or infinity if it does not in time."""
 
-    wide = wide_values(make_case("raft", {}), PARAMETERS)
-    with patch.object(fuzz, "explain"):
-        return fails(bug, number, {**PARAMETERS, **wide}, ceil(EXAMPLES * fuzz.WIDE_SHARE))
+    def stop(*_: object) -> None:
+        raise OutOfTime
+
+    gc.collect()
+    signal.signal(signal.SIGPROF, stop)
+    start = process_time()
+    with suppress(OutOfTime), patch.object(fuzz, "explain"):
+        signal.setitimer(signal.ITIMER_PROF, limit)
+        try:
+            if fails(bug, number):
+                return process_time() - start
+        finally:
+            signal.setitimer(signal.ITIMER_PROF, 0)
+    return inf
 
 
-def report_bugs(seeds: Sequence[int], *, is_quick: bool) -> None:
-    """Print the bugs that each seed misses, and the median number found."""
-    module = import_module("mistakes")
-    bugs = [bug for bug in Raft.__subclasses__() if bug.__module__ == module.__name__]
-    finds = fails_with_wide_bounds if is_quick else fails
-    counts = []
+def bugs_of(suite: str) -> dict[str, type]:
+    """Return the mutants of a suite, by name."""
+    if suite == "mistakes":
+        module = import_module("mistakes")
+        return {bug.__name__: bug for bug in Raft.__subclasses__() if bug.__module__ == module.__name__}
+    if suite == "built-in":  # a subclass does not get the bounds of the mutation test
+        mutants = (test.mutant for test in RAFT.mutation_tests)
+        return {mutant.name: type("Unbounded", (mutant.protocol,), {}) for mutant in mutants}
+    return dict(import_module("generated_mutants").harmful(suite))
+
+
+def report_bugs(bugs: Mapping[str, type], seeds: Sequence[int], limit: float) -> None:
+    """Print the time to the first failure for each bug and seed, and the number found."""
     for number in seeds:
-        missed = [bug.__name__ for bug in bugs if not finds(bug, number)]
-        counts.append(len(bugs) - len(missed))
-        print(f"Seed {number} finds {counts[-1]}, and misses: {', '.join(missed)}", flush=True)
-    print(f"Median: {median(counts):g} of {len(bugs)}.")
+        times = []
+        for name, bug in bugs.items():
+            times.append(time_to_failure(bug, number, limit))
+            print(f"{name}: {f'{times[-1]:.1f} s' if times[-1] < inf else 'missed'}", flush=True)
+        found = sum(time < inf for time in times)
+        print(f"Seed {number} finds {found} of {len(bugs)} in {limit:g} s. Median: {median(times):.1f} s.")
 
 
 def report_time(seeds: Sequence[int]) -> None:
     """Print the CPU times of this checkout and of the baseline, measured in turn."""
 
-    def measure(mode: str, checkout: Path | str, number: int) -> float:
-        command = [sys.executable, __file__, mode, "--seeds", str(number)]
+    def measure(checkout: Path | str, number: int) -> float:
+        command = [sys.executable, __file__, "trial", "--seeds", str(number)]
         return float(subprocess.check_output(command, env=os.environ | {"PYTHONPATH": str(checkout)}))
 
     ratios = []
@@ -98,8 +121,8 @@ def report_time(seeds: Sequence[int]) -> None:
         archive = subprocess.check_output(["git", "archive", BASELINE, "seatrial"], cwd=ROOT)  # noqa: S607
         subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607
         for number in seeds:
-            old = measure("baseline-trial", directory, number)
-            new = measure("trial", ROOT, number)
+            old = measure(directory, number)
+            new = measure(ROOT, number)
             ratios.append(new / old)
             print(f"Seed {number}: {new:.1f} s, against {old:.1f} s", flush=True)
     print(f"Median ratio: {median(ratios):.2f}.")
@@ -108,16 +131,18 @@ def report_time(seeds: Sequence[int]) -> None:
 def main() -> None:
     """Make the measurement named on the command line."""
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
-    parser.add_argument("mode", choices=["bugs", "time", "trial", "baseline-trial"], metavar="{bugs,time}")
+    parser.add_argument("mode", choices=[*SUITES, "time", "trial"], metavar="{SUITE,time}")
+    parser.add_argument("names", nargs="*", metavar="NAME", help="the bugs to try; by default, all")
     parser.add_argument("--seeds", type=int, nargs="+", default=[0, 1, 2])
-    parser.add_argument("--quick", action="store_true")
+    parser.add_argument("--seconds", type=float, default=8, help="the CPU time for each bug")
     options = parser.parse_args()
-    if options.mode == "bugs":
-        report_bugs(options.seeds, is_quick=options.quick)
+    if options.mode in SUITES:
+        bugs = bugs_of(options.mode)
+        report_bugs({name: bugs[name] for name in options.names or bugs}, options.seeds, options.seconds)
     elif options.mode == "time":
         report_time(options.seeds)
     else:
-        if fails(None, options.seeds[0], PARAMETERS if options.mode == "trial" else BASELINE_PARAMETERS):
+        if fails(None, options.seeds[0]):
             sys.exit("the correct protocol failed")
         print(process_time())
 

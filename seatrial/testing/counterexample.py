@@ -43,7 +43,7 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     if found:
         origin = "" if found == model.size else f" (first found with {describe(found)})"
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
-    if models.is_wide:
+    if models.is_wide and case.parameters != models.sizes.case(model.size).parameters:
         notes.append(f"Found with wide values for the unset bounds: {format_pairs(size_bounds(case))}")
     with until_interrupted(), defer_sigint():
         notes.append(_describe_run(model, failure, Path(models.fuzz.traces)))

@@ -23,7 +23,7 @@ MAX_SEARCHED_SIZES = 3
 
 
 class Series:
-    """Adds up the runs with the default bounds, or those with the wide ones.
+    """Adds up one series of runs.
 
     Attributes:
         sizes: The number of runs at each size.
@@ -56,6 +56,7 @@ class Coverage:
     Attributes:
         first: The runs with the default bounds.
         wide: The runs with wide bounds.
+        steered: The runs that were steered by a reduced search.
         survivor: The calls of the mutated rule, if all runs passed.
     """
 
@@ -65,6 +66,7 @@ class Coverage:
         self._optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *self._expected}
         self.first = Series()
         self.wide = Series()
+        self.steered = Series()
         self.survivor: RuleCalls | None = None
         self._faults_off: list[list[str]] = []
         self._taken, self._recoveries = Counter[str](), Counter[bool]()
@@ -77,17 +79,16 @@ class Coverage:
     @property
     def sizes(self) -> Counter[Size]:
         """The number of runs at each size."""
-        return self.first.sizes + self.wide.sizes
+        return self.first.sizes + self.wide.sizes + self.steered.sizes
 
     def progress(self) -> str:
         """Describe the runs so far."""
         stage = " (wide bounds)" if self.wide.sizes else ""
         return f"{plural(self.sizes.total(), 'run')}{stage}, {plural(self._taken.total(), 'step')}"
 
-    def add(self, model: Model, run: Run, *, is_wide: bool) -> None:
+    def add(self, model: Model, run: Run, series: Series) -> None:
         """Count an example."""
         case = model.case
-        series = self.wide if is_wide else self.first
         if model.size not in series.sizes:
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
@@ -169,6 +170,7 @@ class Coverage:
             "rejected": models.rejected.total(),
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,
+            "steered": self.steered.statistics() if self.steered.sizes else None,
             "faults off": [
                 name
                 for name in faults_never_taken(case, models.fuzz.weights)

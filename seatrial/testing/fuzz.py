@@ -5,15 +5,16 @@ reports one that fails.
 """
 
 import sys
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from math import ceil, inf
 from pathlib import Path
+from random import Random
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 from unittest import SkipTest
 
-from hypothesis import Phase
+from hypothesis import Phase, Verbosity
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis import strategies as st
 from hypothesis.errors import DidNotReproduce, Unsatisfiable
@@ -28,7 +29,9 @@ from seatrial.checker.fuzzing.state_machine import (
     Machine,
     NotRecovered,
     Run,
+    SteeredMachine,
 )
+from seatrial.checker.fuzzing.steering import Guide
 from seatrial.checker.fuzzing.widening import most_deviating
 from seatrial.checker.hypothesis_internals import (
     REPRODUCE_FAILURE,
@@ -40,6 +43,7 @@ from seatrial.checker.trace.library import TRACES
 from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
+from seatrial.core.system import Action
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
@@ -71,6 +75,25 @@ RARE_STATES_SHARE = 0.1
 
 MIN_WIDE_EXAMPLES = 5
 """Hypothesis's first examples are very simple. A test with fewer than this still gets only its own number."""
+
+MIN_STEERED = 20
+"""A test with fewer examples only replays stored steered ones, since its searches would stay shallow."""
+
+STEERED_SHARE = 0.2
+"""The steered examples, as a share of ``max_examples``."""
+
+STEERED_RULES = 3
+"""The rules in each steered example, including ``start``."""
+
+STATES_PER_EXAMPLE = 18
+MAX_STATES = 10_000
+"""The effort of the searches that steer. It is not a time, so that every machine agrees."""
+
+EXAMPLES_PER_SECOND = 2
+"""With a time budget, the steering is that of a test with so many examples."""
+
+PRELUDE = 3
+"""The examples before the wide and steered ones. They find shallow bugs with the default bounds."""
 
 
 class Fuzz(FuzzTest):
@@ -189,7 +212,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
 
 
 class _Runner:
-    """Runs the examples of a test: first with the default bounds, and then with wide ones."""
+    """Runs the examples of a test: with the default bounds, with wide ones, and steered to deep states."""
 
     def __init__(self, test: Fuzz, models: Models, seconds: float | None, shrinking: Shrinking) -> None:
         self._test = test
@@ -200,6 +223,8 @@ class _Runner:
         self._name = _database_name(test)
         self._seconds = inf if seconds is None else seconds
         self._started = clock.now()
+        self._series = self._coverage.first
+        self._max_runs = inf
         self._failed: dict[BaseException, Model] = {}
         self._has_wide_values: dict[Size, bool] = {}
         self._sizes_with_messages: set[Size] = set()
@@ -210,7 +235,7 @@ class _Runner:
         models = self._models
         wide = models.widened()
         try:
-            self._run_both_series(wide)
+            self._run_all_series(wide)
             self._search_rare_states(models, self._coverage.first)
             self._search_rare_states(wide, self._coverage.wide)
             with self._explaining(models):
@@ -224,6 +249,42 @@ class _Runner:
             wide.release()
         self._coverage.assert_reached()
 
+    def _run_all_series(self, wide: Models) -> None:
+        __tracebackhide__ = True
+        sizes = self._models.sizes
+        settings = self._settings
+        count = settings.max_examples if self._seconds == inf else ceil(self._seconds * EXAMPLES_PER_SECOND)
+        if sizes.start is not None or not sizes.scenario.reduced_searches(sizes.scenario.with_defaults({})):
+            self._run_both_series(wide)
+        elif count >= MIN_STEERED and self._generates(settings):
+            self._run_deep_series_early(wide, count)
+        else:
+            replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
+            try:
+                self._run_both_series(wide)
+            except (DidNotReproduce, SkipTest):
+                self._run_series(wide, replaying, effort=MAX_STATES)
+            else:
+                with suppress(SkipTest, Unsatisfiable):
+                    self._run_series(wide, replaying, effort=MAX_STATES)
+
+    def _run_deep_series_early(self, wide: Models, count: int) -> None:
+        """Begin the first series, and run it in full after the others, which find more bugs in less time."""
+        __tracebackhide__ = True
+        settings = self._settings
+        self._max_runs = PRELUDE  # unless it is quiet, Hypothesis prints a seed when it is cut short
+        self._run_series(self._models, Settings(settings, verbosity=Verbosity.quiet))
+        self._max_runs = inf
+        is_timed = self._seconds < inf  # the wide series then takes all the time that is left
+        if not is_timed:
+            self._run_wide_series(wide)
+        steered = Settings(settings, max_examples=ceil(count * STEERED_SHARE))
+        self._run_series(wide, steered, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
+        self._coverage.first = Series()
+        self._run_series(self._models, settings)
+        if is_timed:
+            self._run_wide_series(wide)
+
     def _run_both_series(self, wide: Models) -> None:
         """Run both series. If only stored examples are to be replayed, one series may have none."""
         __tracebackhide__ = True
@@ -232,6 +293,10 @@ class _Runner:
         except (DidNotReproduce, SkipTest):
             if not self._can_widen():
                 raise
+        self._run_wide_series(wide)
+
+    def _run_wide_series(self, wide: Models) -> None:
+        __tracebackhide__ = True
         if not self._can_widen():
             return
         count = self._settings.max_examples
@@ -268,20 +333,30 @@ class _Runner:
         # No example has run, as when Hypothesis only replays its database.
         return any(parameter.wide != 0 for parameter in self._models.sizes.scenario.parameters)
 
-    def _run_series(self, models: Models, settings: Settings) -> None:
+    def _run_series(self, models: Models, settings: Settings, effort: int = 0) -> None:
+        """Run a series. With an `effort`, it is steered by searches of that many states."""
         __tracebackhide__ = True
         strategy = models.sizes.strategy
-        members = {
+        members: dict[str, object] = {
             "sizes": st.none() if strategy is None else strategy,
             "select": staticmethod(models.draw),
             "on_run_end": staticmethod(partial(self._on_run_end, models)),
         }
         base = Machine if strategy is None and not models.is_wide else DrawingMachine
-        machine = type(f"{self._name}.wide" if models.is_wide else self._name, (base,), members)
+        name = f"{self._name}.wide" if models.is_wide else self._name
+        self._series = self._coverage.wide if models.is_wide else self._coverage.first
+        if effort:
+            base = SteeredMachine
+            settings = Settings(settings, stateful_step_count=STEERED_RULES)
+            name = f"{self._name}.steered"
+            self._series = self._coverage.steered
+            members["efforts"] = st.integers(1, MAX_STATES)
+            members["propose_runs"] = staticmethod(partial(_steered_runs, models, Guide(models.sizes.build)))
+        machine = type(name, (base,), members)
         with self._explaining(models):
             try:
                 with suppress(OutOfTime, NoValidSize):
-                    self._run_examples(with_decorators(self._test, machine), settings)
+                    self._run_examples(with_decorators(self._test, machine), settings, effort)
             except KeyboardInterrupt:  # after a failure, Hypothesis looks for others and then repeats it
                 found = [error for error in self._failed if isinstance(error, Violated | NotRecovered)]
                 if not found:
@@ -290,21 +365,25 @@ class _Runner:
                 raise found[0] from None
             models.check_fitted()
 
-    def _run_examples(self, machine: type[Machine], settings: Settings) -> None:
+    def _run_examples(self, machine: Any, settings: Settings, effort: int) -> None:
         """Replay the stored examples, which may include the simplest one. Then generate others."""
         __tracebackhide__ = True
-        if Phase.generate in settings.phases and decoration(self._test, REPRODUCE_FAILURE) is None:
+        if self._generates(settings):
             phases = set(settings.phases)
             with suppress(SkipTest, Unsatisfiable):  # no example is stored, or none is still valid
                 run_state_machine_as_test(machine, settings=Settings(settings, phases=phases & {Phase.reuse}))
             machine.skips_simplest = True
+            machine.efforts = st.integers(effort, effort)  # unlike `just`, this is stored in an example
             settings = Settings(settings, phases=phases - {Phase.reuse})
         run_state_machine_as_test(machine, settings=settings)
+
+    def _generates(self, settings: Settings) -> bool:
+        return Phase.generate in settings.phases and decoration(self._test, REPRODUCE_FAILURE) is None
 
     def _on_run_end(self, models: Models, run: Run) -> None:
         model = models.current
         assert model is not None
-        self._coverage.add(model, run, is_wide=models.is_wide)
+        self._coverage.add(model, run, self._series)
         if model.target.table.has_messages:
             self._sizes_with_messages.add(model.size)
         error = sys.exception()
@@ -317,6 +396,8 @@ class _Runner:
         show_progress(self._coverage.progress())
         if not models.is_wide and model.size not in self._has_wide_values:
             self._has_wide_values[model.size] = bool(models.sizes.wide_values(model.size, model.case))
+        if self._series.sizes.total() >= self._max_runs:
+            raise OutOfTime
         is_last_series = models.is_wide or not self._can_widen()
         if clock.now() - self._started >= (self._seconds if is_last_series else self._seconds / 2):
             raise OutOfTime
@@ -343,6 +424,11 @@ class _Runner:
                 explain(found, models, self._failed.get(found, models.current), [*self._coverage.sizes])
                 self._coverage.add_failure(found)
             raise
+
+
+def _steered_runs(models: Models, guide: Guide, effort: int, random: Random) -> Iterator[Sequence[Action]]:
+    assert models.current is not None
+    return guide.runs(models.current.case, dict(models.current.size), effort, random)
 
 
 def _database_name(test: Fuzz) -> str:

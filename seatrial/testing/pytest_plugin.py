@@ -188,10 +188,11 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     """Yield the bounds of the runs, the faults that none allowed, and why a mutant survived."""
     if bounds := _describe_bounds(group):
         yield f"bounds: {bounds}"
-    if wide := [stats["wide"] for stats in group if "wide" in stats]:
-        runs = sum(stats["runs"] for stats in wide)
-        steps = sum(stats["steps"] for stats in wide)
-        yield f"wide bounds ({plural(runs, 'more run')}, {plural(steps, 'step')}): {_describe_bounds(wide)}"
+    for key, label in (("wide", "wide bounds"), ("steered", "steered to deep states")):
+        if series := [stats[key] for stats in group if key in stats]:
+            runs = plural(sum(stats["runs"] for stats in series), "more run")
+            steps = plural(sum(stats["steps"] for stats in series), "step")
+            yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
     faults = [stats.get("faults off", ()) for stats in group]
     if off := [name for name in faults[0] if all(name in names for names in faults)]:
         yield f"faults that were off: {', '.join(off)}"

@@ -86,7 +86,7 @@ class Sizes:
         """Like `case`, with the `wide_values`."""
         case = self.case(size)
         values = case.scenario.with_defaults(case.parameters) | self.wide_values(size, case)
-        return self._build(values, self._origin)
+        return self.build(values, self._origin)
 
     def case(self, size: Size = ()) -> Case:
         """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""
@@ -94,15 +94,16 @@ class Sizes:
             if self.strategy is not None:
                 self._check_values(values)
             try:
-                return self._build(values, self._origin)
+                return self.build(values, self._origin)
             except WrongUsage as error:
                 if self.strategy is None or self.start is None:
                     raise
                 recorded = self.scenario.from_stored(self.start.parameters)
-                self._build({**recorded, **values}, None)  # or else the start is not the cause
+                self.build({**recorded, **values}, None)  # or else the start is not the cause
                 raise InvalidCombination(str(error)) from None
 
-    def _build(self, values: Mapping[str, Any], start: Any) -> Case:
+    def build(self, values: Mapping[str, Any], start: Any = None) -> Case:
+        """Build a case with any parameter values."""
         return make_case(
             self._given, values, self._mutant, properties=self._properties, start_from=start, is_random=True
         )

@@ -31,9 +31,9 @@ def runs_of(monkeypatch):
     runs = []
     add = Coverage.add
 
-    def record(self, model, run, *, is_wide):
+    def record(self, model, run, series):
         runs.append((run.actions, frozenset(run.taken.items())))
-        add(self, model, run, is_wide=is_wide)
+        add(self, model, run, series)
 
     def run(test):
         runs.clear()
@@ -102,9 +102,9 @@ def test_a_stored_example_replays(tmp_path, monkeypatch, is_simplest):
     add = Coverage.add
     explain = fuzz_module.explain
 
-    def record_run(self, model, run, *, is_wide):
+    def record_run(self, model, run, series):
         runs.append(run)
-        add(self, model, run, is_wide=is_wide)
+        add(self, model, run, series)
 
     def record_notes(failure, *arguments):
         notes.extend(getattr(failure, "__notes__", ()))
@@ -117,7 +117,7 @@ def test_a_stored_example_replays(tmp_path, monkeypatch, is_simplest):
             test().test_keeps_its_properties()
         return list(runs)
 
-    def run_plainly(_, machine, chosen):
+    def run_plainly(_, machine, chosen, effort):
         run_state_machine_as_test(machine, settings=chosen)
 
     monkeypatch.setattr(Coverage, "add", record_run)

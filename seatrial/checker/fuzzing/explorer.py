@@ -51,7 +51,7 @@ Turn = Callable[[], None]
 
 
 class Explorer:
-    """Performs runs on an execution. Each public method is one run, and raises `Violated` if it finds a bug.
+    """Performs runs on an execution. Each of the `FAILURES` is one run, and raises `Violated` at a bug.
 
     Args:
         execution: The execution, in its initial state.
@@ -172,6 +172,11 @@ class Explorer:
             self._play(self._isolated_turn, probes_healing=random.random() < 0.5)
         finally:
             self._actors = actors
+
+    def start_here(self) -> None:
+        """Let later runs rewind no further than to the current state."""
+        self._furthest = self.execution.snapshot()
+        self._snapshots = [self._furthest]
 
     # Runs
 

@@ -6,7 +6,8 @@ example database.
 """
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from random import Random
 from typing import Any, ClassVar
 
@@ -199,6 +200,39 @@ class DrawingMachine(Machine):
         """Two processes keep taking over from each other."""
         for _ in range(DUELS):
             self._run(self.explorer.duel, seed)
+
+
+class SteeredMachine(DrawingMachine):
+    """A machine in which each failure begins at a state to which a `Guide` has steered."""
+
+    efforts: ClassVar[st.SearchStrategy[int]]
+    """The effort is drawn, so that a stored example means the same run under other settings."""
+    propose_runs: ClassVar[Callable[[int, Random], Iterable[Sequence[Action]]]]
+
+    @initialize(seed=SEEDS, data=st.data())
+    def start(self, seed: bytes, data: st.DataObject) -> None:
+        """Draw the parameters and the effort, and check the initial state."""
+        self._start(seed, data.draw(self.sizes, label="parameters"))
+        self.effort = data.draw(self.efforts, label="effort")
+        self.initial = self.execution.snapshot()
+
+    def _run(self, failure: Callable[[], None], seed: bytes) -> None:
+        super()._run(partial(self._steer, failure), seed)
+
+    def _steer(self, failure: Callable[[], None]) -> None:
+        execution = self.execution
+        for run in type(self).propose_runs(self.effort, self.random):
+            execution.restore(self.initial)
+            snapshots = [self.initial]
+            for action in run:
+                if self.target.weights[action.kind]:
+                    execution.take(execution.table.move_of(action))
+                    snapshots.append(execution.snapshot())
+                if execution.is_violated:
+                    raise Violated(execution.violation())
+            execution.restore(snapshots[self.random.randrange(len(snapshots) // 2, len(snapshots))])
+        self.explorer.start_here()
+        failure()
 
 
 def combined_weights(

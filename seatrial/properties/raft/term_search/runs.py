@@ -87,7 +87,7 @@ class _Run:
 
             if any(self._try(action, catches_up) for action in own) or any(map(self._try_silently, own)):
                 continue
-            if self._round() or self._prepare_election() or self._duplicate({server}, part):
+            if self._round() or self._duplicate({server}, part) or self._hurry() or self._prepare_election():
                 continue
             remedy = self._random.choice(("release", "release", "duplicate", "disrupt"))
             if remedy == "duplicate":
@@ -165,6 +165,13 @@ class _Run:
         self.actions = actions
         return True
 
+    def _hurry(self) -> bool:
+        """End about half of the random delays, and return whether there were any."""
+        delayed = [action for action, is_delayed in self._is_delayed.items() if is_delayed]
+        for action in delayed:
+            self._is_delayed[action] = self._random.choice((False, True))
+        return bool(delayed)
+
     def _release(self, actions: Sequence[Action]) -> None:
         """Stop delaying some deliveries, and allow steps to be repeated."""
         self._released.update(actions)
@@ -197,6 +204,8 @@ class _Run:
         before = self._local(action)
         outcome = self._outcome(action)
         if outcome is None or self._delays(action, before, outcome.local):
+            return False
+        if isinstance(outcome.local, Server) and _stands(before, outcome.local):
             return False
         if outcome.local == before:
             is_news = any(message not in self._state.messages for message in outcome.sends)
@@ -255,6 +264,11 @@ class _Run:
     def _local(self, action: Action) -> Server:
         server: Server = self._state.locals[self._system.processes.index(action.parts[-1][0])]
         return server
+
+
+def _stands(before: Server, after: Server) -> bool:
+    """Return whether pre-votes begin a term. Where votes are silent, that looks like adopting it."""
+    return after.durable.current_term > before.durable.current_term and after.durable.voted_for == after.id
 
 
 def _is_unchanged(before: Visible, after: Visible) -> bool:
