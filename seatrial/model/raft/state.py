@@ -10,6 +10,7 @@ from functools import cached_property
 from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
+from seatrial.core.guard import MeaninglessAnswerError
 from seatrial.core.process import ProcessId, TextEnum
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
@@ -207,4 +208,6 @@ def term_at(log: Log, index: int) -> int | None:
     """Return the term of the entry at an index: 0 before the first, None beyond the last."""
     if index == 0:
         return 0
+    if index <= -len(log):
+        raise MeaninglessAnswerError(f"a mutated rule has led to the log index {index}, but the first is 1")
     return log[index - 1].term if index <= len(log) else None

@@ -208,11 +208,19 @@ def test_follower_that_counts_votes_does_not_crash_a_search():
 
 
 @pytest.mark.slow
-def test_meaningless_answer_is_a_violation_that_names_the_rule():
+def test_a_lookup_before_the_log_is_a_violation_with_a_reason():
     trace = report_of(NoLowerLimit).trace
     assert trace.property == "no-failure"
-    assert "the mutated rule next_index_after_rejection returned 0 (called with" in trace.finding
-    assert trace.finding.endswith("but the first entry of a log has index 1")
+    assert "a mutated rule has led to the log index -1, but the first is 1" in trace.finding
+
+
+class MatchesFromMinusOne(Raft):
+    def initial_match_index(self, log):
+        return -1
+
+
+def test_a_negative_index_that_is_never_looked_up_is_harmless():
+    assert report_of(MatchesFromMinusOne, servers=2, terms=1).trace is None
 
 
 def test_server_that_campaigns_as_a_follower_is_never_elected():
