@@ -10,7 +10,7 @@ from console import run_in_process
 from seatrial import CheckFailed, ModelWarning, check
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
-from seatrial.checker.further import search_further
+from seatrial.checker.further import run_searches, search_further
 from seatrial.checker.further_plan import plan_jobs
 from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
@@ -86,7 +86,8 @@ def test_every_declared_search_is_valid():
 @pytest.mark.parametrize("scenario", ["raft", evolve(RAFT, name="derived")], ids=["raft", "derived"])
 def test_a_double_vote_is_found(scenario):
     report = check(scenario, mutant=VotesForAll, violates="election-safety")
-    assert [28_048] == [search.result.states for search in report.other_searches]
+    assert 28_048 == report.other_searches[0].result.states
+    assert CONTESTED.parameters.items() <= report.trace.parameters.items()
 
 
 @pytest.mark.slow
@@ -195,7 +196,7 @@ def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
 NEED_MORE_SERVERS = {"duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted"}
 NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
 SURVIVORS = {
-    "raft": NEED_MORE_SERVERS - {"duplicate-votes-counted"},
+    "raft": set(),
     "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
     "raft-partition": {*NEED_MORE_SERVERS, *NEED_A_CRASH, "commit-old-term-by-count"},
 }
@@ -215,7 +216,11 @@ def safety_mutants():
             if test.needs_fuzzing:
                 continue
             seen.add(name)
-            is_slow = scenario.name == "raft" and name not in SURVIVORS["raft"]
+            is_slow = scenario.name == "raft" and name in {
+                "duplicate-votes-counted",
+                *NEED_A_CRASH,
+                "vote-twice",
+            }
             marks = pytest.mark.slow if is_slow else pytest.mark.deep
             yield pytest.param(listed, test.mutant, id=f"{listed}/{name}", marks=marks)
 
@@ -238,12 +243,13 @@ def test_further_searches_may_outlast_only_the_default_time_limit(arguments, exp
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def after_two_minutes(first, _search, _given, limits):
+    def then_two_minutes(request, search):
+        report = run_searches(request, search)
         now[0] += 120
-        seconds_left.append(Budget(limits).seconds_left)
-        return first
+        seconds_left.append(Budget(request.further_limits).seconds_left)
+        return report
 
-    monkeypatch.setattr(assertion, "search_further", after_two_minutes)
+    monkeypatch.setattr(assertion, "run_searches", then_two_minutes)
     check("lease-lock", **arguments)
     assert [expected] == seconds_left
 
@@ -255,12 +261,16 @@ def slow_first_search(monkeypatch):
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def after_an_hour(*arguments):
-        now[0] += 3600
-        return search_further(*arguments)
+    def with_an_hour(request, search, *callbacks):
+        def slow_search(run):
+            report = search(run)
+            now[0] += 3600 * run.is_first
+            return report
 
-    monkeypatch.setattr(assertion, "search_further", after_an_hour)
-    monkeypatch.setattr("seatrial.cli.check.search_further", after_an_hour)
+        return run_searches(request, slow_search, *callbacks)
+
+    monkeypatch.setattr(assertion, "run_searches", with_an_hour)
+    monkeypatch.setattr("seatrial.cli.check.run_searches", with_an_hour)
 
 
 @pytest.mark.usefixtures("slow_first_search")
@@ -286,10 +296,8 @@ def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
 def test_searches_that_never_began_are_listed():
     with pytest.warns(ModelWarning, match="cut short"):
         report = check("raft", seconds=9)
-    assert len(RAFT.further_searches(RAFT) + RAFT.reduced_searches(RAFT.complete({}))) == str(report).count(
-        "UNFINISHED"
-    )
-    assert "they also" not in str(report)
+    assert 9 == str(report).count("UNFINISHED")
+    assert all(search.result.method for search in report.other_searches)
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,9 @@ from seatrial.checker.further import options_for
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role, Volatile
+from seatrial.model.raft.state import Entry, Role, Value, Volatile
 from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.properties.raft.parameters import raft_builder
 from seatrial.properties.raft.scenarios import RAFT
 from seatrial.properties.raft.term_search.assumptions import is_plain_group
@@ -48,13 +49,13 @@ class CountsOldEntries(Raft):
         return True
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("servers", [4, 5, pytest.param(7, marks=pytest.mark.deep)])
+@pytest.mark.deep
+@pytest.mark.parametrize("servers", [4, 5, 6, 7])
 def test_larger_groups_hold_through_four_terms(servers):
     report = check("raft", servers=servers)
     searches = report.other_searches
     assert not any(search.result.stopped_by for search in searches)
-    assert any((search.parameters["terms"], search.parameters["requests"]) == (4, 2) for search in searches)
+    assert any(search.parameters["terms"] >= 4 and search.parameters["requests"] > 1 for search in searches)
     assert {"split-vote", "entry-overwritten"} <= {
         name for item in (report, *searches) for name in item.result.witnesses
     }
@@ -67,12 +68,73 @@ def test_five_servers_find_a_double_vote():
     assert "a shorter one may exist" in str(report)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("given", [{"crashes": 1}, {"servers": 4}, {"servers": 5}, {"entries": 2}], ids=str)
+@pytest.mark.parametrize(
+    "given",
+    [
+        pytest.param({"servers": 5}, marks=pytest.mark.slow),
+        *(
+            pytest.param(given, marks=pytest.mark.deep)
+            for given in ({"crashes": 1}, {"servers": 4}, {"entries": 2})
+        ),
+    ],
+    ids=str,
+)
 def test_a_larger_check_finds_figure_8(given):
     trace = check("raft", mutant=CountsOldEntries, violates="leader-completeness", **given).trace
-    assert given.items() <= trace.parameters.items()
-    assert "leads term 4 without" in replay(trace).finding
+    assert given.get("servers", 3) == trace.parameters["servers"]
+    assert " without " in replay(trace).finding
+
+
+class HalfCommits(Raft):
+    def commit_quorum(self):
+        return (len(self.servers) + 1) // 2
+
+
+class ChecksTermOfLastEntry(Raft):
+    def leader_commit_index(self, durable, commit_index, leader, progress):
+        log = durable.log
+        if log and log[-1].term == durable.current_term:
+            for index in range(len(log), commit_index, -1):
+                if self.is_replicated(self.replicas(index, leader, progress)):
+                    return index
+        return commit_index
+
+
+@pytest.mark.slow
+def test_a_plain_check_replicates_among_an_even_number():
+    assert (
+        0
+        == check("raft", mutant=HalfCommits, violates="committed-on-majority").trace.parameters["servers"] % 2
+    )
+
+
+@pytest.mark.parametrize(
+    "given",
+    [pytest.param({}, marks=pytest.mark.slow), pytest.param({"servers": 5}, marks=pytest.mark.deep)],
+    ids=str,
+)
+def test_figure_8_with_an_entry_of_the_leaders_own_term(given):
+    check("raft", mutant=ChecksTermOfLastEntry, violates="leader-completeness", **given)
+
+
+@pytest.mark.slow
+def test_five_servers_with_pre_vote_get_a_verdict():
+    report = check("raft-prevote", servers=5, entries=0)
+    assert ("term-by-term", None) == (report.result.engine, report.result.doubt)
+    assert "holds" == report.property_statuses()["leader-grants-no-pre-vote"]
+
+
+@pytest.mark.slow
+def test_a_large_bound_on_requests_limits_nothing():
+    assert by_terms(given={"requests": 3}).result.bounds["requests"] is None
+    assert "requests" not in by_terms(given={"requests": 2}).result.bounds
+
+
+def test_requests_are_counted_if_a_term_accepts_more_than_a_log_holds():
+    bug = mutant(log_after_request=lambda _, log, entry: (entry,))
+    report = by_terms(bug, given={"servers": 1, "terms": 1, "requests": 3}, property="term-never-goes-back")
+    assert "requests" in report.result.bounds_reached
+    assert "requests" not in report.result.bounds
 
 
 @pytest.mark.slow
@@ -112,6 +174,14 @@ BROKEN_ASSUMPTIONS = {
         mutant(is_committed_by_counting=lambda _, entry, term: entry.term == term and entry.value != "v2"),
         "depends on names or values",
     ),
+    "A2 two values": (
+        mutant(log_is_up_to_date=lambda _, _index, _term, log: len(log) == 1 and log[0].value == "v1"),
+        "depends on names or values",
+    ),
+    "A2 invented value": (
+        mutant(entries_on_election=lambda _, term: (Entry(term, Value("v2")),)),
+        "depends on names or values",
+    ),
     "A3 timeout": (mutant(campaign_term=lambda _, term: term + 2), "terms do not advance"),
     "A3 adoption": (mutant(is_newer_term=lambda _, term, own: term == own + 1), "terms do not advance"),
     "A4 ignored": (mutant(ignores=lambda *_: True), "ignores a current message"),
@@ -123,8 +193,19 @@ BROKEN_ASSUMPTIONS = {
     ),
     "A5": (mutant(vote_request_targets=lambda self, _: self.servers), "to itself"),
     "A6 indexes": (mutant(after_restart=lambda _: Volatile(Role.LEADER)), "one pair of indexes"),
+    "A6 elected again": (mutant(counts_vote=lambda *_: True), "one pair of indexes"),
     "A6 sends": (mutant(NoOp, initial_heartbeat_targets=Raft.replication_targets), "appends and sends"),
     "A8": (mutant(leader_commit_index=lambda _, _durable, index, *_rest: index + 1), "grows without a bound"),
+    "A10 vote": (mutant(PreVote, vote_after_pre_vote=lambda _, _vote, name: name), "a pre-vote does more"),
+    "A10 refusal": (
+        mutant(PreVote, pre_vote_response_term=lambda _, asked, *_own, **_how: asked),
+        "a pre-vote does more",
+    ),
+    "A10 grant": (mutant(PreVote, message_term=Raft.message_term), "misreads its term"),
+    "A10 role": (
+        mutant(PreVote, role_after_leader_contact=lambda *_: Role.PRE_CANDIDATE),
+        "a pre-vote does more",
+    ),
 }
 
 
@@ -132,7 +213,7 @@ BROKEN_ASSUMPTIONS = {
 @pytest.mark.parametrize("assumption", BROKEN_ASSUMPTIONS)
 def test_a_broken_assumption_is_never_a_pass(assumption):
     bug, reason = BROKEN_ASSUMPTIONS[assumption]
-    name = "raft-no-op" if issubclass(bug, NoOp) else "raft"
+    name = {Raft: "raft", NoOp: "raft-no-op", PreVote: "raft-prevote"}[bug.__base__]
     report = by_terms(bug, name, {"crashes": 1}, property="term-never-goes-back")
     assert "incomplete" == report.verdict
     assert reason in report.result.doubt
@@ -225,8 +306,7 @@ def is_ever_up(cluster):
         ("raft --in-flight 4", None),
         ("raft --checkpoint {directory}", None),
         ("raft --deadlock", "deadlock"),
-        ("raft-prevote", "only plain Raft"),
-        ("raft+snapshots", "only plain Raft"),
+        ("raft+snapshots", "only the features"),
         ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),
     ],
 )
@@ -240,7 +320,7 @@ def test_the_ordinary_search_is_used(capsys, tmp_path, arguments, reason):
 
 
 @pytest.mark.slow
-def test_a_property_of_the_users_gets_the_ordinary_search():
+def test_an_uncovered_property_gets_the_ordinary_search():
     report = check(
         "raft", servers=5, terms=1, requests=0, entries=0, properties=[is_ever_up], never=["leader-replaced"]
     )

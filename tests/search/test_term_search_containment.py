@@ -4,7 +4,7 @@ import sys
 from collections import defaultdict
 from enum import Enum
 from importlib import import_module
-from itertools import islice, permutations
+from itertools import islice
 from pathlib import Path
 from random import Random
 from typing import get_type_hints
@@ -20,7 +20,14 @@ from seatrial.core.reduction import Exploration
 from seatrial.core.rule import rules_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Server, Volatile
-from seatrial.properties.raft.mutation_tests import HEARTBEAT_TESTS, RAFT_TESTS
+from seatrial.model.raft.variants.etcd import EtcdCheckQuorum, EtcdPreVote
+from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.properties.raft.mutation_tests import (
+    CHECK_QUORUM_TESTS,
+    HEARTBEAT_TESTS,
+    PREVOTE_TESTS,
+    RAFT_TESTS,
+)
 from seatrial.properties.raft.term_search import assumptions, search, steps, symmetry
 from seatrial.registry.catalogue import find_scenario
 
@@ -41,14 +48,19 @@ class Comparison:
         self.values = self.scenario.complete({**given, "in-flight": None})
         self.properties = [prop for prop in (*self.scenario.properties, no_failure) if not prop.is_witness]
         self.commits = defaultdict(list)
+        self.local_states = set()
         self.suspected = set()
         comparison = self
 
         class Recording(search.Search):
             def _expand(self, path):
                 for has_votes in (False, True):
-                    key, commits = describe(self.summaries(path.state), {}, has_votes=has_votes)
+                    key, commits = describe(self.summaries(path.state), has_votes=has_votes)
                     comparison.commits[key].append(commits)
+                for states in map(self._nodes.states, path.state.row):
+                    comparison.local_states.update(
+                        describe_server(self._steps.numbers.of[item]) for item in states
+                    )
                 return super()._expand(path)
 
         exploration = Exploration(self.values, self.system(), self.properties, self.protocol, self.protocol)
@@ -64,13 +76,15 @@ class Comparison:
         return guarded(self.scenario.build(self.values | changes, self.protocol))
 
     def searched(self, limit=None):
-        return islice(reachable_steps(self.system(**{"in-flight": self.values["servers"] - 1})), limit)
+        in_flight = self.scenario.complete({"servers": self.values["servers"]})["in-flight"]
+        return islice(reachable_steps(self.system(**{"in-flight": in_flight})), limit)
 
     def random(self, runs, length=120):
         """Yield the steps of runs in which timeouts are rare, and some servers and messages are slow."""
         system = self.system(duplicates=20, losses=20)
         random = Random(0)  # noqa: S311
         rates = {"time-out": 0.03, "crash": 0.01, "duplicate": 0.1, "lose": 0.05, "request": 0.3}
+        rates |= {"lease": 0.1, "quorum": 0.01}
         for _ in range(runs):
             state = system.initial()
             speeds = defaultdict(lambda: random.choice((0.02, 1, 1)))
@@ -89,8 +103,6 @@ class Comparison:
     def missing(self, transitions):
         """Return the first violation or state that the search lacks."""
         inspector = Inspector(self.properties)
-        values = [f"v{number + 1}" for number in range(self.values["requests"])]
-        renamings = [dict(zip(values, order, strict=True)) for order in permutations(values)]
         seen = set()
         for before, _, after in transitions:
             if not all(isinstance(local, Server) for local in before.locals[:-1]):
@@ -106,18 +118,40 @@ class Comparison:
                 continue
             seen.add(servers)
             has_votes = len({server.durable.current_term for server in servers}) == 1
-            forms = (describe(servers, names, has_votes=has_votes) for names in renamings)
-            if not any(commits <= known for key, commits in forms for known in self.commits[key]):
+            key, commits = describe(servers, has_votes=has_votes)
+            is_known = any(commits <= known for known in self.commits[key])
+            if not is_known or not self.local_states.issuperset(map(describe_server, servers)):
                 return servers
         return None
 
 
-def describe(servers, values, *, has_votes):
-    """Return the term with the logs, elections and votes, and the commits. Neither has a server's name."""
+def describe_server(server):
+    """Return a local state without names, values, tallies and indexes of peers."""
+    durable = server.durable
+    volatile = server.volatile
+    vote = durable.voted_for and durable.voted_for == server.id
+    running = volatile and (
+        volatile.role,
+        volatile.commit_index,
+        bool(volatile.leader),
+        bool(volatile.silent_leader_),
+    )
+    return durable.current_term, vote, tuple(entry.term for entry in durable.log), running
+
+
+def describe(servers, *, has_votes):
+    """Return the term with the logs, elections and votes, and the commits. Neither has a name or a value."""
     term = max(server.durable.current_term for server in servers)
 
+    places = defaultdict(list)
+    for server in servers:
+        terms = tuple(item.term for item in server.durable.log)
+        for index, item in enumerate(server.durable.log):
+            places[item.value].append((terms, index))
+
     def entry(item):
-        return item.term, values.get(item.value, item.value)
+        """Describe a value by the places in which it occurs."""
+        return item.term, tuple(sorted(places[item.value]))
 
     own = {
         server.id: (tuple(map(entry, server.durable.log)), server.history.elected.count(term))
@@ -138,7 +172,6 @@ def test_one_term():
     assert comparison.missing(comparison.searched()) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "given"),
     [
@@ -149,17 +182,39 @@ def test_one_term():
         ("raft-heartbeats", {}),
         ("raft-no-op", {}),
         ("raft-etcd", {"entries": 1}),
+        ("raft", {"servers": 2, "terms": 3, "entries": 2, "requests": 7}),
+        ("raft-check-quorum", {"servers": 2, "terms": 3, "crashes": 1}),
+        ("raft-prevote", {"servers": 2, "entries": 1, "requests": 2}),
     ],
 )
-def test_correct_protocols(name, given):
+@pytest.mark.parametrize(
+    "limit", [pytest.param(20_000, marks=pytest.mark.slow), pytest.param(None, marks=pytest.mark.deep)]
+)
+def test_correct_protocols(name, given, limit):
     comparison = Comparison(name=name, **given)
     assert (None, set()) == (comparison.doubt, comparison.suspected)
-    assert comparison.missing(comparison.searched()) is None
+    assert comparison.missing(comparison.searched(limit)) is None
     assert comparison.missing(comparison.random(30)) is None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("given", [{"terms": 3, "crashes": 1}, {"entries": 2}])
+@pytest.mark.parametrize("protocol", [PreVote, EtcdCheckQuorum, EtcdPreVote])
+def test_pre_votes_and_leases(protocol):
+    comparison = Comparison(protocol, "raft-prevote", terms=3, entries=1, requests=4, crashes=1)
+    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert comparison.missing(comparison.searched(10_000)) is None
+    assert comparison.missing(comparison.random(30, 200)) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "given",
+    [
+        {"terms": 3, "crashes": 1},
+        pytest.param({"entries": 2}, marks=pytest.mark.deep),
+        {"name": "raft-prevote", "entries": 1, "requests": 3},
+    ],
+)
 def test_random_runs_of_five_servers(given):
     comparison = Comparison(servers=5, **given)
     transitions = list(comparison.random(100, 200))
@@ -170,12 +225,13 @@ def test_random_runs_of_five_servers(given):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["raft", "raft-no-op", "raft-etcd"])
-def test_the_built_in_rules_are_symmetric_and_commit_by_match_indexes(name, monkeypatch):
+@pytest.mark.parametrize("name", ["raft", "raft-no-op", "raft-etcd", "raft-prevote"])
+def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies(name, monkeypatch):
     trusted = Comparison(name=name, entries=2, requests=2, crashes=1)
-    rules = [rule for rule in symmetry.METHODS if rule != "with_active_configuration"]
+    rules = [rule for rule in symmetry.METHODS if hasattr(trusted.protocol, rule)]
+    rules.remove("with_active_configuration")
     monkeypatch.setattr(symmetry, "changed_methods", lambda _: rules)
-    monkeypatch.setattr(steps, "changed_methods", lambda _: ["replicas"])
+    monkeypatch.setattr(steps, "changed_methods", lambda _: ["replicas", "vote_quorum"])
     checked = Comparison(name=name, entries=2, requests=2, crashes=1)
     assert (None, set(), trusted.commits.keys()) == (checked.doubt, checked.suspected, checked.commits.keys())
 
@@ -207,17 +263,17 @@ def changes_of(kind):
     return by_name.get(getattr(kind, "__name__", ""), {"none": lambda _: None})
 
 
-def generated_mutations():
-    for rule in rules_of(Raft):
-        correct = getattr(Raft, rule)
+def generated_mutations(base=Raft, rules=None):
+    for rule in rules or rules_of(base):
+        correct = getattr(base, rule)
         for name, change in changes_of(get_type_hints(correct)["return"]).items():
             if rule == "campaign_role" and "CANDIDATE" not in name:
                 continue  # no system can be built
 
-            def method(self, *arguments, correct=correct, change=change):
-                return change(correct(self, *arguments))
+            def method(self, *arguments, correct=correct, change=change, **keywords):
+                return change(correct(self, *arguments, **keywords))
 
-            yield type(f"{rule}-{name}", (Raft,), {rule: method})
+            yield type(f"{rule}-{name}", (base,), {rule: method})
 
 
 BUGS = [
@@ -271,3 +327,52 @@ def test_changed_protocols(bug, effort):
     if not comparison.doubt:
         assert comparison.missing(comparison.searched(4_000 * effort)) is None
         assert comparison.missing(comparison.random(10 * effort)) is None
+
+
+PRE_VOTE_RULES = [
+    rule for rule in rules_of(PreVote) if getattr(PreVote, rule) is not getattr(Raft, rule, None)
+]
+PRE_VOTE_BUGS = [
+    *(test.mutant.protocol for test in PREVOTE_TESTS),
+    *(
+        type(test.mutant.protocol.__name__, (test.mutant.protocol, PreVote), {})
+        for test in CHECK_QUORUM_TESTS
+    ),
+    *generated_mutations(PreVote, [*PRE_VOTE_RULES, *sorted(steps.TALLY_RULES.difference(PRE_VOTE_RULES))]),
+]
+
+BREAK_A_PRE_VOTE_ASSUMPTION = {
+    "LeaderGrantsPrevote",
+    "campaign_role-PRE_CANDIDATE",
+    "campaign_role-CANDIDATE",
+    "ignores-true",
+    "ignores-false",
+    "ignores-not",
+    "message_term-more",
+    "message_term-less",
+    "message_term-zero",
+    "in_lease-false",
+    "in_lease-not",
+    "pre_candidate_term-less",
+    "pre_candidate_term-zero",
+    "grants_pre_vote-true",
+    "grants_pre_vote-not",
+    "vote_after_pre_vote-none",
+    "pre_vote_response_term-more",
+    "counts_pre_vote-true",
+    "counts_pre_vote-not",
+    "counts_vote-true",
+    "counts_vote-not",
+}
+
+
+@pytest.mark.parametrize("bug", PRE_VOTE_BUGS, ids=lambda bug: bug.__name__)
+@pytest.mark.parametrize(
+    "effort", [pytest.param(1, marks=pytest.mark.slow), pytest.param(30, marks=pytest.mark.deep)]
+)
+def test_changed_pre_votes(bug, effort):
+    comparison = Comparison(bug, "raft-prevote")
+    assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
+    if not comparison.doubt:
+        assert comparison.missing(comparison.searched(2_000 * effort)) is None
+        assert comparison.missing(comparison.random(5 * effort)) is None

@@ -1,7 +1,7 @@
-"""The searches that ``check`` runs after that with a Raft scenario's default bounds.
+"""The engine's further searches of the Raft scenarios. Those that a finished term search contains are skipped.
 
 The defaults allow only the messages of one election in flight, so no two candidates meet in a term. Each
-search here widens one direction and narrows others. Together they cost less than ten times the first.
+search here widens one direction and narrows others. Their order decides trace ids, so it must stay.
 """
 
 from collections.abc import Mapping

@@ -1,0 +1,178 @@
+"""Which searches a check runs, and in which order. Their results are made up, so that none has to run."""
+
+import pytest
+from attrs import evolve
+
+from seatrial import WrongUsage
+from seatrial.checker.case import make_case
+from seatrial.checker.further import Request, Run, next_search, run_searches
+from seatrial.checker.report import Report
+from seatrial.checker.search.verdict import Limits, Result, Verdict
+from seatrial.properties.raft.term_search import grid
+from seatrial.registry.catalogue import find_scenario
+
+SIZES = ("servers", "terms", "entries", "crashes")
+
+
+def holds(_run, _values):
+    return {}
+
+
+def is_up(cluster):
+    return all(server.is_up for server in cluster.servers)
+
+
+def simulate(outcome=holds, name="raft", properties=(), **given):
+    """Return the report, the searches as (kind, servers, terms, entries, crashes), and the notices."""
+    searches = []
+    notices = []
+
+    def search(run):
+        case = make_case(name, run.given, properties=() if run.omits_added else properties)
+        reduction = run.reduction
+        result = Result(Verdict.HOLDS, "made-up", 10, 10, 1, 0.0)
+        if reduction:
+            is_free = case.parameters["requests"] > case.parameters["terms"] * case.parameters["entries"]
+            bounds = {**reduction.bounds, "requests": None} if is_free else reduction.bounds
+            result = evolve(result, method=reduction.description, bounds=bounds)
+        kind = "engine" if not reduction else "one" if reduction.is_restricted else "any"
+        searches.append((kind + "*" * run.omits_added, *(case.parameters[size] for size in SIZES)))
+        result = evolve(result, **outcome(run, case.parameters))
+        return Report(case, result, "a trace" if result.violated else None)
+
+    request = Request(find_scenario(name), None, given, Limits(), Limits())
+    return run_searches(request, search, notices.append), searches, notices
+
+
+VIOLATED = {"verdict": Verdict.VIOLATED, "violated": ("log-matching",)}
+DOUBT = {"verdict": Verdict.INCOMPLETE, "stopped_by": "a doubt", "doubt": "a doubt"}
+
+
+def too_large(run):
+    states = run.limits.states
+    return {
+        "verdict": Verdict.INCOMPLETE,
+        "states": states or 10**9,
+        "stopped_by": run.limits.reached(10**9, 0) or "memory",
+    }
+
+
+def test_a_plain_check():
+    assert [
+        ("engine", 3, 2, 1, 0),
+        ("one", 3, 5, 3, 1),
+        ("any", 5, 1, 1, 1),
+        ("one", 3, 2, 3, 0),
+        ("any", 4, 2, 1, 1),
+        ("any", 3, 4, 1, 1),
+        ("any", 3, 2, 2, 1),
+        ("any", 4, 1, 2, 1),
+        ("any", 2, 5, 2, 1),
+        ("one", 3, 5, 2, 0),
+    ] == simulate()[1]
+
+
+def test_five_servers_cover_figure_8_in_full():
+    report, searches, _ = simulate(servers=5)
+    assert ("any", 5, 2, 1, 0) == searches[0]
+    assert ("one", 5, 4, 2, 0) in searches
+    assert {5} == {search.parameters["servers"] for search in report.other_searches}
+
+
+@pytest.mark.parametrize("servers", range(1, 8))
+@pytest.mark.parametrize("budget", [grid.BUDGET, grid.LARGE_BUDGET])
+def test_the_grid_is_cheapest_first_and_repeats_nothing(servers, budget):
+    cells = grid.grid(servers, (), grid.MAX_TERMS, grid.MAX_ENTRIES, budget)
+    sizes = [cell.size for cell in cells]
+    assert sorted(sizes) == sizes
+    assert 0 < max(sizes) <= budget
+    assert len(cells) == sum(one.contains(other) for one in cells for other in cells)
+
+
+@pytest.mark.parametrize(
+    "given", [{"terms": 3}, {"terms": 6}, {"entries": 2}, {"entries": 4, "terms": 2}], ids=str
+)
+@pytest.mark.slow_except("{'terms': 3}")
+def test_larger_bounds_keep_the_searches_with_a_crash(given):
+    _, searches, _ = simulate(**given)
+    assert {2, 3, 4, 5} == {servers for _, servers, _, _, crashes in searches if crashes}
+    for name, value in given.items():
+        assert value == max(search[1 + SIZES.index(name)] for search in searches)
+
+
+@pytest.mark.parametrize("given", [{"terms": 1}, {"terms": 2}, {"requests": 1}, {"crashes": 0}], ids=str)
+@pytest.mark.slow_except("{'terms': 2}")
+def test_smaller_bounds_add_no_fault(given):
+    _, searches, _ = simulate(**given)
+    assert {0} == {crashes for *_, crashes in searches}
+    assert any(kind == "any" for kind, *_ in searches)
+
+
+def test_the_next_search_depends_only_on_the_results():
+    request = Request(find_scenario("raft"), None, {}, Limits(), Limits())
+    first = next_search(request, [])
+    results = [(first, Report(make_case("raft", {}), Result(Verdict.HOLDS, "made-up", 1, 1, 1, 0.0), None))]
+    assert Run({}, Limits(), is_first=True) == first == next_search(request, [])
+    assert first != next_search(request, results) == next_search(request, results)
+
+
+def test_the_engine_is_the_fallback_after_a_doubt():
+    _, searches, _ = simulate(lambda run, _: DOUBT if run.reduction else {})
+    scenario = find_scenario("raft")
+    declared = [scenario.complete(further.parameters) for further in scenario.further_searches(scenario)]
+    expected = [("engine", *(values[size] for size in SIZES)) for values in declared]
+    assert [("one", 3, 5, 3, 1), ("engine", 3, 5, 3, 1), *expected] == searches[1 : len(expected) + 3]
+    assert ("one", 3, 5, 2, 0) in searches
+
+
+def test_a_trace_of_the_engine_takes_precedence():
+    report, searches, _ = simulate(lambda _, values: VIOLATED if values["terms"] >= 4 else {})
+    assert (4, 2) == (report.case.parameters["terms"], report.case.parameters["in-flight"])
+    assert 1 == sum(kind != "engine" for kind, *_ in searches)
+
+
+def test_added_properties_get_searches_without_a_crash():
+    _, searches, _ = simulate(properties=[is_up])
+    with_added = [search for search in searches if "*" not in search[0]]
+    assert {(3, 0)} == {(servers, crashes) for _, servers, _, _, crashes in with_added}
+    assert {("any", 3, 4, 1, 0), ("one", 3, 5, 2, 0)} <= set(with_added)
+    assert 1 == sum(kind.startswith("engine") for kind, *_ in searches)
+
+
+def test_an_uncovered_property_gets_the_engines_searches():
+    report, searches, _ = simulate(
+        lambda run, _: DOUBT if run.reduction and not run.omits_added else {}, properties=[is_up]
+    )
+    assert {("engine", 3, 4, 1, 0), ("one*", 3, 5, 2, 0)} <= set(searches)
+    assert 1 == sum(kind in {"one", "any"} for kind, *_ in searches)
+    assert ("holds", "a doubt") == (report.verdict, report.result.doubt)
+
+
+@pytest.mark.parametrize(
+    ("smaller", "expected"),
+    [
+        ({}, ("holds", 5)),
+        ({5: too_large}, ("holds", 4)),
+        ({4: lambda _: VIOLATED}, ("violated", 4)),
+        ({5: lambda _: (_ for _ in ()).throw(WrongUsage("no n6"))}, ("holds", 4)),
+    ],
+)
+def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smaller, expected):
+    def outcome(run, values):
+        return {6: too_large, **smaller}.get(values["servers"], lambda _: {})(run)
+
+    report, _, notices = simulate(outcome, servers=6, **{"in-flight": 5})
+    summary = report.other_searches[0]
+    assert ("incomplete", None) == (report.verdict, report.trace)
+    assert expected == (summary.result.verdict.value, summary.parameters["servers"])
+    assert [True] == [
+        f"with servers {expected[1]} instead, the verdict is {expected[0].upper()}" in text
+        for text in notices
+    ]
+
+
+def test_an_interruption_leaves_the_finished_searches_finished():
+    stopped = {"verdict": Verdict.INCOMPLETE, "stopped_by": "Ctrl-C", "interrupted": True}
+    report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})
+    assert 130 == report.exit_code
+    assert "4 of 10 searches finished" in " ".join(str(report).split())

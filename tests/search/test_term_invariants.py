@@ -1,0 +1,215 @@
+"""The term-by-term search decides users' invariants of each server and of logs, and says why not others."""
+
+from functools import wraps
+from itertools import combinations
+
+import pytest
+
+from seatrial import check
+from seatrial.checker.check import check as search_once
+from seatrial.checker.further import options_for
+from seatrial.properties.raft.term_search.plan import CONTESTED
+from seatrial.properties.raft.term_search.quantifiers import is_about_each_server
+
+
+def commits_are_in_the_log(cluster):
+    """A docstring is no statement."""
+    return all(server.commit_index <= len(server.log) for server in cluster.servers)
+
+
+def entries_are_not_from_the_future(cluster):
+    for server in cluster.servers:
+        terms = [entry.term for entry in server.log]
+        assert max(terms, default=0) <= server.term
+
+
+def leaders_voted_for_themselves(cluster):
+    assert not any(leader.vote != leader.name for leader in cluster.leaders)
+
+
+def the_last_never_leads(cluster):
+    return all(server.name != "n3" or not server.is_leader for server in cluster.servers)
+
+
+def nobody_votes_for_the_second(cluster):
+    return all(server.vote != "n2" or server.name != "n1" for server in cluster.servers)
+
+
+def followers_never_commit(cluster):
+    for server in cluster.servers:
+        if server.role == "follower" and server.commit_index:
+            return False
+    return True
+
+
+def v2_is_never_of_term_1(cluster):
+    return all(entry.term != 1 for server in cluster.servers for entry in server.log if entry == "v2")
+
+
+def committed_prefixes_agree(cluster):
+    return all(
+        x == y
+        for a, b in combinations(cluster.servers, 2)
+        for x, y in zip(a.committed, b.committed, strict=False)
+    )
+
+
+def commits_are_on_a_quorum(cluster):
+    committed = [entry for server in cluster.servers for entry in server.committed]
+    return all(
+        sum(entry in server.log for server in cluster.servers) >= cluster.quorum for entry in committed
+    )
+
+
+def logs_never_differ(cluster):
+    return all(a.log == b.log for a in cluster.servers for b in cluster.servers if a != b and a.log and b.log)
+
+
+def the_first_is_never_behind(cluster):
+    return len(cluster["n1"].log) >= len(cluster["n3"].log)
+
+
+def two_never_know_a_commit(cluster):
+    return sum(server.commit_index for server in cluster.servers) < 2
+
+
+def v2_is_never_beside_an_older_v1(cluster):
+    entries = {(entry.term, entry.value) for server in cluster.servers for entry in server.log}
+    return not {(1, "v2"), (2, "v1")} <= entries
+
+
+def v2_is_in_no_set(cluster):
+    return "v2" not in {entry for server in cluster.servers for entry in server.log if entry.term == 1}
+
+
+def one_leader(cluster):
+    return len(cluster.leaders) <= 1
+
+
+def terms_are_close(cluster):
+    for server in cluster.servers:
+        assert abs(server.term - cluster["n1"].term) < 2
+
+
+def counts_leaders(cluster):
+    count = 0
+    for server in cluster.servers:
+        count += server.is_leader
+        assert count < 2
+
+
+def remembers_a_leader(cluster):
+    for server in cluster.servers:
+        if server.is_leader:
+            try:
+                first  # noqa: B018
+            except NameError:
+                first = server  # noqa: F841
+            else:
+                return False
+    return True
+
+
+def some_server_follows(cluster):
+    return any(server.role == "follower" for server in cluster.servers)
+
+
+def not_all_campaign(cluster):
+    return not all(server.role == "candidate" for server in cluster.servers)
+
+
+def hides_its_reads(cluster):
+    try:
+        return len(cluster.leaders) <= 1
+    except BaseException:  # noqa: BLE001
+        return True
+
+
+@wraps(commits_are_in_the_log)
+def wraps_a_local_one(cluster):
+    return one_leader(cluster)
+
+
+def logs_only_grow(before, after):
+    return all(len(a.log) <= len(b.log) for a, b in zip(before.servers, after.servers, strict=True))
+
+
+OF_EACH_SERVER = {
+    commits_are_in_the_log: "holds",
+    entries_are_not_from_the_future: "holds",
+    leaders_voted_for_themselves: "holds",
+    the_last_never_leads: "violated",
+    nobody_votes_for_the_second: "violated",
+    followers_never_commit: "violated",
+    v2_is_never_of_term_1: "violated",
+}
+OF_LOGS = {
+    committed_prefixes_agree: "holds",
+    commits_are_on_a_quorum: "holds",
+    logs_never_differ: "violated",
+    the_first_is_never_behind: "violated",
+    two_never_know_a_commit: "violated",
+    v2_is_never_beside_an_older_v1: "violated",
+    v2_is_in_no_set: "violated",
+}
+OTHERS = (
+    one_leader,
+    terms_are_close,
+    counts_leaders,
+    remembers_a_leader,
+    some_server_follows,
+    not_all_campaign,
+    hides_its_reads,
+    wraps_a_local_one,
+)
+
+
+def by_terms(function, **given):
+    return search_once("raft", {"in-flight": None, **given}, properties=[function], **options_for(CONTESTED))
+
+
+@pytest.mark.parametrize("function", [*OF_EACH_SERVER, *OF_LOGS, *OTHERS, lambda cluster: True])
+def test_only_one_loop_over_the_servers_is_about_each_server(function):
+    assert (function in OF_EACH_SERVER) == is_about_each_server(function)
+
+
+@pytest.mark.slow_except("commits_are_in_the_log", "logs_never_differ")
+@pytest.mark.parametrize("function", OF_EACH_SERVER | OF_LOGS)
+def test_the_verdict_is_that_of_the_ordinary_search(function):
+    expected = (OF_EACH_SERVER | OF_LOGS)[function]
+    result = by_terms(function).result
+    # The search can suspect a value that no guided run has in that place.
+    is_unconfirmed = "v2" in function.__name__ and f"suspects {function.__name__.replace('_', '-')}" in str(
+        result.doubt
+    )
+    assert expected == ("violated" if is_unconfirmed else result.verdict.value)
+    assert expected == search_once("raft", properties=[function]).verdict
+
+
+@pytest.mark.slow_except("one_leader")
+@pytest.mark.parametrize("function", [*OTHERS, logs_only_grow])
+def test_another_form_is_never_a_pass(function):
+    report = by_terms(function, terms=1)
+    reason = (
+        "compares two states"
+        if function is logs_only_grow
+        else "is not one loop or all() over cluster.servers"
+    )
+    assert report.verdict == "violated" or reason in report.result.doubt
+
+
+def test_too_many_combinations_are_never_a_pass(monkeypatch):
+    monkeypatch.setattr("seatrial.properties.raft.term_search.invariants.MAX_EVALUATIONS", 5)
+    assert "too many combinations" in by_terms(committed_prefixes_agree, terms=1).result.doubt
+
+
+def logs_have_no_gap_of_terms(cluster):
+    return all([entry.term for entry in server.log] != [1, 4] for server in cluster.servers)
+
+
+@pytest.mark.deep
+def test_five_servers():
+    report = check("raft", servers=5, properties=[commits_are_in_the_log])
+    assert any(search.parameters["terms"] == 4 and not search.omits_added for search in report.other_searches)
+    assert "term-by-term" == check("raft", servers=5, properties=[committed_prefixes_agree]).result.engine
+    check("raft", servers=5, properties=[logs_have_no_gap_of_terms], violates=logs_have_no_gap_of_terms)
