@@ -76,7 +76,7 @@ RARE_STATES_SHARE = 0.1
 MIN_WIDE_EXAMPLES = 5
 """Hypothesis's first examples are very simple. A test with fewer than this still gets only its own number."""
 
-MIN_STEERED = 20
+MIN_STEERED = 30
 """A test with fewer examples only replays stored steered ones, since its searches would stay shallow."""
 
 STEERED_SHARE = 0.2

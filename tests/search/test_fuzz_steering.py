@@ -23,7 +23,7 @@ from seatrial.testing.pytest_plugin import summary
 
 FULL = settings(max_examples=100, stateful_step_count=2, database=None, derandomize=False)
 """The default effort of steering. The other runs are too short to get anywhere, which saves time."""
-SHORT = settings(FULL, max_examples=20)
+SHORT = settings(FULL, max_examples=30)
 
 
 @pytest.fixture(autouse=True)
@@ -103,7 +103,7 @@ def test_the_runs_depend_on_the_seed_alone_and_each_search_is_made_once(steered,
         assert {1} == set(searches.values())
         return [run.actions for run in steered]
 
-    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 5)
+    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 3)
     monkeypatch.setattr(steering, "_search", count)
     first, second, again = map(runs, (1, 2, 1))
     assert first == again
@@ -116,7 +116,7 @@ def test_the_runs_depend_on_the_seed_alone_and_each_search_is_made_once(steered,
     [{"terms": 1, "requests": 1}, {"in_flight": 3, "duplicates": 1}, {"down": 1, "batch": 1}],
 )
 def test_steered_runs_obey_the_parameters_and_weights(steered, monkeypatch, parameters):
-    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 5)
+    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 3)
     parameters = {**parameters, "crashes": 1}
     fuzz(parameters=parameters, weights={"crash": 0})
     wide = {"terms": 6, "entries": 4, "requests": 6, "batch": 2, "in-flight": None}
@@ -147,7 +147,7 @@ def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypa
     monkeypatch.setattr(
         fuzz_module, "explain", lambda failure, *_: notes.extend(vars(failure).get("__notes__", ()))
     )
-    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 5)
+    monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 3)
     monkeypatch.setattr(fuzz_module, "STEERED_SHARE", 5)  # a database rules out a seed; so many surely fail
     found = failing_runs(stored)[-1]
     blob = re.search(r"@reproduce_failure\(.*, b'(.*)'\)", "\n".join(notes))[1].encode()
@@ -188,11 +188,11 @@ def test_a_guided_run_lets_a_second_leader_overwrite_an_entry(name):
         ("n2", 2, new, 1),
         ("n1", 2, new, 0),
     ]
-    waypoints = [Waypoint(server, Visible(*part, None), True) for server, *part in parts]
+    waypoints = [Waypoint(server, Visible(*part, None), allows_steps_before=True) for server, *part in parts]
     system = make_case(name, {"entries": 1, "requests": 2, "in-flight": None}).system
     visible = partial(visible_part, is_contested=False)
     for number in range(10):
         states = [system.initial()]
-        for action in guided_run(system, waypoints, visible, Random(number)):
+        for action in guided_run(system, waypoints, visible, Random(number)):  # noqa: S311
             states.append(system.step(states[-1], action)[0])
         assert [(), old, new] == list(dict.fromkeys(state.locals[0].durable.log for state in states))
