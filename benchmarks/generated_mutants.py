@@ -1,12 +1,12 @@
 """Measure how many harmful generated mutants a plain ``check raft`` finds.
 
     python benchmarks/generated_mutants.py check [HALF]      check the mutants that are known to be harmful
-    python benchmarks/generated_mutants.py decide [HALF]     find out which are, in half a minute for each harmless one
+    python benchmarks/generated_mutants.py decide [HALF]     find out which are, in about half an hour
 
 The rules alternate between the halves "tuning" and "held-out". The default searches were chosen on the first.
-A mutant is harmful if any search or random run has a trace that violates a property. Pairs are a seeded
-sample of two mutants that are each harmless. `decide` records its findings in generated_mutants.json, and
-skips the mutants that are there. With --count it takes a seeded sample. The exit code is 1 if the target is missed.
+A mutant is harmful if random runs with wide bounds, or a search beyond the defaults, violate a property.
+Pairs are a seeded sample of two mutants that are each harmless. `decide` records its findings in
+generated_mutants.json, and skips the mutants that are there. The exit code is 1 if the target is missed.
 """
 
 import json
@@ -39,15 +39,14 @@ HALVES = ("tuning", "held-out")
 PAIRS = 10
 MIN_SHARE = 0.98
 
-PLAIN = "plain check"
 HARMLESS = "nothing"
 REFUSED = "refused"
 
 LARGER = (
+    (UNCONTESTED, {"servers": 3, "terms": 3, "entries": 3, "batch": 2}),
     (CONTESTED, {"servers": 3, "terms": 3, "entries": 2, "crashes": 2}),
-    (UNCONTESTED, {"servers": 3, "terms": 4, "entries": 2, "crashes": 2, "batch": 2}),
-    (UNCONTESTED, {"servers": 3, "terms": 3, "entries": 3}),
     (UNCONTESTED, {"servers": 5, "terms": 3, "entries": 2}),
+    (UNCONTESTED, {"servers": 3, "terms": 5, "entries": 2, "crashes": 1}),
 )
 """Each goes beyond the default searches."""
 
@@ -98,15 +97,13 @@ def is_found(mutant: type[Raft]) -> bool:
     return False
 
 
-def finder_of(mutant: type[Raft]) -> str:
+def finder_of(mutant: type[Raft], *, is_quick: bool) -> str:
     """Return the first means that exposes a mutant."""
-    if is_found(mutant):
-        return PLAIN
     for given in FUZZING:
         case = make_case("raft", given, mutant)
         if walk(case.system, case.checked, RUNS).violation:
             return f"random runs with {given}"
-    for reduction, bounds in LARGER:
+    for reduction, bounds in () if is_quick else LARGER:
         given = {
             **bounds,
             "requests": bounds["terms"] * bounds["entries"] + 1,
@@ -114,16 +111,15 @@ def finder_of(mutant: type[Raft]) -> str:
             "in-flight": None,
         }
         options = further.options_for(reduction)
-        if search_once("raft", given, mutant=mutant, limits=Limits(states=4_000), **options).trace:
+        if search_once("raft", given, mutant=mutant, limits=Limits(states=6_000), **options).trace:
             return f"a search with {bounds}"
     return HARMLESS
 
 
-def names_in(half: str, count: int | None) -> Iterator[str]:
-    """Yield single mutants in a seeded order, and then pairs, which depend on the findings for those."""
+def names_in(half: str) -> Iterator[str]:
+    """Yield the single mutants, and then the pairs, which depend on the findings for those."""
     singles = list(methods(half))
-    Random(0).shuffle(singles)  # noqa: S311
-    singles = singles[:count]
+    Random(0).shuffle(singles)  # noqa: S311  # an unfinished run is then a fair sample
     yield from singles
     harmless = [name for name in singles if findings()[half][name] == HARMLESS]
     pairs = [
@@ -134,12 +130,12 @@ def names_in(half: str, count: int | None) -> Iterator[str]:
     yield from map(" AND ".join, Random(0).sample(pairs, PAIRS))  # noqa: S311
 
 
-def decide(half: str, count: int | None) -> None:
-    for name in names_in(half, count):
+def decide(half: str, *, is_quick: bool) -> None:
+    for name in names_in(half):
         if name not in findings()[half]:
             start = process_time()
             try:
-                finder = finder_of(mutant_named(name, half))
+                finder = finder_of(mutant_named(name, half), is_quick=is_quick)
             except WrongUsage:  # it returns the wrong type
                 finder = REFUSED
             known = findings()
@@ -150,12 +146,18 @@ def decide(half: str, count: int | None) -> None:
 
 def measure(half: str) -> bool:
     mutants = harmful(half)
-    missed = [name for name, mutant in mutants.items() if not is_found(mutant)]
+    missed = []
+    for name, mutant in mutants.items():
+        start = process_time()
+        if not is_found(mutant):
+            missed.append(name)
+        print(
+            f"{process_time() - start:.0f} s | {'MISSED' if name in missed else 'found'} | {name}", flush=True
+        )
     found = len(mutants) - len(missed)
     print(
         f"Of {len(findings()[half])} {half} mutants, {len(mutants)} are harmful. A plain check finds {found}."
     )
-    print("\n".join(f"Missed: {name}" for name in missed))
     return found >= MIN_SHARE * len(mutants)
 
 
@@ -163,12 +165,12 @@ def main() -> None:
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
     parser.add_argument("command", choices=("check", "decide"))
     parser.add_argument("half", choices=HALVES, nargs="?", default="held-out")
-    parser.add_argument("--count", type=int)
+    parser.add_argument("--quick", action="store_true", help="decide by random runs alone")
     options = parser.parse_args()
     further.CITED_STATES = 1  # once a bug is found, do not search for another trace of it
     assertion.with_progress_warning = lambda report: report  # nor for a stall, which changes no verdict
     if options.command == "decide":
-        decide(options.half, options.count)
+        decide(options.half, is_quick=options.quick)
     else:
         sys.exit(not measure(options.half))
 

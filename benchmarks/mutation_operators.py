@@ -4,6 +4,7 @@ import ast
 import inspect
 from collections.abc import Callable, Iterator
 from copy import deepcopy
+from functools import cache
 from random import Random
 from textwrap import dedent
 from types import NoneType, UnionType
@@ -70,6 +71,8 @@ COMPARISONS = {
     ast.NotIn: (ast.In,),
 }
 
+_hints = cache(get_type_hints)
+
 
 def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
     """Return the changed versions of a rule, by a description. Of those that behave alike, keep the first."""
@@ -111,7 +114,7 @@ def _example(kind: Any, random: Random) -> Any:
         return tuple(items) if origin is tuple else frozenset(items)
     if kind in ATOMS:
         return random.choice(ATOMS[kind])
-    return kind(*(_example(field, random) for field in get_type_hints(kind).values()))
+    return kind(*(_example(field, random) for field in _hints(kind).values()))
 
 
 def _behaviour(rule: Callable[..., Any], calls: list[tuple[Any, ...]]) -> tuple[Any, ...]:

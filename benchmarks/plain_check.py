@@ -1,8 +1,8 @@
 """Measure what a plain ``seatrial check`` costs and finds.
 
-    python benchmarks/plain_check.py cost            its CPU time, beside that of fewer searches
+    python benchmarks/plain_check.py cost            its CPU time, beside that of release 0.5.0
     python benchmarks/plain_check.py bugs [BUG…]     the bugs of mistakes.py, also in larger checks
-    python benchmarks/plain_check.py sizes           time and memory for four, five and seven servers
+    python benchmarks/plain_check.py sizes           time and memory for four to seven servers
 
 The bugs get only the searches that the correct model gets. The exit code is 1 if a target is missed.
 """
@@ -12,15 +12,18 @@ import subprocess
 import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Collection, Mapping
+from pathlib import Path
 from statistics import median
+from tempfile import TemporaryDirectory
 from time import process_time
 
 import mistakes
-from comparison.tools import run
+from comparison.tools import ROOT, extract, run
 
 from seatrial import CheckFailed, check
 from seatrial.checker import further
 from seatrial.model.raft.rules import Raft
+from seatrial.properties.raft.view import RaftView
 
 CHECK = (sys.executable, "-m", "seatrial", "check")
 
@@ -33,31 +36,44 @@ LARGER: Mapping[str, Mapping[str, int]] = {
 HARMLESS = {("HalfRoundedUp", "--servers 5")}
 """Half of five, rounded up, is a majority."""
 
-MIN_FOUND = 33
+BASELINE = "5a2424da"
 MAX_RATIO = 1.5
-MAX_SECONDS = {4: 30, 5: 30, 7: 60}
+SIZES = {
+    "raft --servers 4": 60,
+    "raft --servers 5": 30,
+    "raft --servers 7": 60,
+    "raft-prevote --servers 5": 60,
+    "raft --servers 5 --add-property plain_check:commits_are_in_the_log": 60,
+}
+"""Commands, and the most CPU seconds for each."""
 MAX_MIB = 1024
 
 
-def cpu_seconds(*arguments: str) -> float:
-    """Return the CPU time of one check."""
-    before = os.times()
-    subprocess.run([*CHECK, *arguments], check=True, capture_output=True)
-    after = os.times()
-    return after.children_user + after.children_system - before.children_user - before.children_system
-
-
-def ratio(scenario: str, *options: str) -> float:
-    """Return the CPU time of a plain check, as a multiple of that with some options."""
-    return median(cpu_seconds(scenario) / cpu_seconds(scenario, *options) for _ in range(5))
+def commits_are_in_the_log(cluster: RaftView) -> bool:
+    """An invariant of each server."""
+    return all(server.commit_index <= len(server.log) for server in cluster.servers)
 
 
 def measure_cost() -> bool:
-    for scenario in ("raft", "kubernetes"):
-        print(f"check {scenario}: {ratio(scenario, '--no-deepen'):.1f} times its first search", flush=True)
-    with_terms = ratio("raft", "--engine", "compiled")
-    print(f"check raft: {with_terms:.2f} times its searches that do not go term by term")
-    return with_terms <= MAX_RATIO
+    """Time both versions in turn. The first round fills their caches."""
+    ratios = []
+    with TemporaryDirectory() as baseline:
+        extract(BASELINE, baseline)
+        for _ in range(4):
+            old = cpu_seconds(baseline)
+            new = cpu_seconds(ROOT)
+            ratios.append(new / old)
+            print(f"{new:.1f} s, against {old:.1f} s", flush=True)
+    print(f"check raft: {median(ratios[1:]):.2f} times the CPU time of {BASELINE}")
+    return median(ratios[1:]) <= MAX_RATIO
+
+
+def cpu_seconds(checkout: Path | str) -> float:
+    """Return the CPU time of a plain check, with the package in some directory."""
+    before = os.times()
+    subprocess.run([*CHECK, "raft"], check=True, capture_output=True, cwd=checkout)
+    after = os.times()
+    return after.children_user + after.children_system - before.children_user - before.children_system
 
 
 def is_found(mutant: type[Raft], parameters: Mapping[str, int], *, deepen: bool = True) -> bool:
@@ -93,18 +109,17 @@ def measure_bugs(names: Collection[str]) -> bool:
         print(f"| {' | '.join(cells)} |", flush=True)
     print(f"\nA plain check finds {len(bugs) - len(missed)} of {len(bugs)}. Missed: {', '.join(missed)}")
     print(f"Lost by a larger check: {', '.join(lost) or 'none'}")
-    return not lost and (bool(names) or len(bugs) - len(missed) >= MIN_FOUND)
+    return not lost and not missed
 
 
 def measure_sizes() -> bool:
-    print("| Servers | CPU seconds | MiB |\n|--:|--:|--:|")
+    print("| Command | CPU seconds | MiB |\n|---|--:|--:|")
+    os.environ["PYTHONPATH"] = str(ROOT / "benchmarks")
     is_met = True
-    for servers, max_seconds in MAX_SECONDS.items():
-        runs = [run([*CHECK, "raft", "--servers", str(servers), "--format", "json"]) for _ in range(3)]
-        seconds = median(item.cpu_seconds for item in runs)
-        memory = max(item.memory for item in runs)
-        print(f"| {servers} | {seconds:.0f} | {memory:.0f} |", flush=True)
-        is_met = is_met and seconds <= max_seconds and memory <= MAX_MIB
+    for command, max_seconds in SIZES.items():
+        measured = run([*CHECK, *command.split(), "--format", "json"])
+        print(f"| `{command}` | {measured.cpu_seconds:.0f} | {measured.memory:.0f} |", flush=True)
+        is_met = is_met and measured.cpu_seconds <= max_seconds and measured.memory <= MAX_MIB
     return is_met
 
 

@@ -138,3 +138,9 @@ def build_stateright() -> bool:
     """Build the Rust programs and return whether that succeeded."""
     build = ["cargo", "build", "--quiet", "--release", "--target-dir", str(BUILD)]
     return which("cargo") is not None and subprocess.run(build, cwd=PEERS, check=False).returncode == 0
+
+
+def extract(commit: str, directory: str) -> None:
+    """Write the package of an earlier commit into a directory."""
+    archive = subprocess.check_output(["git", "archive", commit, "seatrial"], cwd=ROOT)  # noqa: S607
+    subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607

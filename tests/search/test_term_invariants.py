@@ -36,7 +36,7 @@ def nobody_votes_for_the_second(cluster):
 
 
 def followers_never_commit(cluster):
-    for server in cluster.servers:
+    for server in cluster.servers:  # noqa: SIM110  # the form is the subject
         if server.role == "follower" and server.commit_index:
             return False
     return True
