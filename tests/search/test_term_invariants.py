@@ -2,10 +2,13 @@
 
 from functools import wraps
 from itertools import combinations
+from runpy import run_path
 
 import pytest
+from attrs import evolve
 
 from seatrial import check
+from seatrial.checker import reduced
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import options_for
 from seatrial.properties.raft.term_search.plan import CONTESTED
@@ -130,6 +133,42 @@ def wraps_a_local_one(cluster):
     return one_leader(cluster)
 
 
+def remembers_in_an_argument(cluster, **seen):
+    return all(seen.setdefault("leader", leader.name) == leader.name for leader in cluster.leaders)
+
+
+def lists_its_variables(cluster):
+    for leader in cluster.leaders:
+        assert "first" not in dir()
+        first = leader  # noqa: F841
+
+
+def or_none(function):
+    try:
+        return function()
+    except NameError:
+        return None
+
+
+def remembers_in_a_closure(cluster):
+    for leader in cluster.leaders:
+        assert or_none(lambda: first) is None  # noqa: B023
+        first = leader
+
+
+def fails_on_made_up_terms(cluster):
+    pairs = [(entry, server) for server in cluster.servers for entry in server.log]
+    return all(entry.term <= server.term for entry, server in pairs)
+
+
+def hashes_the_cluster(cluster):
+    return len({cluster}) == 1
+
+
+def no_entry_is_shared(cluster):
+    return not any(x is y for a, b in combinations(cluster.servers, 2) for x in a.log for y in b.log)
+
+
 def logs_only_grow(before, after):
     return all(len(a.log) <= len(b.log) for a, b in zip(before.servers, after.servers, strict=True))
 
@@ -146,11 +185,13 @@ OF_EACH_SERVER = {
 OF_LOGS = {
     committed_prefixes_agree: "holds",
     commits_are_on_a_quorum: "holds",
+    hashes_the_cluster: "holds",
     logs_never_differ: "violated",
     the_first_is_never_behind: "violated",
     two_never_know_a_commit: "violated",
     v2_is_never_beside_an_older_v1: "violated",
     v2_is_in_no_set: "violated",
+    no_entry_is_shared: "violated",
 }
 OTHERS = (
     one_leader,
@@ -161,7 +202,24 @@ OTHERS = (
     not_all_campaign,
     hides_its_reads,
     wraps_a_local_one,
+    remembers_in_an_argument,
+    lists_its_variables,
+    remembers_in_a_closure,
+    fails_on_made_up_terms,
 )
+
+
+@pytest.fixture(autouse=True)
+def no_lucky_runs(monkeypatch):
+    """Runs that confirm a witness could find a violation that the search itself has missed."""
+    confirm = reduced._Search._confirm
+
+    def without_witnesses(search, suspicion):
+        names = {name for name in suspicion.names if not search._properties[name].is_witness}
+        confirm(search, evolve(suspicion, names=frozenset(names)))
+
+    monkeypatch.setattr(reduced._Search, "_confirm", without_witnesses)
+    monkeypatch.setattr(reduced, "MAX_SUSPICIONS", 16)
 
 
 def by_terms(function, **given):
@@ -173,7 +231,24 @@ def test_only_one_loop_over_the_servers_is_about_each_server(function):
     assert (function in OF_EACH_SERVER) == is_about_each_server(function)
 
 
-@pytest.mark.slow_except("commits_are_in_the_log", "logs_never_differ")
+def test_a_lambda_can_be_about_each_server():
+    assert is_about_each_server(lambda c: all(max(s.log, key=lambda e: e.term) for s in c.servers))
+
+
+@pytest.mark.parametrize("verb", ["return", "assert"])
+@pytest.mark.parametrize("old", ["sum(1 for s in c.leaders) <= 1", "any(s.term for s in c.leaders)"])
+def test_an_edited_file_proves_nothing_about_the_code_that_runs(tmp_path, verb, old):
+    path = tmp_path / "edited.py"
+    path.write_text(f"def invariant(c):\n    {verb} {old}\n")
+    stale = run_path(str(path))["invariant"]
+    path.write_text(f"def invariant(c):\n    {verb} all(s.term for s in c.leaders)\n")
+    assert (False, True) == (
+        is_about_each_server(stale),
+        is_about_each_server(run_path(str(path))["invariant"]),
+    )
+
+
+@pytest.mark.slow_except("logs_never_differ")
 @pytest.mark.parametrize("function", OF_EACH_SERVER | OF_LOGS)
 def test_the_verdict_is_that_of_the_ordinary_search(function):
     expected = (OF_EACH_SERVER | OF_LOGS)[function]
@@ -182,7 +257,8 @@ def test_the_verdict_is_that_of_the_ordinary_search(function):
     is_unconfirmed = "v2" in function.__name__ and f"suspects {function.__name__.replace('_', '-')}" in str(
         result.doubt
     )
-    assert expected == ("violated" if is_unconfirmed else result.verdict.value)
+    verdict = result.verdict.value.replace("vacuous", "holds")
+    assert expected == ("violated" if is_unconfirmed else verdict)
     assert expected == search_once("raft", properties=[function]).verdict
 
 
@@ -190,11 +266,7 @@ def test_the_verdict_is_that_of_the_ordinary_search(function):
 @pytest.mark.parametrize("function", [*OTHERS, logs_only_grow])
 def test_another_form_is_never_a_pass(function):
     report = by_terms(function, terms=1)
-    reason = (
-        "compares two states"
-        if function is logs_only_grow
-        else "is not one loop or all() over cluster.servers"
-    )
+    reason = "compares two states" if function is logs_only_grow else "more than one plain loop"
     assert report.verdict == "violated" or reason in report.result.doubt
 
 
@@ -208,7 +280,8 @@ def logs_have_no_gap_of_terms(cluster):
 
 
 @pytest.mark.deep
-def test_five_servers():
+def test_five_servers(monkeypatch):
+    monkeypatch.undo()
     report = check("raft", servers=5, properties=[commits_are_in_the_log])
     assert any(search.parameters["terms"] == 4 and not search.omits_added for search in report.other_searches)
     assert "term-by-term" == check("raft", servers=5, properties=[committed_prefixes_agree]).result.engine

@@ -193,7 +193,7 @@ BROKEN_ASSUMPTIONS = {
     ),
     "A5": (mutant(vote_request_targets=lambda self, _: self.servers), "to itself"),
     "A6 indexes": (mutant(after_restart=lambda _: Volatile(Role.LEADER)), "one pair of indexes"),
-    "A6 elected again": (mutant(counts_vote=lambda *_: True), "one pair of indexes"),
+    "A6 elected again": (mutant(counts_vote=lambda *_: True), "wins its term again"),
     "A6 sends": (mutant(NoOp, initial_heartbeat_targets=Raft.replication_targets), "appends and sends"),
     "A8": (mutant(leader_commit_index=lambda _, _durable, index, *_rest: index + 1), "grows without a bound"),
     "A10 vote": (mutant(PreVote, vote_after_pre_vote=lambda _, _vote, name: name), "a pre-vote does more"),

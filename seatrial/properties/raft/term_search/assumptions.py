@@ -98,12 +98,15 @@ def broken_by_step(
     if payload is not None and after.volatile.role is Role.PRE_CANDIDATE is not before.running().role:  # A10
         yield PRE_VOTE
     progress = after.volatile.progress
+    # A leader that wins again records no election, but gets indexes that it was not given for this step.
     known = before.volatile.progress if before.volatile else ()
     is_elected = after.history.elected != before.history.elected or len(progress) > len(known)
     if after.leads() and (is_elected or not before.leads()):  # A6
         peers = sorted(set(rules.servers) - {after.id})
         was_leader = before.leads() and before.durable.current_term == term
-        if was_leader or sorted(record.peer for record in progress) != peers:
+        if was_leader:
+            yield say("a leader wins its term again")
+        elif sorted(record.peer for record in progress) != peers:
             yield say("a new leader does not begin with one pair of indexes for each peer")
     elif progress and not after.leads():
         yield say("a server that does not lead has indexes for its peers")

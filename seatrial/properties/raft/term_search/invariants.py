@@ -1,6 +1,6 @@
 """Evaluate users' invariants of each server, and of logs, on the states of the search (stage 8)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from itertools import permutations, product
 
@@ -89,11 +89,17 @@ class Invariant:
             for servers in product(*choices):
                 fails, read = self._outcome(servers)
                 if others := sorted(read - {"value", "commit_index"}):
-                    reason = say(
-                        "it reads {}, and is not one loop or all() over cluster.servers",
-                        joined(", ", map(Identifier, others)),
+                    error = NotCoveredError(
+                        self.prop,
+                        say(
+                            "it reads {}, and is more than one plain loop or all() over cluster.servers",
+                            joined(", ", map(Identifier, others)),
+                        ),
                     )
-                    raise NotCoveredError(self.prop, reason)
+                    if not fails:
+                        raise error
+                    # Only the message of the failure may have read them, so let a run try to confirm it.
+                    self._steps.exploration.add_doubt(error.args[0])
                 if fails:
                     return True
                 if "commit_index" not in read:
@@ -107,9 +113,16 @@ class Invariant:
             self._evaluations += 1
             if self._evaluations > MAX_EVALUATIONS:
                 raise NotCoveredError(self.prop, say("it would have to be tried on too many combinations"))
-            view = WatchedRaftView(Items([self._view(server, read) for server in renamed]), read=read)
+            stored = {entry for server in renamed for entry in server.durable.log}
+            entries = {
+                entry: WatchedEntryView(entry.term, str.__str__(str(entry.value)), read, entry)
+                for entry in stored
+            }
+            view = WatchedRaftView(
+                Items([self._view(server, entries, read) for server in renamed]), read=read
+            )
             if not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view):
-                return True, set()  # the message of a failure may read anything
+                return True, read
             if "value" not in read:
                 break
         return False, read
@@ -121,10 +134,9 @@ class Invariant:
         for values in permutations(self._steps.values, len(used)):
             yield renaming(dict(zip(used, values, strict=True)))(servers)
 
-    def _view(self, server: Server, read: set[str]) -> WatchedServerView:
-        view = server_view(server)
-        entries: Iterator[tuple[Entry, str]] = zip(
-            server.durable.log, (item.value for item in view.log), strict=True
-        )
-        log = Items([WatchedEntryView(entry.term, value, read, entry) for entry, value in entries])
-        return WatchedServerView(**{**asdict(view, recurse=False), **self._members, "log": log}, read=read)
+    def _view(
+        self, server: Server, entries: Mapping[Entry, WatchedEntryView], read: set[str]
+    ) -> WatchedServerView:
+        fields = {**asdict(server_view(server), recurse=False), **self._members}
+        fields["log"] = Items([entries[entry] for entry in server.durable.log])
+        return WatchedServerView(**fields, read=read)

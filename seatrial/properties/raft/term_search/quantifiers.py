@@ -2,12 +2,12 @@
 
 import ast
 import inspect
-from collections.abc import Callable
-from textwrap import dedent
+from collections.abc import Callable, Iterator
+from types import CodeType
 from typing import Any
 
 _FORBIDDEN_NODES = (ast.Try, ast.TryStar, ast.With, ast.NamedExpr, ast.Global, ast.Nonlocal)
-_FORBIDDEN_NAMES = frozenset({"locals", "vars", "eval", "exec"})
+_FORBIDDEN_NAMES = frozenset({"locals", "vars", "dir", "eval", "exec"})
 """With any of these, one round of a loop could notice an earlier one."""
 
 
@@ -15,38 +15,101 @@ def is_about_each_server(function: Callable[..., Any]) -> bool:
     """Return whether a function holds for a cluster if it holds for each of its servers alone.
 
     Its body must be one ``for``, ``all()`` or ``not any()`` over the servers or leaders, and use the cluster
-    nowhere else. No variable exists before that loop. So a round that reads one from an earlier round fails
-    when it runs alone.
+    nowhere else. No other variable exists before that loop. So a round that reads one from an earlier round
+    fails when it runs alone.
     """
-    if not inspect.isfunction(function):
+    definition = _definition_of(function.__code__) if inspect.isfunction(function) else None
+    if definition is None:
         return False
-    try:  # of the code, since the source of a function is that of the one which it wraps
-        definition = ast.parse(dedent(inspect.getsource(function.__code__))).body[0]
-    except (OSError, SyntaxError):
+    code = function.__code__
+    body = [ast.Return(definition.body)] if isinstance(definition, ast.Lambda) else definition.body
+    statements = [statement for statement in body if not _is_constant(statement)]
+    parameters = [node.arg for node in ast.walk(definition.args) if isinstance(node, ast.arg)]
+    if len(statements) != 1 or len(parameters) != 1:
         return False
-    if not isinstance(definition, ast.FunctionDef) or definition.name != function.__code__.co_name:
-        return False
-    statements = [statement for statement in definition.body if not _is_constant(statement)]
-    nodes = [node for statement in statements for node in ast.walk(statement)]
-    names = [node.id for node in nodes if isinstance(node, ast.Name)]
-    variables = {*function.__globals__, *function.__code__.co_freevars, *function.__code__.co_varnames}
+    (loop,) = statements
+    names = _names_in(loop)
     is_plain = (
-        len(statements) == 1
-        and function.__defaults__ is None
-        and function.__kwdefaults__ is None
-        and variables.isdisjoint({"all", "any"})
+        {"all", "any"}.isdisjoint(
+            [*function.__globals__, *code.co_freevars, *code.co_varnames, *code.co_cellvars]
+        )
         and _FORBIDDEN_NAMES.isdisjoint(names)
-        and not any(isinstance(node, _FORBIDDEN_NODES) for node in nodes)
+        and not any(isinstance(node, _FORBIDDEN_NODES) for node in ast.walk(loop))
+        and all(_is_set_before_use(name, loop) for name in code.co_cellvars)
     )
-    match _iterable_of(statements[0]) if is_plain else None:
+    match _iterable_of(loop):
         case ast.Attribute(ast.Name(name), "servers" | "leaders"):
-            return name == function.__code__.co_varnames[0] and names.count(name) == 1
+            return is_plain and [name] == parameters and names.count(name) == 1
     return False
+
+
+def _definition_of(code: CodeType) -> ast.FunctionDef | ast.Lambda | None:
+    """Return the syntax of some code, unless its file is missing or has been edited."""
+    try:
+        module = ast.parse("".join(inspect.findsource(code)[0]))
+        compiled = compile(module, code.co_filename, "exec", dont_inherit=True)
+    except (OSError, SyntaxError):
+        return None
+    definitions = (node for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.Lambda))
+    matching = [node for node in definitions if _defines(node, code)]
+    if len(matching) != 1:
+        return None
+    (definition,) = matching
+    return definition if code in _codes_in(compiled) or _is_rewritten(definition, code) else None
+
+
+def _defines(node: ast.FunctionDef | ast.Lambda, code: CodeType) -> bool:
+    name = node.name if isinstance(node, ast.FunctionDef) else "<lambda>"
+    first = node.decorator_list[0] if isinstance(node, ast.FunctionDef) and node.decorator_list else node
+    parameters = tuple(item.arg for item in node.args.args)
+    return (name, first.lineno, parameters) == (
+        code.co_name,
+        code.co_firstlineno,
+        code.co_varnames[: code.co_argcount],
+    )
+
+
+def _is_rewritten(definition: ast.FunctionDef | ast.Lambda, code: CodeType) -> bool:
+    """Return whether code has the names of a definition with assertions, which pytest rewrites."""
+    if isinstance(definition, ast.Lambda) or not any(
+        isinstance(node, ast.Assert) for node in ast.walk(definition)
+    ):
+        return False
+    written = {name for statement in definition.body for name in _names_in(statement)}
+    running = set[str]()
+    for part in _codes_in(code):
+        running.update(part.co_names, part.co_varnames, part.co_cellvars, part.co_freevars)
+    added = {name for name in running - written if name.isidentifier() and not name.startswith("_")}
+    return written <= running and added <= {"AssertionError", "locals", "append"}
+
+
+def _codes_in(code: CodeType) -> Iterator[CodeType]:
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _codes_in(constant)
+
+
+def _names_in(tree: ast.AST) -> list[str]:
+    """Return the variables and attributes that some syntax mentions."""
+    nodes = (node for node in ast.walk(tree) if isinstance(node, ast.Name | ast.Attribute))
+    return [node.id if isinstance(node, ast.Name) else node.attr for node in nodes]
 
 
 def _is_constant(statement: ast.stmt) -> bool:
     """Return whether a statement is a docstring, or returns a constant."""
     return isinstance(statement, ast.Expr | ast.Return) and isinstance(statement.value, ast.Constant)
+
+
+def _is_set_before_use(name: str, loop: ast.stmt) -> bool:
+    """Return whether each round sets a variable anew. Otherwise a closure could carry it to a helper."""
+    if not isinstance(loop, ast.For) or name in _names_in(loop.target):
+        return True
+    match next((statement for statement in loop.body if name in _names_in(statement)), None):
+        case ast.Assign(value=source) | ast.For(iter=source) as first:
+            targets = first.targets if isinstance(first, ast.Assign) else [first.target]
+            return name not in _names_in(source) and any(name in _names_in(target) for target in targets)
+    return False
 
 
 def _iterable_of(node: ast.AST | None, quantifier: str = "all") -> ast.expr | None:

@@ -62,12 +62,14 @@ class WatchedServerView(_Watched, ServerView):
     __hash__ = ServerView.__hash__
 
 
-@frozen(repr=False)
+@frozen(eq=False, repr=False)
 class WatchedRaftView(_Watched, RaftView):
     """A cluster with fixed members for an invariant."""
 
     _fields = frozenset({"cut_links"})
     _read: set[str] = field(kw_only=True)
+
+    __hash__ = object.__hash__  # a cache that recognized an equal view would conceal its reads
 
     def _best_informed(self) -> ServerView:
         return self.servers[0]
