@@ -81,7 +81,7 @@ class Run:
 
     given: Mapping[str, object]
     limits: Limits
-    reduction: Reduction | None = None
+    reduction: Reduction | None = field(default=None, eq=lambda item: item and item.description)
     is_first: bool = False
     omits_added: bool = False
     is_smaller: bool = False
@@ -310,7 +310,7 @@ class Order:
             if result.violated:
                 found = self._with_engine_trace(report, jobs) if job.further.reduction else report
                 return evolve(found, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
-            if result.doubt and report.case.added and job.further.reduction:
+            if result.doubt and job.further.reduction and _has_added(job, report):
                 jobs = [later for other in (job, *jobs) for later in other.without_added(first.case)]
             if result.doubt:
                 jobs.sort(key=lambda other: other.further.reduction is not None)
@@ -340,7 +340,7 @@ class Order:
         run = Run(job.given, limits, job.further.reduction, omits_added=job.omits_added)
         report = self._report(self._early(run) if is_early else run)
         doubt = report.result.doubt
-        if doubt and not report.case.added and (report.result.states or job.is_only_cover):
+        if doubt and not _has_added(job, report) and (report.result.states or job.is_only_cover):
             self._spend(report)
             run = evolve(run, reduction=None)
             report = _with_doubt(self._report(self._early(run) if is_early else run), doubt)
@@ -357,6 +357,10 @@ class Order:
                 if report.result.interrupted:
                     break
         return found
+
+
+def _has_added(job: Job, report: Report) -> bool:
+    return bool(report.case.added) and not job.omits_added
 
 
 def _goes_on(first: Report) -> bool:

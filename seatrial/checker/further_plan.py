@@ -11,7 +11,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import is_lower
+from seatrial.core.parameter import Parameter, is_lower
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.support.text import say
 
@@ -88,7 +88,9 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
     """
     case = first.case
     scenario = case.scenario
-    offered = scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
+    offered: Sequence[FurtherSearch] = (
+        scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
+    )
     reduced = [further for further in offered if further.reduction and not further.reduction.is_main]
     declared = scenario.further_searches(scenario)
     if first.result.method is not None:
@@ -96,8 +98,9 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
         declared = ()
     uncapped = [further for further in (*reduced, *declared) if not further.capped]
     jobs = [*_jobs(first, (*reduced, *declared), given), *_with_fewer_faults(first, uncapped, given)]
-    skipped = (further for further in reduced or declared if all(job.further != further for job in jobs))
-    return jobs, [further.purpose for further in skipped]
+    offered = reduced if any(job.further.reduction for job in jobs) else declared or reduced
+    purposes = dict.fromkeys(further.purpose for further in offered)
+    return jobs, [purpose for purpose in purposes if all(job.further.purpose != purpose for job in jobs)]
 
 
 def is_valid(scenario: Scenario, given: Mapping[str, object]) -> bool:
@@ -143,19 +146,21 @@ def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, 
     scenario = case.scenario
     values = scenario.with_defaults(case.parameters)
     sizes = [item for item in scenario.parameters if item.name in given and item.wide != 0]
-    is_enlarged = any(is_lower(item.default_value(values), values[item.name]) for item in sizes)
+    raised = [item for item in sizes if is_lower(item.default_value(values), values[item.name])]
     for further in searches:
-        changes_setting = _changes_setting(further, case)
+        changed = _changed_settings(further, case)
         # An added property may rightly assume the size of the cluster, and the faults that are off.
-        omits_added = bool(case.added) and changes_setting
-        keeps_setting = bool(sizes) and not (is_enlarged and further.reduction)
-        is_ruled_out = (keeps_setting and changes_setting) or (_is_about_added(case) and omits_added)
-        own = {
-            name: further.parameters[name]
-            for name in further.capped
-            if is_lower(further.parameters[name], values[name])
-        }
-        passed = {**further.parameters, **given, **own}
+        omits_added = bool(case.added and changed)
+        # So may a size bound, unless it is raised: a larger check must not find less than a plain one.
+        may_add_faults = not sizes or bool(raised and further.reduction)
+        may_resize = may_add_faults and raised == sizes
+        is_ruled_out = not all(may_add_faults if item.is_fault else may_resize for item in changed)
+        is_ruled_out |= omits_added and _is_about_added(case)
+        own = {name: further.parameters[name] for name in further.capped}
+        passed = {**further.parameters, **given}
+        passed |= {name: value for name, value in own.items() if is_lower(value, values[name])}
+        if further.reduction and (not may_add_faults or (case.added and not omits_added)):
+            passed |= {name: values[name] for name in own if name in further.reduction.bounds}
         if not is_ruled_out and _is_allowed(further, case, given, passed):
             limit = _max_states(first, further, given)
             is_optional = further.reduction is not None
@@ -194,15 +199,14 @@ def _is_allowed(
     return is_valid(scenario, passed) and scenario.complete(passed) != case.parameters
 
 
-def _changes_setting(further: FurtherSearch, case: Case) -> bool:
-    """Return whether a search adds a fault or changes the cluster, and not only its size bounds."""
+def _changed_settings(further: FurtherSearch, case: Case) -> list[Parameter]:
+    """Return the parameters by which a search adds a fault or changes the cluster."""
     values = case.scenario.with_defaults(case.parameters)
     lifted = further.reduction.bounds if further.reduction else {}
+    changed = []
     for parameter in case.scenario.parameters:
-        if parameter.name in lifted:
-            continue
         value = further.parameters.get(parameter.name, values[parameter.name])
-        removes_fault = parameter.is_fault and value == 0
-        if value != values[parameter.name] and parameter.wide == 0 and not removes_fault:
-            return True
-    return False
+        is_harmless = parameter.name in lifted or (parameter.is_fault and value == 0)
+        if value != values[parameter.name] and parameter.wide == 0 and not is_harmless:
+            changed.append(parameter)
+    return changed

@@ -10,7 +10,7 @@ from attrs import evolve
 
 from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as check_states
-from seatrial.checker.further import Request, Run, run_searches
+from seatrial.checker.further import Request, run_searches
 from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
 from seatrial.checker.search import budget
@@ -182,8 +182,14 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     may_reduce = not (_is_given("engine") or open_checkpoint or cluster or start_from)
     if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
-    is_planned = max_states or max_depth or time_limit or open_checkpoint or cluster or should_deepen
-    is_planned = is_planned or is_routine(model, given, _search_options())
+    has_limit = max_states or max_depth or time_limit
+    is_planned = (
+        has_limit
+        or open_checkpoint
+        or cluster
+        or should_deepen
+        or is_routine(model, given, _search_options())
+    )
     advice = quicker_commands(model, given, _search_options())
     with (
         progress_line() as show_progress,
@@ -220,16 +226,17 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and not is_further)
             return report
 
-        def one_search(run: Run) -> Report:
-            return search(run.given, run.limits, is_further=not run.is_first, **run.options)
-
         def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
             # With a checkpoint, --max-memory only sizes its store.
             further = limits if open_checkpoint is None else evolve(limits, memory=None)
             resolved = resolve_scenario(scenario)
             request = Request(resolved, mutant, parameters, limits, further, may_reduce, not should_deepen)
             with budget.time_limit(limits.seconds):
-                return run_searches(request, one_search, print_error)
+                return run_searches(
+                    request,
+                    lambda run: search(run.given, run.limits, is_further=not run.is_first, **run.options),
+                    print_error,
+                )
 
         if should_deepen:
             from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
@@ -239,9 +246,10 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             report = search(given, limits)
         else:
             report = all_searches(given, limits)
+        report = with_progress_warning(report, has_own_bounds=bool(given or max_depth) or is_single_search)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     _publish_report(
-        with_progress_warning(report),
+        report,
         form,
         output,
         language,

@@ -7,6 +7,8 @@ import pytest
 from console import run_in_process
 
 from seatrial import check
+from seatrial.checker.check import check as search_once
+from seatrial.checker.progress import with_progress_warning
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
@@ -101,3 +103,18 @@ def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
 
 def test_harmless_mutant_gets_no_warning():
     assert check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"] == []
+
+
+class SkipsTheLogCheck(Raft):
+    def log_is_up_to_date(self, last_log_index, last_log_term, log):
+        return True
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("has_own_bounds", "verdict"), [(False, "violated"), (True, "vacuous")])
+def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(has_own_bounds, verdict):
+    report = with_progress_warning(
+        search_once("raft", {"terms": 1}, mutant=SkipsTheLogCheck), has_own_bounds=has_own_bounds
+    )
+    assert verdict == report.verdict
+    assert "leader-completeness" in str(report).partition("parameters:")[0]

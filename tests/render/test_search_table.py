@@ -173,9 +173,10 @@ def test_what_a_further_search_exercised_is_not_listed_as_missing():
     report = report_of(evolve(further, result=result, uncalled_rules=tuple(others)))
     text = unwrapped(render_report(report))
     assert "leader-replaced" in text.partition("witnesses reached:")[2].partition("witnesses not")[0]
-    assert 1 == text.count("leader-replaced")
+    assert 2 == text.count("leader-replaced")
+    assert "they also reach: leader-replaced" in text
     assert f"rules never called: {len(others)} of" in text
-    assert rule not in text
+    assert 1 == text.count(rule) == text.count(f"they also call: {rule}")
     vacuous = evolve(report, result=evolve(report.result, verdict=Verdict.VACUOUS))
     assert "occurred in the first search" in headline(evolve(vacuous, unexercised=("leader-replaced",)))
 

@@ -95,7 +95,9 @@ def test_the_grid_is_cheapest_first_and_repeats_nothing(servers, budget):
 @pytest.mark.slow_except("{'terms': 3}")
 def test_larger_bounds_keep_the_searches_with_a_crash(given):
     _, searches, _ = simulate(**given)
-    assert {2, 3, 4, 5} == {servers for _, servers, _, _, crashes in searches if crashes}
+    assert ({3} if len(given) > 1 else {2, 3, 4, 5}) == {
+        servers for _, servers, _, _, crashes in searches if crashes
+    }
     for name, value in given.items():
         assert value == max(search[1 + SIZES.index(name)] for search in searches)
 
@@ -106,6 +108,35 @@ def test_smaller_bounds_add_no_fault(given):
     _, searches, _ = simulate(**given)
     assert {0} == {crashes for *_, crashes in searches}
     assert any(kind == "any" for kind, *_ in searches)
+
+
+@pytest.mark.parametrize("name", ["raft-no-op", "raft-etcd", "raft-faults", "raft-prevote"])
+def test_a_variant_is_searched_with_any_network(name):
+    assert "any" == simulate(name=name)[1][1][0]
+
+
+def test_the_users_crashes_apply_to_every_generated_search():
+    assert {2} == {crashes for *_, crashes in simulate(crashes=2)[1]}
+
+
+def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search():
+    def search(run):
+        case = make_case("raft", run.given, properties=[is_up])
+        return Report(
+            case,
+            evolve(
+                Result(Verdict.HOLDS, "made-up", 1, 1, 1, 0.0),
+                **(DOUBT | {"method": "made up"} if run.reduction else {}),
+            ),
+            None,
+        )
+
+    assert (
+        "holds"
+        == run_searches(
+            Request(find_scenario("raft"), None, {"terms": 1}, Limits(), Limits()), search
+        ).verdict
+    )
 
 
 def test_the_next_search_depends_only_on_the_results():
@@ -164,6 +195,11 @@ def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smalle
     report, _, notices = simulate(outcome, servers=6, **{"in-flight": 5})
     summary = report.other_searches[0]
     assert ("incomplete", None) == (report.verdict, report.trace)
+    assert (
+        (expected[0] == "violated")
+        == ("VIOLATED" in str(report))
+        == ("none found" not in " ".join(str(report).split()))
+    )
     assert expected == (summary.result.verdict.value, summary.parameters["servers"])
     assert [True] == [
         f"with servers {expected[1]} instead, the verdict is {expected[0].upper()}" in text

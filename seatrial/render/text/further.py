@@ -75,8 +75,11 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
         if report.result.violated:
             heading = say("earlier searches, where they differ from the above:")
         yield from paragraph(heading, "  ", language=language)
-        for search in report.other_searches:
-            yield from paragraph(_search_line(report, search), "    ", language=language)
+        lines = [_search_line(report, search) for search in report.other_searches]
+        if report.result.verdict is Verdict.HOLDS:
+            lines.extend(_added_coverage(report))
+        for line in lines:
+            yield from paragraph(line, "    ", language=language)
     if report.skipped_searches:
         line = say("further searches that your settings rule out: {}", joined("; ", report.skipped_searches))
         yield from paragraph(line, "  ", language=language)
@@ -122,7 +125,9 @@ def _search_line(report: Report, search: SearchSummary) -> str:
         changed = format_pairs({label_of(case.scenario, name): search.parameters[name] for name in differing})
     states = f"{search.result.states:,}"
     outcome = say("holds in {} states", states)
-    if search.result.verdict is Verdict.INCOMPLETE and not search.result.states:
+    if search.result.violated:
+        outcome = say("VIOLATED: {}", joined(", ", map(Identifier, search.result.violated)))
+    elif search.result.verdict is Verdict.INCOMPLETE and not search.result.states:
         outcome = say("UNFINISHED, and not started")
     elif search.result.interrupted:
         outcome = say("UNFINISHED after {} states", states)
@@ -133,3 +138,17 @@ def _search_line(report: Report, search: SearchSummary) -> str:
     if detail := search.result.doubt or search.result.method:
         outcome = say("{} ({})", outcome, detail)
     return say("{} ({}): {}", search.purpose, changed, outcome)
+
+
+def _added_coverage(report: Report) -> Iterator[str]:
+    """Name the witnesses and rules that only the further searches exercised."""
+    searches = [search for search in report.other_searches if search.result.states]
+    reached = {name for search in searches for name in search.result.witnesses}
+    witnesses = sorted(reached.difference(report.result.witnesses))
+    if witnesses:
+        yield say("they also reach: {}", joined(", ", map(Identifier, witnesses)))
+    coverage = report.case.coverage
+    uncalled = () if coverage is None else coverage.never_called()
+    rules = [name for name in uncalled if any(name not in search.uncalled_rules for search in searches)]
+    if rules:
+        yield say("they also call: {}", joined(", ", map(Identifier, rules)))

@@ -308,7 +308,7 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
                 violated,
             )
         case Verdict.INCOMPLETE if partly:
-            return say("INCOMPLETE ({}). {}, and none found a violation.", stop, partly)
+            return _incomplete(report, stop, partly)
         case Verdict.INCOMPLETE if result.liveness:
             return say("INCOMPLETE ({}).", stop)
         case Verdict.INCOMPLETE:
@@ -339,6 +339,12 @@ def _vacuous(report: Report, exhausted: str, partly: str) -> str:
     if _occurred(report).isdisjoint(report.unexercised):
         return say("VACUOUS. {}, but this never occurred: {}.", outcome, missing)
     return say("VACUOUS. {}, but this never occurred in the first search: {}.", outcome, missing)
+
+
+def _incomplete(report: Report, stop: str, partly: str) -> str:
+    if any(search.result.violated for search in report.other_searches):
+        return say("INCOMPLETE ({}). {}, and a smaller group violates a property.", stop, partly)
+    return say("INCOMPLETE ({}). {}, and none found a violation.", stop, partly)
 
 
 def _holds(report: Report, exhausted: str, partly: str) -> str:

@@ -45,6 +45,8 @@ def search_table(report: Report, language: str) -> list[str]:
 
 def _states(search: SearchSummary, *, is_alone: bool) -> str:
     states = f"{search.result.states:,}"
+    if search.result.violated:
+        return say("VIOLATED")
     if search.result.stopped_by:
         return say("UNFINISHED at {}", states) if is_alone else say("UNFINISHED")
     return f"{states} *" if search.omits_added else states

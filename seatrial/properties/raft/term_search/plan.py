@@ -64,7 +64,7 @@ def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[Furthe
     is_one_election = defaults["terms"] == 1 and not defaults["entries"]
     if is_plain or (is_built_in and servers > 3 and not is_one_election):
         searches += _from_grid(scenario, values, defaults)
-    if is_plain or (servers > 3 and scenario.further_searches(scenario)):
+    if is_plain or scenario.further_searches(scenario):
         searches.append(OWN_BOUNDS)
     if servers > 3 and not is_plain:
         searches += (_by_terms(search, values) for search in scenario.further_searches(scenario))
@@ -87,23 +87,23 @@ def _from_grid(
         max(grid.MAX_ENTRIES, values["entries"]),
         budget,
     )
-    # These run only if the user's bounds or properties keep the searches with a crash from containing them.
-    spare = [cell._replace(has_crash=False) for cell in cells if cell.has_crash and cell.servers == servers]
-    return [_search(cell, values) for cell in (*cells, *spare)]
+    searches = [_search(cell, max(int(cell.has_crash), values["crashes"]), values) for cell in cells]
+    # These run only if the user's bounds, properties or crashes keep the others from containing them.
+    spare = (cell for cell in cells if cell.servers == servers and (cell.has_crash or values["crashes"]))
+    return [*searches, *(_search(cell, 0, values) for cell in spare)]
 
 
-def _search(cell: grid.Cell, values: Mapping[str, Any]) -> FurtherSearch:
+def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> FurtherSearch:
     bounds = {
         "terms": cell.terms,
         "entries": cell.entries,
         "requests": cell.terms * cell.entries + 1 if cell.many_requests else 1,  # the first limits nothing
-        "crashes": max(1, values["crashes"]) if cell.has_crash else 0,
+        "crashes": crashes,
         "duplicates": max(DUPLICATES, values["duplicates"]),
     }
     leaders = say("competing candidates") if cell.is_contested else say("successive leaders")
-    purpose = say("{} and a crash", leaders) if cell.has_crash else leaders
     return FurtherSearch(
-        say("{} among {} servers", purpose, cell.servers),
+        say("{} among {} servers", leaders, cell.servers),
         {"servers": cell.servers, **bounds, **ANY_NETWORK},
         reduction=CONTESTED if cell.is_contested else UNCONTESTED,
         capped=frozenset(bounds),
