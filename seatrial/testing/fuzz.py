@@ -251,10 +251,9 @@ class _Runner:
 
     def _run_all_series(self, wide: Models) -> None:
         __tracebackhide__ = True
-        sizes = self._models.sizes
         settings = self._settings
         count = settings.max_examples if self._seconds == inf else ceil(self._seconds * EXAMPLES_PER_SECOND)
-        if sizes.start is not None or not sizes.scenario.reduced_searches(sizes.scenario.with_defaults({})):
+        if not self._can_steer():
             self._run_both_series(wide)
         elif count >= MIN_STEERED and self._generates(settings):
             self._run_deep_series_early(wide, count)
@@ -326,6 +325,14 @@ class _Runner:
                 target = models.select(size).target
                 steps = series.steps * runs // series.sizes.total()
                 search_rare_states(target.table, target.weights, steps, lambda: clock.now() >= deadline)
+
+    def _can_steer(self) -> bool:
+        """With drawn parameters, the defaults decide. A main search alone may only say that it cannot run."""
+        sizes = self._models.sizes
+        model = self._models.current
+        values = sizes.scenario.with_defaults(model.case.parameters if model else {})
+        searches = () if sizes.start else sizes.scenario.reduced_searches(values)
+        return any(search.reduction and not search.reduction.is_main for search in searches)
 
     def _can_widen(self) -> bool:
         if self._has_wide_values:

@@ -104,6 +104,7 @@ def test_the_runs_depend_on_the_seed_alone_and_each_search_is_made_once(steered,
         return [run.actions for run in steered]
 
     monkeypatch.setattr(fuzz_module, "STATES_PER_EXAMPLE", 3)
+    monkeypatch.setattr(fuzz_module, "STEERED_SHARE", 0.1)
     monkeypatch.setattr(steering, "_search", count)
     first, second, again = map(runs, (1, 2, 1))
     assert first == again
@@ -128,6 +129,13 @@ def test_steered_runs_obey_the_parameters_and_weights(steered, monkeypatch, para
             assert not exceeded
         assert not run.taken["crash"]
     assert any("entry-committed" in run.witnesses for run in steered)
+
+
+@pytest.mark.slow
+def test_pre_vote_is_steered(steered, monkeypatch):
+    monkeypatch.setattr(fuzz_module, "STEERED_SHARE", 0.1)
+    fuzz(scenario="raft-prevote", parameters={"servers": 4})
+    assert any("leader-elected" in run.witnesses for run in steered)
 
 
 @pytest.mark.slow
@@ -162,7 +170,7 @@ def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypa
     [
         lambda: {"settings": settings(SHORT, max_examples=3)},
         lambda: {"scenario": "lease-lock"},
-        lambda: {"scenario": "raft-joint"},
+        lambda: {"scenario": "raft-joint", "parameters": {"servers": 5, "members": 5}},
         lambda: {"start_from": Cluster("raft")},
     ],
     ids=["few examples", "no reduction", "not covered", "start_from"],
