@@ -296,7 +296,7 @@ def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
 def test_searches_that_never_began_are_listed():
     with pytest.warns(ModelWarning, match="cut short"):
         report = check("raft", seconds=9)
-    assert 9 == str(report).count("UNFINISHED")
+    assert 10 == str(report).count("UNFINISHED")
     assert all(search.result.method for search in report.other_searches)
 
 

@@ -61,6 +61,7 @@ def test_a_plain_check():
     assert [
         ("engine", 3, 2, 1, 0),
         ("one", 3, 5, 3, 1),
+        ("one", 3, 3, 2, 0),
         ("any", 5, 1, 1, 1),
         ("one", 3, 2, 3, 0),
         ("any", 4, 2, 1, 1),
@@ -211,4 +212,4 @@ def test_an_interruption_leaves_the_finished_searches_finished():
     stopped = {"verdict": Verdict.INCOMPLETE, "stopped_by": "Ctrl-C", "interrupted": True}
     report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})
     assert 130 == report.exit_code
-    assert "4 of 10 searches finished" in " ".join(str(report).split())
+    assert "5 of 11 searches finished" in " ".join(str(report).split())

@@ -100,6 +100,18 @@ class ChecksTermOfLastEntry(Raft):
         return commit_index
 
 
+class FillsABatchWithOneEntry(Raft):
+    def entries_to_send(self, log, next_index):
+        return log[next_index - 1 : next_index] * self.batch
+
+
+@pytest.mark.slow
+def test_a_plain_check_sends_batches():
+    with pytest.raises(CheckFailed) as failure:
+        check("raft", mutant=FillsABatchWithOneEntry)
+    assert 2 == failure.value.report.trace.parameters["batch"]
+
+
 @pytest.mark.slow
 def test_a_plain_check_replicates_among_an_even_number():
     assert (

@@ -1,7 +1,7 @@
 """The rule that generates the bounds of the term-by-term searches.
 
-A search has a shape: the length of its logs, whether candidates compete, and whether servers crash. Each
-shape gets as many terms as a budget allows. Searches that others contain are dropped.
+A search has a shape: the length of its logs, and whether it has competing candidates, a crash or batches.
+Each shape gets as many terms as a budget allows. Searches that others contain are dropped.
 """
 
 from math import comb
@@ -33,6 +33,7 @@ class Cell(NamedTuple):
     is_contested: bool = False
     has_crash: bool = False
     many_requests: bool = True
+    has_batches: bool = False
 
     @property
     def size(self) -> float:
@@ -44,7 +45,8 @@ class Cell(NamedTuple):
         return states * self.servers**2 / 2 if self.is_contested else states
 
     def contains(self, other: "Cell") -> bool:
-        return self.servers == other.servers and all(map(ge, self, other))
+        is_alike = self.servers == other.servers and self.has_batches == other.has_batches
+        return is_alike and all(map(ge, self, other))
 
 
 def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, budget: float) -> list[Cell]:
@@ -53,6 +55,7 @@ def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, bu
         _deepest(Cell(servers, terms, 2), budget),  # Figure 8, and most other bugs of several leaders
         _deepest(Cell(servers, terms, 1), SHARE * budget),
         _deepest(Cell(servers, terms, entries), SHARE * budget),
+        _deepest(Cell(servers, terms, 2, has_batches=True), SHARE * budget / 2),
         # A mutant's leaders may append entries of their own, which need room.
         _deepest(Cell(servers, terms, entries, has_crash=True, many_requests=False), SHARE * budget),
     }

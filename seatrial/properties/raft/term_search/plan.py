@@ -101,10 +101,11 @@ def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> Further
         "crashes": crashes,
         "duplicates": max(DUPLICATES, values["duplicates"]),
     }
+    batch = {"batch": 2} if cell.has_batches else {}
     leaders = say("competing candidates") if cell.is_contested else say("successive leaders")
     return FurtherSearch(
         say("{} among {} servers", leaders, cell.servers),
-        {"servers": cell.servers, **bounds, **ANY_NETWORK},
+        {"servers": cell.servers, **batch, **bounds, **ANY_NETWORK},
         reduction=CONTESTED if cell.is_contested else UNCONTESTED,
         capped=frozenset(bounds),
     )

@@ -9,7 +9,7 @@ from seatrial.core.guard import no_failure
 from seatrial.core.property import Property, Shape, properties_in
 from seatrial.core.reduction import Exploration, RandomSource, Suspicion
 from seatrial.core.system import Action
-from seatrial.model.raft.state import Server, ServerId, Value
+from seatrial.model.raft.state import Server, ServerId
 from seatrial.properties.raft import pre_vote, reachability, safety, steps
 from seatrial.properties.raft.term_search.assumptions import UNBOUNDED
 from seatrial.properties.raft.term_search.invariants import Invariant, NotCoveredError
@@ -261,14 +261,14 @@ class Search:
         while paths[-1].parent is not None:
             paths.append(paths[-1].parent)
         servers = self._steps.servers
-        values: dict[Value, Value] = {}
+        values: dict[str, str] = {}
         for path in reversed(paths):
             for index, node in enumerate(path.targets):
                 server = self._nodes.example(node)
                 for entry in server.durable.log:  # the plain model numbers its requests without gaps
                     if entry.value in self._steps.values and entry.value not in values:
                         values[entry.value] = self._steps.values[len(values)]
-                server = renaming(dict(zip(servers, original, strict=True)) | values)(server)
+                server = renaming({**dict(zip(servers, original, strict=True)), **values})(server)
                 yield Waypoint(server.id, self._visible(server), allows_steps_before=index == 0)
             for order in path.orders:
                 original = [original[position] for position in order]
