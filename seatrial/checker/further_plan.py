@@ -159,7 +159,7 @@ def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, 
         own = {name: further.parameters[name] for name in further.capped}
         passed = {**further.parameters, **given}
         passed |= {name: value for name, value in own.items() if is_lower(value, values[name])}
-        if further.reduction and (not may_add_faults or (case.added and not omits_added)):
+        if further.reduction and not may_add_faults:
             passed |= {name: values[name] for name in own if name in further.reduction.bounds}
         if not is_ruled_out and _is_allowed(further, case, given, passed):
             limit = _max_states(first, further, given)

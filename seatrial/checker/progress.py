@@ -10,7 +10,7 @@ from attrs import evolve
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.report import Report
-from seatrial.checker.search.verdict import Verdict, Violation
+from seatrial.checker.search.verdict import Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
 
@@ -25,6 +25,7 @@ def with_progress_warning(report: Report, *, has_own_bounds: bool) -> Report:
     """Return the report with two more remarks, a finding and its command, if a user's mutant stalls.
 
     If the runs violate a checked property, that becomes the verdict, unless the user has chosen the bounds.
+    A violation during a recovery, which obeys no bounds, is only a remark.
     """
     case = report.case
     is_users_mutant = case.mutant is not None and ":" in case.mutant
@@ -33,17 +34,14 @@ def with_progress_warning(report: Report, *, has_own_bounds: bool) -> Report:
         return report
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
+    built_in = {prop.name for prop in case.checked}.difference(case.added)
     for parameters in case.scenario.progress_checks(case.parameters):
         # The mutant may be unusable with these parameters, which the user did not set.
-        with suppress(WrongUsage, KeyboardInterrupt):
+        with suppress(WrongUsage):
             wider = make_case(case.name, parameters, case.mutant)
             finding, violation = _find_stall(wider)
-            if (
-                violation
-                and not has_own_bounds
-                and violation.property in {prop.name for prop in case.checked}
-            ):
-                return _violated(report, wider, violation)
+            if violation and not has_own_bounds and violation.property in built_in:
+                return _violated(wider, violation)
             if finding is not None and _find_stall(make_case(case.name, parameters))[0] is None:
                 options = options_of(case.scenario, parameters, always=case.scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
@@ -75,10 +73,20 @@ def _find_stall(case: Case) -> tuple[str | None, Violation | None]:
     return None, None
 
 
-def _violated(report: Report, case: Case, violation: Violation) -> Report:
+def _violated(case: Case, violation: Violation) -> Report:
     from seatrial.checker.fuzzing.shrink import shrink  # noqa: PLC0415  # slow to import
 
     violated = next(prop for prop in case.checked if prop.name == violation.property)
     violation = shrink(case.system, violated, violation)
-    result = evolve(report.result, verdict=Verdict.VIOLATED, violation=violation, violated=(violated.name,))
+    steps = len(violation.actions)
+    result = Result(
+        Verdict.VIOLATED,
+        "random runs",
+        steps + 1,
+        steps,
+        steps,
+        0.0,
+        violation=violation,
+        violated=(violated.name,),
+    )
     return Report(case, result, case.trace_of(violation))

@@ -74,7 +74,6 @@ def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress
         method=reduction.description,
         doubt=doubt,
         bounds={**reduction.bounds, **dict.fromkeys(exploration.unlimited)},
-        is_restricted=reduction.is_restricted,
     )
 
 

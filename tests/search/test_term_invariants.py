@@ -156,6 +156,17 @@ def remembers_in_a_closure(cluster):
         first = leader
 
 
+def remembers_in_a_generator(cluster):
+    return all(ok for s in cluster.leaders for ok in [or_none(lambda: first) is None] for first in [s])  # noqa: B023
+
+
+def remembers_in_an_inner_loop(cluster):
+    for server in cluster.servers:
+        for first in [server][: server.is_leader]:
+            assert first
+        assert server.is_leader or or_none(lambda: first) is None  # noqa: B023
+
+
 def fails_on_made_up_terms(cluster):
     pairs = [(entry, server) for server in cluster.servers for entry in server.log]
     return all(entry.term <= server.term for entry, server in pairs)
@@ -205,6 +216,8 @@ OTHERS = (
     remembers_in_an_argument,
     lists_its_variables,
     remembers_in_a_closure,
+    remembers_in_a_generator,
+    remembers_in_an_inner_loop,
     fails_on_made_up_terms,
 )
 
@@ -236,7 +249,14 @@ def test_a_lambda_can_be_about_each_server():
 
 
 @pytest.mark.parametrize("verb", ["return", "assert"])
-@pytest.mark.parametrize("old", ["sum(1 for s in c.leaders) <= 1", "any(s.term for s in c.leaders)"])
+@pytest.mark.parametrize(
+    "old",
+    [
+        "sum(1 for s in c.leaders) <= 1",
+        "not all(s.term for s in c.leaders)",
+        "any(s.term for s in c.leaders)",
+    ],
+)
 def test_an_edited_file_proves_nothing_about_the_code_that_runs(tmp_path, verb, old):
     path = tmp_path / "edited.py"
     path.write_text(f"def invariant(c):\n    {verb} {old}\n")

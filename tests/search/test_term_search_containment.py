@@ -18,8 +18,9 @@ from seatrial.checker.search.reachable import reachable_steps
 from seatrial.core.guard import guarded, no_failure
 from seatrial.core.reduction import Exploration
 from seatrial.core.rule import rules_of
+from seatrial.model.raft.messages import PreVoteResponse, RequestVoteResponse
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable, Server, Volatile
+from seatrial.model.raft.state import Durable, Role, Server, Volatile
 from seatrial.model.raft.variants.etcd import EtcdCheckQuorum, EtcdPreVote
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.properties.raft.mutation_tests import (
@@ -376,3 +377,63 @@ def test_changed_pre_votes(bug, effort):
     if not comparison.doubt:
         assert comparison.missing(comparison.searched(2_000 * effort)) is None
         assert comparison.missing(comparison.random(5 * effort)) is None
+
+
+SPECIAL_CASES = {
+    "forgets its vote": {"persisted_state": lambda _, durable: evolve(durable, voted_for=None)},
+    "changes a cast vote": {"vote_after_pre_vote": lambda _, vote, candidate: vote and candidate},
+    "changes a vote for an old request": {
+        "grants_pre_vote": lambda _, request, _name, durable: (
+            request.term < durable.current_term or not durable.voted_for
+        ),
+        "vote_after_pre_vote": lambda _, vote, candidate: vote and candidate,
+    },
+    "counts only the next term": {
+        "counts_pre_vote": lambda _, response, role, term: (
+            role is Role.PRE_CANDIDATE and response.term == term + 1
+        )
+    },
+    "counts old responses": {
+        "counts_pre_vote": lambda _, response, role, term: (
+            role is Role.PRE_CANDIDATE and response.term != term
+        )
+    },
+}
+
+
+def several_changes(seed):
+    """Return the rules of three generated mutations of etcd's variant."""
+    bugs = Random(seed).sample(list(generated_mutations(EtcdPreVote)), 3)  # noqa: S311
+    return {name: rule for bug in bugs for name, rule in vars(bug).items() if name in rules_of(EtcdPreVote)}
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        *(pytest.param(case, marks=pytest.mark.slow) for case in (*SPECIAL_CASES, *range(10))),
+        *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(10, 200)),
+    ],
+)
+def test_pre_votes_with_logs_a_crash_and_several_changes(case):
+    bug = type("Changed", (EtcdPreVote,), SPECIAL_CASES.get(case) or several_changes(case))
+    try:
+        comparison = Comparison(bug, "raft-prevote", servers=2, entries=1, requests=1, crashes=1)
+    except Exception:  # noqa: BLE001  # a check turns this into a doubt
+        assert case not in SPECIAL_CASES
+        return
+    assert "changes a" not in str(case) or comparison.doubt
+    assert case != "forgets its vote" or "term-begins-with-a-candidate" in comparison.suspected
+    assert comparison.doubt or comparison.missing(comparison.searched(3_000)) is None
+
+
+@pytest.mark.parametrize(
+    ("role", "refusal"), [(Role.CANDIDATE, RequestVoteResponse), (Role.PRE_CANDIDATE, PreVoteResponse)]
+)
+def test_a_round_can_be_lost_although_refusals_are_not_tallied(role, refusal):
+    scenario = find_scenario("raft-prevote")
+    values = scenario.complete({"servers": 5})
+    search_steps = steps.Steps(Exploration(values, scenario.build(values, None), (), PreVote, PreVote), ())
+    server = evolve(search_steps.initial[0], volatile=Volatile(role))
+    event, *_ = search_steps.receptions(server.id, [refusal(0, vote_granted=False)])
+    step = search_steps.react(search_steps.numbers[server], event, None)
+    assert Volatile() == search_steps.numbers.of[step.after].volatile

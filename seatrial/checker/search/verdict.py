@@ -127,7 +127,6 @@ class Result:
         method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
         doubt: Why a reduction could not decide, if one was tried.
         bounds: For a reduction, its own bounds, which take precedence over the parameters.
-        is_restricted: Whether the reduction has a bound that is no parameter, which `method` names.
     """
 
     verdict: Verdict
@@ -152,7 +151,6 @@ class Result:
     method: str | None = field(default=None, kw_only=True)
     doubt: str | None = field(default=None, kw_only=True)
     bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
-    is_restricted: bool = field(default=False, kw_only=True)
 
     @property
     def exit_code(self) -> int:

@@ -36,6 +36,7 @@ def is_about_each_server(function: Callable[..., Any]) -> bool:
         and _FORBIDDEN_NAMES.isdisjoint(names)
         and not any(isinstance(node, _FORBIDDEN_NODES) for node in ast.walk(loop))
         and all(_is_set_before_use(name, loop) for name in code.co_cellvars)
+        and all(map(_binds_before_use, ast.walk(loop)))
     )
     match _iterable_of(loop):
         case ast.Attribute(ast.Name(name), "servers" | "leaders"):
@@ -80,7 +81,8 @@ def _is_rewritten(definition: ast.FunctionDef | ast.Lambda, code: CodeType) -> b
     for part in _codes_in(code):
         running.update(part.co_names, part.co_varnames, part.co_cellvars, part.co_freevars)
     added = {name for name in running - written if name.isidentifier() and not name.startswith("_")}
-    return written <= running and added <= {"AssertionError", "locals", "append"}
+    is_from_pytest = any(name.startswith("@") for name in running)
+    return is_from_pytest and written <= running and added <= {"AssertionError", "locals", "append"}
 
 
 def _codes_in(code: CodeType) -> Iterator[CodeType]:
@@ -105,11 +107,22 @@ def _is_set_before_use(name: str, loop: ast.stmt) -> bool:
     """Return whether each round sets a variable anew. Otherwise a closure could carry it to a helper."""
     if not isinstance(loop, ast.For) or name in _names_in(loop.target):
         return True
-    match next((statement for statement in loop.body if name in _names_in(statement)), None):
-        case ast.Assign(value=source) | ast.For(iter=source) as first:
-            targets = first.targets if isinstance(first, ast.Assign) else [first.target]
-            return name not in _names_in(source) and any(name in _names_in(target) for target in targets)
+    match [statement for statement in loop.body if name in _names_in(statement)]:
+        case [ast.Assign([target], source), *_] | [ast.For(target, source, _, [])]:
+            return name in _names_in(target) and name not in _names_in(source)
     return False
+
+
+def _binds_before_use(node: ast.AST) -> bool:
+    """Return False for a comprehension in which a clause mentions the variable of a later one."""
+    clauses = node.generators if isinstance(node, ast.GeneratorExp | ast.ListComp) else []
+    mentioned = set[str]()
+    for clause in clauses:
+        mentioned.update(_names_in(clause.iter) if clause is not clauses[0] else ())
+        if not mentioned.isdisjoint(_names_in(clause.target)):
+            return False
+        mentioned.update(name for condition in clause.ifs for name in _names_in(condition))
+    return True
 
 
 def _iterable_of(node: ast.AST | None, quantifier: str = "all") -> ast.expr | None:
