@@ -404,9 +404,8 @@ def _with_unstarted(report: Report, limit: str, remaining: Sequence[Job]) -> Rep
             result = evolve(
                 result, engine=reduction.engine, method=reduction.description, bounds=reduction.bounds
             )
-        searches.append(
-            SearchSummary(job.purpose, report.case.scenario.display_values(job.values), result, None, ())
-        )
+        values = report.case.scenario.display_values(job.values)
+        searches.append(SearchSummary(job.purpose, values, result, None, (), omits_added=job.omits_added))
     return evolve(report, other_searches=tuple(searches))
 
 

@@ -4,6 +4,7 @@ A protocol that does nothing is safe, so a search for violations passes it. A fe
 followed by the scenario's recovery check, reveal that. A stall never changes the verdict.
 """
 
+from collections.abc import Mapping
 from contextlib import suppress
 
 from attrs import evolve
@@ -21,7 +22,7 @@ MAX_SECONDS = 30
 """The runs take about a second. This limit only ends a rule that never returns."""
 
 
-def with_progress_warning(report: Report, *, has_own_bounds: bool) -> Report:
+def with_progress_warning(report: Report, given: Mapping[str, object], *, has_own_bounds: bool) -> Report:
     """Return the report with two more remarks, a finding and its command, if a user's mutant stalls.
 
     If the runs violate a checked property, that becomes the verdict, unless the user has chosen the bounds.
@@ -29,13 +30,13 @@ def with_progress_warning(report: Report, *, has_own_bounds: bool) -> Report:
     """
     case = report.case
     is_users_mutant = case.mutant is not None and ":" in case.mutant
-    has_passed = report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and report.cut_short_by is None
+    has_passed = report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
     if not is_users_mutant or not has_passed or case.witness is not None or case.start is not None:
         return report
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
     built_in = {prop.name for prop in case.checked}.difference(case.added)
-    for parameters in case.scenario.progress_checks(case.parameters):
+    for parameters in case.scenario.progress_checks(case.scenario.complete(given)):
         # The mutant may be unusable with these parameters, which the user did not set.
         with suppress(WrongUsage):
             wider = make_case(case.name, parameters, case.mutant)

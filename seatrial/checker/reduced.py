@@ -26,6 +26,9 @@ FIRST_SUSPICIONS = 8
 MAX_SUSPICIONS = 500
 """Of one property's suspicions, the first ones are all tried, and then the 9th, 16th, … up to this number."""
 
+FURTHER_WITNESS_ATTEMPTS = 4
+"""The runs for each witness in a further search, whose verdict does not depend on witnesses."""
+
 STATES_AFTER_DOUBT = 5_000
 """A search that can no longer show that the properties hold seeks a violation in so many more states."""
 
@@ -157,7 +160,10 @@ class _Search:
             self._suspected[name] += 1
             count = self._suspected[name]
             is_due = count <= FIRST_SUSPICIONS or (count <= MAX_SUSPICIONS and (count**0.5).is_integer())
-            for _ in range(ATTEMPTS if is_due else 0):
+            attempts = ATTEMPTS if is_due else 0
+            if self._properties[name].is_witness and not self._reduction.is_main:
+                attempts = int(count <= FURTHER_WITNESS_ATTEMPTS)
+            for _ in range(attempts):
                 if self.violation is None and name not in self.witnesses:
                     self._inspect(suspicion.attempt(self._random))
 

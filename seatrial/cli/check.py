@@ -246,7 +246,9 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
             report = search(given, limits)
         else:
             report = all_searches(given, limits)
-        report = with_progress_warning(report, has_own_bounds=bool(given or max_depth) or is_single_search)
+        report = with_progress_warning(
+            report, given, has_own_bounds=bool(given or max_depth) or is_single_search
+        )
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     _publish_report(
         report,

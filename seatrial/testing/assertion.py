@@ -153,7 +153,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
                 report = run(values, Limits(seconds=seconds if events is None else requested_seconds), never)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
-    report = with_progress_warning(report, has_own_bounds=bool(parameters) or deepen is False)
+    report = with_progress_warning(report, values, has_own_bounds=bool(parameters) or deepen is False)
     if report.case.start is not None:
         warn_if_outdated(resolved, report.case.start.trace)
     if target is None and report.verdict != "holds":

@@ -114,7 +114,7 @@ class SkipsTheLogCheck(Raft):
 @pytest.mark.parametrize(("has_own_bounds", "verdict"), [(False, "violated"), (True, "vacuous")])
 def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(has_own_bounds, verdict):
     report = with_progress_warning(
-        search_once("raft", {"terms": 1}, mutant=SkipsTheLogCheck), has_own_bounds=has_own_bounds
+        search_once("raft", {"terms": 1}, mutant=SkipsTheLogCheck), {}, has_own_bounds=has_own_bounds
     )
     assert verdict == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]

@@ -61,9 +61,9 @@ def test_a_plain_check():
     assert [
         ("engine", 3, 2, 1, 0),
         ("one", 3, 5, 3, 1),
-        ("one", 3, 3, 2, 0),
         ("any", 5, 1, 1, 1),
         ("one", 3, 2, 3, 0),
+        ("one", 3, 2, 3, 0),  # with batches
         ("any", 4, 2, 1, 1),
         ("any", 3, 4, 1, 1),
         ("any", 3, 2, 2, 1),

@@ -4,7 +4,7 @@ A search has a shape: the length of its logs, and whether it has competing candi
 Each shape gets as many terms as a budget allows. Searches that others contain are dropped.
 """
 
-from math import comb
+from math import comb, inf
 from operator import ge
 from typing import NamedTuple
 
@@ -25,20 +25,20 @@ SHARE = 0.4
 
 
 class Cell(NamedTuple):
-    """The bounds of one search. With `many_requests` there is no limit on them, and otherwise one."""
+    """The bounds of one search."""
 
     servers: int
     terms: int
     entries: int
     is_contested: bool = False
     has_crash: bool = False
-    many_requests: bool = True
+    requests: float = inf
     has_batches: bool = False
 
     @property
     def size(self) -> float:
         """A rough number of states: the logs that the servers can have, and their progress within a term."""
-        entries = self.entries if self.many_requests else 1
+        entries = int(min(self.entries, self.requests))
         logs = comb(self.terms + entries, entries)
         states: int = comb(logs + self.servers - 1, self.servers)
         states += self.terms**2 * (entries + 1) ** self.servers
@@ -51,13 +51,14 @@ class Cell(NamedTuple):
 
 def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, budget: float) -> list[Cell]:
     """Return the searches with up to so many terms and entries, cheapest first."""
+    requests = inf if servers < 5 else entries  # without a limit, long logs then take four times as long
     cells = {
         _deepest(Cell(servers, terms, 2), budget),  # Figure 8, and most other bugs of several leaders
         _deepest(Cell(servers, terms, 1), SHARE * budget),
-        _deepest(Cell(servers, terms, entries), SHARE * budget),
-        _deepest(Cell(servers, terms, 2, has_batches=True), SHARE * budget / 2),
+        _deepest(Cell(servers, terms, entries, requests=requests), SHARE * budget),
+        _deepest(Cell(servers, terms, entries, has_batches=True), SHARE * budget / 2),
         # A mutant's leaders may append entries of their own, which need room.
-        _deepest(Cell(servers, terms, entries, has_crash=True, many_requests=False), SHARE * budget),
+        _deepest(Cell(servers, terms, entries, has_crash=True, requests=1), SHARE * budget),
     }
     for size in (servers, *neighbours):
         share = SHARE * (budget if size == servers else min(budget, BUDGET))

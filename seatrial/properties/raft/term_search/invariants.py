@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from itertools import permutations, product
+from typing import Any
 
 from attrs import asdict
 
@@ -16,7 +17,7 @@ from seatrial.properties.raft.term_search.watched import WatchedEntryView, Watch
 from seatrial.properties.raft.view import RaftView, server_view
 from seatrial.support.text import Identifier, joined, say
 
-MAX_EVALUATIONS = 50_000
+MAX_EVALUATIONS = 20_000
 """The most calls of one invariant. Logs of one entry among five servers need about a tenth."""
 
 LogState = tuple[Log, frozenset[int]]
@@ -48,6 +49,7 @@ class Invariant:
         self._fails_for = cache(self._try_names)
         self._log_state = cache(self._find_log_state)
         self._fails_with = cache(self._try_logs)
+        self._fields = cache(self._list_fields)
         self._outcome = cache(self._try_values)
 
     def may_fail(self, row: Sequence[Numbers]) -> bool:
@@ -137,6 +139,10 @@ class Invariant:
     def _view(
         self, server: Server, entries: Mapping[Entry, WatchedEntryView], read: set[str]
     ) -> WatchedServerView:
-        fields = {**asdict(server_view(server), recurse=False), **self._members}
-        fields["log"] = Items([entries[entry] for entry in server.durable.log])
-        return WatchedServerView(**fields, read=read)
+        log = Items([entries[entry] for entry in server.durable.log])
+        return WatchedServerView(**self._fields(server), log=log, read=read)
+
+    def _list_fields(self, server: Server) -> dict[str, Any]:
+        """Return the fields of a server's view, except its log."""
+        fields = asdict(server_view(server), recurse=False, filter=lambda field, _: field.name != "log")
+        return fields | self._members

@@ -97,7 +97,7 @@ def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> Further
     bounds = {
         "terms": cell.terms,
         "entries": cell.entries,
-        "requests": cell.terms * cell.entries + 1 if cell.many_requests else 1,  # the first limits nothing
+        "requests": int(min(cell.requests, cell.terms * cell.entries + 1)),  # the second limits nothing
         "crashes": crashes,
         "duplicates": max(DUPLICATES, values["duplicates"]),
     }

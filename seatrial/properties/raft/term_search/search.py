@@ -53,6 +53,7 @@ def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspici
     counts_requests = values["requests"] <= values["terms"] * values["entries"]
     kept: tuple[type, ...] = ()
     while True:
+        exploration.unlimited = () if counts_requests else ("requests",)
         try:
             search = Search(
                 Steps(exploration, kept), is_contested=is_contested, counts_requests=counts_requests
@@ -68,7 +69,6 @@ def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspici
             exploration.add_doubt(error.args[0])
         except UnboundedError:
             exploration.add_doubt(UNBOUNDED)
-        exploration.unlimited = () if counts_requests else ("requests",)
         return
 
 
