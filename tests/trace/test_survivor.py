@@ -110,7 +110,9 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     """The unexplored states may still expose the mutant."""
     result = run("check", "raft", "--mutant", "match-index-regress", "--max-states", 200)
     assert result.code == 20
-    assert output_of(result).endswith("with the correct rule the unvisited states may expose the bug")
+    assert "with the correct rule the unvisited states may expose the bug next: allow a longer" in output_of(
+        result
+    )
 
 
 def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -> None:

@@ -50,7 +50,7 @@ def become_leader(rules: Raft, server: Server) -> Outcome:
     progress = frozenset(Progress(peer, *indexes) for peer in rules.replication_targets(server.id))
     log = durable.log + rules.entries_on_election(durable.current_term)
     elected = server.history.elected
-    if not (server.leads() and durable.current_term in elected):  # a mutant may count a leader's votes again
+    if not (server.leads() and durable.current_term in elected):  # the rules may let a leader win again
         elected = (*elected, durable.current_term)
     leader = replace(
         server,
