@@ -142,6 +142,7 @@ def test_only_lemmas_import_z3() -> None:
     more |= {"raft/proof/membership/joint.py": {"z3"}, "raft/raft_scenario.py": {"warnings"}}
     more |= {"kubernetes/whole/parameters.py": {"json", "warnings"}}
     more |= {"kubernetes/whole/typed_zones.py": {"json", "unicodedata"}}
+    more |= {"raft/term_search/quantifiers.py": {"ast"}}
 
     def allowed(path):
         own = (names for start, names in more.items() if path.startswith(f"seatrial/properties/{start}"))

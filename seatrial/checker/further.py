@@ -328,10 +328,10 @@ class Order:
             done.append((job, evolve(_summary(job.purpose, report), omits_added=job.omits_added)))
             first = evolve(first, other_searches=tuple(summary for _, summary in done))
             if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
-                return evolve(_with_unstarted(first, limit, jobs), cut_short_by=limit)
+                return evolve(_with_unstarted(first, limit, job, jobs), cut_short_by=limit)
             # By default, a pass must not depend on the machine.
             if result.stopped_by and not job.limits(limits).reached(result.states, result.depth):
-                return _interrupted(_with_unstarted(first, result.stopped_by, jobs), result)
+                return _interrupted(_with_unstarted(first, result.stopped_by, job, jobs), result)
         return first
 
     def _job(self, job: Job, *, is_early: bool = False) -> Report:
@@ -393,11 +393,11 @@ def _interrupted(first: Report, other: Result) -> Report:
     return evolve(first, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=first.result)
 
 
-def _with_unstarted(report: Report, limit: str, remaining: Sequence[Job]) -> Report:
+def _with_unstarted(report: Report, limit: str, stopped: Job, remaining: Sequence[Job]) -> Report:
     """List the searches that a limit has prevented as unfinished."""
     searches = list(report.other_searches)
     for index, job in enumerate(remaining):
-        if any(earlier.widened().replaces(job, report.case) for earlier in remaining[:index]):
+        if any(earlier.widened().replaces(job, report.case) for earlier in (stopped, *remaining[:index])):
             continue
         result = not_started(limit, report.result.engine)
         if reduction := job.further.reduction:

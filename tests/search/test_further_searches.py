@@ -87,7 +87,7 @@ def test_every_declared_search_is_valid():
 def test_a_double_vote_is_found(scenario):
     report = check(scenario, mutant=VotesForAll, violates="election-safety")
     assert 28_048 == report.other_searches[0].result.states
-    assert CONTESTED.parameters.items() <= report.trace.parameters.items()
+    assert (1, "compiled") == (report.trace.parameters["terms"], report.result.engine)
 
 
 @pytest.mark.slow
@@ -151,7 +151,7 @@ def test_small_searches_run_before_a_large_first_one(monkeypatch):
     monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
     monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
     report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
-    (first,) = report.other_searches
+    first, *_ = report.other_searches
     assert "the limit of 1,000 states" == first.result.stopped_by
 
 

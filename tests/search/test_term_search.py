@@ -186,8 +186,8 @@ BROKEN_ASSUMPTIONS = {
         mutant(is_committed_by_counting=lambda _, entry, term: entry.term == term and entry.value != "v2"),
         "depends on names or values",
     ),
-    "A2 two values": (
-        mutant(log_is_up_to_date=lambda _, _index, _term, log: len(log) == 1 and log[0].value == "v1"),
+    "A2 logs": (
+        mutant(log_is_up_to_date=lambda _, _index, _term, log: not log or log[0].value == "v1"),
         "depends on names or values",
     ),
     "A2 invented value": (
@@ -209,8 +209,8 @@ BROKEN_ASSUMPTIONS = {
     "A6 sends": (mutant(NoOp, initial_heartbeat_targets=Raft.replication_targets), "appends and sends"),
     "A8": (mutant(leader_commit_index=lambda _, _durable, index, *_rest: index + 1), "grows without a bound"),
     "A10 vote": (mutant(PreVote, vote_after_pre_vote=lambda _, _vote, name: name), "a pre-vote does more"),
-    "A10 refusal": (
-        mutant(PreVote, pre_vote_response_term=lambda _, asked, *_own, **_how: asked),
+    "A10 response": (
+        mutant(PreVote, pre_vote_response_term=lambda _, asked, *_own, **_how: asked + 1),
         "a pre-vote does more",
     ),
     "A10 grant": (mutant(PreVote, message_term=Raft.message_term), "misreads its term"),

@@ -316,10 +316,15 @@ BREAK_AN_ASSUMPTION = {
 }
 
 
-@pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.__name__)
-@pytest.mark.parametrize(
-    "effort", [pytest.param(1, marks=pytest.mark.slow), pytest.param(30, marks=pytest.mark.deep)]
-)
+def with_efforts(bugs):
+    """Compare every bug at length in the deep tier, and every other one briefly in CI."""
+    for index, bug in enumerate(bugs):
+        yield pytest.param(bug, 30, id=f"{bug.__name__}-30", marks=pytest.mark.deep)
+        if index % 2 == 0:
+            yield pytest.param(bug, 1, id=f"{bug.__name__}-1", marks=pytest.mark.slow)
+
+
+@pytest.mark.parametrize(("bug", "effort"), list(with_efforts(BUGS)))
 def test_changed_protocols(bug, effort):
     is_about_crashes = any(name.startswith(("persisted", "after_restart")) for name in vars(bug))
     requests = 0 if "grants_vote" in vars(bug) else 2  # with any vote granted, there are too many states

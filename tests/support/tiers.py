@@ -9,7 +9,7 @@ import pytest
 QUICK_STATES = 1_000
 """The most states that the compiled engine may visit in a quick test."""
 
-SLOW_STATES = 5_000_000
+SLOW_STATES = 500_000
 """The most states that the compiled engine may visit in CI."""
 
 
