@@ -32,7 +32,6 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import rules_of
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.raft.term_search.plan import CONTESTED, UNCONTESTED
-from seatrial.testing import assertion
 
 FINDINGS = Path(__file__).with_suffix(".json")
 HALVES = ("tuning", "held-out")
@@ -168,7 +167,6 @@ def main() -> None:
     parser.add_argument("--quick", action="store_true", help="decide by random runs alone")
     options = parser.parse_args()
     further.CITED_STATES = 1  # once a bug is found, do not search for another trace of it
-    assertion.with_progress_warning = lambda report: report  # nor for a stall, which changes no verdict
     if options.command == "decide":
         decide(options.half, is_quick=options.quick)
     else:
