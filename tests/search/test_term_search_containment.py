@@ -268,8 +268,10 @@ def generated_mutations(base=Raft, rules=None):
     for rule in rules or rules_of(base):
         correct = getattr(base, rule)
         for name, change in changes_of(get_type_hints(correct)["return"]).items():
+            if rule == "campaign_role" and name == "PRE_CANDIDATE" and not issubclass(base, PreVote):
+                continue  # a check refuses it
             if rule == "campaign_role" and "CANDIDATE" not in name:
-                continue  # no system can be built
+                continue  # like the others, these break the first assumption
 
             def method(self, *arguments, correct=correct, change=change, **keywords):
                 return change(correct(self, *arguments, **keywords))
@@ -285,6 +287,10 @@ BUGS = [
 
 BREAK_AN_ASSUMPTION = {
     "leader_commit_index-more",
+    "AnyRoleCountsVotes",
+    "counts_vote-true",
+    "counts_vote-not",
+    "role_after_leader_contact-PRE_CANDIDATE",
     "role_after_leader_contact-LEADER",
     "follower_commit_index-more",
     "TermNotPersisted",
@@ -298,7 +304,6 @@ BREAK_AN_ASSUMPTION = {
     "with_active_configuration-none",
     "vote_request_targets-shorter",
     "replication_targets-shorter",
-    "campaign_role-PRE_CANDIDATE",
     "campaign_role-CANDIDATE",
     "campaign_term-more",
     "campaign_term-less",
