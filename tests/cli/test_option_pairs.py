@@ -268,7 +268,9 @@ def declaring_scenarios():
 @each(list(declaring_scenarios()))
 @pytest.mark.parametrize("verb", ["check"])
 def test_each_option_with_each_other(verb, scenario, sweep):
-    sweep.cover(new_pairs(verb, scenario))
+    """A command has many options, so a sample of the pairs brings many others along. The deep test has all."""
+    pairs = sorted(new_pairs(verb, scenario))
+    sweep.cover(sweep.random.sample(pairs, min(len(pairs), 30 if scenario.failure_model() else 200)))
     assert sweep.texts
     if scenario.failure_model():
         assert any("one failure, at worst" in text for text in sweep.texts)
