@@ -268,7 +268,7 @@ def declaring_scenarios():
 @each(list(declaring_scenarios()))
 @pytest.mark.parametrize("verb", ["check"])
 def test_each_option_with_each_other(verb, scenario, sweep):
-    """A command has many options, so a sample of the pairs brings many others along. The deep test has all."""
+    """A command has many options, so a sample of the pairs brings many others along."""
     pairs = sorted(new_pairs(verb, scenario))
     sweep.cover(sweep.random.sample(pairs, min(len(pairs), 30 if scenario.failure_model() else 200)))
     assert sweep.texts

@@ -1,4 +1,4 @@
-"""The engine's further searches of the Raft scenarios. Those that a finished term search contains are skipped.
+"""The engine's further searches of the Raft scenarios. A finished term search may replace them.
 
 The defaults allow only the messages of one election in flight, so no two candidates meet in a term. Each
 search here widens one direction and narrows others. Their order decides trace ids, so it must stay.
