@@ -116,6 +116,11 @@ def test_a_variant_is_searched_with_any_network(name):
     assert "any" == simulate(name=name)[1][1][0]
 
 
+def test_huge_bounds_get_searches_within_the_budget():
+    cells = grid.grid(7, (), 10**9, 10**4, grid.LARGE_BUDGET)
+    assert 0 < max(cell.size for cell in cells) <= grid.LARGE_BUDGET
+
+
 def test_the_users_crashes_apply_to_every_generated_search():
     assert {2} == {crashes for *_, crashes in simulate(crashes=2)[1]}
 

@@ -4,6 +4,7 @@ A search has a shape: the length of its logs, and whether it has competing candi
 Each shape gets as many terms as a budget allows. Searches that others contain are dropped.
 """
 
+from itertools import takewhile
 from math import comb, inf
 from operator import ge
 from typing import NamedTuple
@@ -71,5 +72,5 @@ def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, bu
 
 def _deepest(shape: Cell, budget: float) -> Cell | None:
     """Return the search of a shape with the most terms that a budget allows, if it allows any."""
-    cells = (shape._replace(terms=terms) for terms in range(shape.terms, 0, -1))
-    return next((cell for cell in cells if cell.size <= budget), None)
+    cells = (shape._replace(terms=terms) for terms in range(1, shape.terms + 1))
+    return max(takewhile(lambda cell: cell.size <= budget, cells), default=None)
