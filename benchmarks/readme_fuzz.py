@@ -22,6 +22,7 @@ from tempfile import TemporaryDirectory
 from time import process_time
 from unittest.mock import patch
 
+from comparison.tools import ROOT, extract
 from hypothesis import Verbosity, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant
@@ -32,7 +33,6 @@ from seatrial.model.raft.rules import Raft
 from seatrial.properties.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
-ROOT = Path(__file__).resolve().parents[1]
 BASELINE = "5a2424da"
 SUITES = ("mistakes", "built-in", "tuning", "held-out")
 PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2, "duplicates": 2}
@@ -118,8 +118,7 @@ def report_time(seeds: Sequence[int]) -> None:
 
     ratios = []
     with TemporaryDirectory() as directory:
-        archive = subprocess.check_output(["git", "archive", BASELINE, "seatrial"], cwd=ROOT)  # noqa: S607
-        subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607
+        extract(BASELINE, directory)
         for number in seeds:
             old = measure(directory, number)
             new = measure(ROOT, number)

@@ -87,7 +87,7 @@ def test_the_grid_is_cheapest_first_and_repeats_nothing(servers, budget):
     sizes = [cell.size for cell in cells]
     assert sorted(sizes) == sizes
     assert 0 < max(sizes) <= budget
-    assert len(cells) == sum(one.contains(other) for one in cells for other in cells)
+    assert len(cells) == sum(outer.contains(inner) for outer in cells for inner in cells)
 
 
 @pytest.mark.parametrize(

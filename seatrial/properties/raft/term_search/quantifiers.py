@@ -104,7 +104,7 @@ def _is_constant(statement: ast.stmt) -> bool:
 
 
 def _is_set_before_use(name: str, loop: ast.stmt) -> bool:
-    """Return whether each round sets a variable anew. Otherwise a closure could carry it to a helper."""
+    """Return whether each iteration assigns a variable before a closure can read its previous value."""
     if not isinstance(loop, ast.For) or name in _names_in(loop.target):
         return True
     match [statement for statement in loop.body if name in _names_in(statement)]:

@@ -190,14 +190,15 @@ class Search:
             self._send(nodes, move)
         # Renaming before the silent steps lets them be computed for fewer names.
         row, first_order = self._canonical(nodes)
-        counts = (spent.requests, spent.crashes)
-        path = Path(State(row, *counts), parent, targets, [first_order], parent.depth + 1)
+        path = Path(
+            State(row, spent.requests, spent.crashes), parent, targets, [first_order], parent.depth + 1
+        )
         is_new = False
         if path.state not in self._tried:
             self._tried.add(path.state)
             nodes = self._closed(row)
             row, second_order = self._canonical(nodes)
-            state = State(row, *counts)
+            state = State(row, spent.requests, spent.crashes)
             is_new = state not in self._seen
             if is_new:
                 self._seen.add(state)
