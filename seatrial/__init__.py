@@ -13,11 +13,11 @@ aliases.install()
 
 _COMPONENTS.update(
     {
-        "models": "seatrial.properties.catalogue",
+        "models": "seatrial.scenarios.catalogue",
         "implementations": "seatrial.real.catalogue",
         "article": "seatrial.article.catalogue",
-        "logs": "seatrial.article.logs.answers:cluster_from_logs",
-        "recordings": "seatrial.article.running.page:lesson_recording",
+        "logs": "seatrial.teaching.logs.answers:cluster_from_logs",
+        "recordings": "seatrial.teaching.running.page:lesson_recording",
         "audit": "seatrial.audit.catalogue",
         "examples": "seatrial.examples",
         "notebook": "seatrial.render.formats:notebook_svg",

@@ -21,12 +21,12 @@ from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.properties.kubernetes.view_parts import NodeView
 from seatrial.properties.kubernetes.view_parts import PodView
 from seatrial.properties.kubernetes.view_parts import SandboxView
-from seatrial.properties.kubernetes.whole.scripting.results import ReadResult
-from seatrial.properties.kubernetes.whole.scripting.results import WriteResult
-from seatrial.properties.raft.scripting.client_verbs import Read
 from seatrial.properties.raft.view import RaftView
 from seatrial.properties.raft.view import ReadView
 from seatrial.properties.raft.view import ServerView
+from seatrial.scenarios.kubernetes.whole.scripting.results import ReadResult
+from seatrial.scenarios.kubernetes.whole.scripting.results import WriteResult
+from seatrial.scenarios.raft.scripting.client_verbs import Read
 from typing import Self
 
 class Named(Protocol):

@@ -21,8 +21,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
 from seatrial.model.raft.features import Feature
-from seatrial.properties.raft.combined.names import PRESETS, features_of
 from seatrial.registry.catalogue import scenarios
+from seatrial.scenarios.raft.combined.names import PRESETS, features_of
 
 STUB = Path(__file__).parents[1] / "seatrial" / "typed.pyi"
 

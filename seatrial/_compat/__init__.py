@@ -8,6 +8,7 @@ Old names are data. `table` merges the files in ``tables/``, whose sections map 
 
 ====================  ======================================================================================
 ``modules``           A moved module. Both names import the same object.
+``stored_modules``    The same, but traces go on recording the old name, because their ids hash it.
 ``names``             A module's renamed or moved (``module:name``) global, served by its ``__getattr__``.
 ``members``           Methods of a ``Class``, or keywords of a ``function`` or ``Class.method``; see
                       `renamed`. These cost a call at each use, so keep them off the paths of a search.

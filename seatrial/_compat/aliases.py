@@ -4,11 +4,12 @@ import sys
 from collections.abc import Sequence
 from functools import partial
 from importlib import import_module
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder
 from types import ModuleType
 from typing import Any
 
 from seatrial._compat.table import MEMBERS, MODULES, NAMES, PATCHES
+from seatrial.support.links import is_below_link
 
 _EXTENDED = {*NAMES, *MEMBERS, *PATCHES}
 
@@ -25,7 +26,9 @@ class AliasFinder:
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
         if name in MODULES:
-            return ModuleSpec(name, _MovedModuleLoader())  # type: ignore[arg-type]  # importlib.abc is slow to load
+            return _alias(name, MODULES[name])
+        if is_below_link(name):
+            return _linked(name, path)
         if name not in _EXTENDED:
             return None
         others = (finder for finder in sys.meta_path if type(finder).__module__ != __name__)
@@ -35,14 +38,30 @@ class AliasFinder:
         return spec
 
 
+def _linked(name: str, path: Sequence[str] | None) -> ModuleSpec | None:
+    """Find ``model.raft`` in a clone as an alias of ``seatrial.model.raft``."""
+    if name == "checker.__main__":  # python -m needs real code to run
+        return PathFinder.find_spec(name, sys.modules["seatrial"].__path__)
+    current = f"seatrial.{name}"
+    exists = current in MODULES or PathFinder.find_spec(name, path) is not None
+    return _alias(name, current) if exists else None
+
+
+def _alias(name: str, current: str) -> ModuleSpec:
+    return ModuleSpec(name, _MovedModuleLoader(current))  # type: ignore[arg-type]  # importlib.abc is slow to load
+
+
 class _MovedModuleLoader:
     """Makes the old name of a module refer to the same object as the new one."""
+
+    def __init__(self, current: str) -> None:
+        self._current = current
 
     def create_module(self, _spec: ModuleSpec) -> None:
         """Let Python create an empty module, which `exec_module` replaces."""
 
     def exec_module(self, module: ModuleType) -> None:
-        sys.modules[module.__name__] = import_module(MODULES[module.__name__])
+        sys.modules[module.__name__] = import_module(self._current)
 
 
 class _OldNamesLoader:

@@ -5,12 +5,14 @@ from functools import partial
 from types import FunctionType
 from typing import Any
 
-from seatrial._compat.table import ENTRY_POINTS, PROPERTIES, PROPERTY_ALIASES
+from seatrial._compat.table import ENTRY_POINTS, PROPERTIES, PROPERTY_ALIASES, STORED_MODULES
 from seatrial._compat.two_names import OLD_PROPERTIES, OTHER_SPELLING, ByProperty, new_spelling, support_yaml
 
 _CURRENT = {old: PROPERTIES.get(new, new) for old, new in PROPERTY_ALIASES.items()} | PROPERTIES
 
-_BUILT_IN = ("seatrial.properties.", "seatrial.article.", "seatrial.real.")
+_STORED_MODULE = {new: old for old, new in STORED_MODULES.items()}
+
+_BUILT_IN = ("seatrial.properties.", "seatrial.scenarios.", "seatrial.article.", "seatrial.real.")
 """The packages that define properties. A user's property keeps its name, even if it equals one of these."""
 
 _KEYED_BY_NAME = {"properties", "fairness", "witnesses", "rules_called"}
@@ -139,4 +141,10 @@ def stored_module(module: str) -> str:
     match str(module).split("."):  # a metaclass may have a descriptor in its place
         case ["seatrial", "objects", group, name] if group != "threads":
             return f"seatrial.objects.{name}"
-    return module
+    return _STORED_MODULE.get(str(module), module)
+
+
+def stored_reference(name: str) -> str:
+    """Return the ``module:name`` under which traces record a scenario, a mutant or a property."""
+    module, colon, attribute = name.partition(":")
+    return f"{_STORED_MODULE[module]}:{attribute}" if colon and module in _STORED_MODULE else name

@@ -25,7 +25,8 @@ def _load() -> dict[str, Any]:
 
 
 TABLE = _load()
-MODULES: Renames = TABLE.get("modules", {})
+STORED_MODULES: Renames = TABLE.get("stored_modules", {})
+MODULES: Renames = TABLE.get("modules", {}) | STORED_MODULES
 NAMES: dict[str, Renames] = TABLE.get("names", {})
 MEMBERS: dict[str, dict[str, Renames]] = TABLE.get("members", {})
 RULES: dict[str, dict[str, Renames]] = TABLE.get("rules", {})

@@ -14,18 +14,18 @@ from hypothesis import strategies as st
 from hypothesis.errors import Unsatisfiable
 
 from seatrial.aio.api import Host
-from seatrial.aio.coverage import Coverage
+from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition, literal
+from seatrial.aio.execution.planner import draw_plan
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.isolation.signals import until_ctrl_c
 from seatrial.aio.kernel.loop import current
-from seatrial.aio.module_state import module_state
-from seatrial.aio.outcome import Result
 from seatrial.aio.plan import FAULTS, Plan, Values
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.report import report_failure
+from seatrial.aio.reporting.coverage import Coverage
+from seatrial.aio.reporting.report import report_failure
+from seatrial.aio.restoring.module_state import module_state
+from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.aio.sharing.verdict import SharedGlobals
-from seatrial.aio.stale_results import StaleResults
 from seatrial.checker.hypothesis_internals import (
     DIGEST,
     REPRODUCE_FAILURE,

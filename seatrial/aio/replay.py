@@ -2,11 +2,11 @@
 
 import sys
 
+from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
 from seatrial.aio.fuzz import FuzzAsyncio, define
-from seatrial.aio.outcome import Result
-from seatrial.aio.saved import SavedFailure
-from seatrial.aio.worker import own_hash_seed, run_recorded, run_with_hash_seed
+from seatrial.aio.reporting.saved import SavedFailure
+from seatrial.aio.reporting.worker import own_hash_seed, run_recorded, run_with_hash_seed
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.hypothesis_internals import INVARIANT
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
@@ -142,7 +143,7 @@ def _reference(value: Any) -> LocalName:
             f"{name}:{key}" for name, space in modules for key, item in [*space.items()] if item is value
         ]
     reference = LocalName.of(value, property_name(value))
-    for candidate in candidates:
+    for candidate in map(stored_reference, candidates):
         with suppress(WrongUsage):
             found = find_function(candidate)
             if found is value or (owner is not None and getattr(found, "__func__", None) is function):

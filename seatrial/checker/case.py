@@ -12,6 +12,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.monitoring.deviation import RuleCalls
@@ -353,7 +354,7 @@ def _importable_name(target: object, known: Mapping[str, object], fallback: str)
             continue
         for name, value in list(members.items()):
             if value is target and not re.fullmatch(r"_+\d*", name):  # a notebook's output history
-                return f"{module.__name__}:{name}"
+                return stored_reference(f"{module.__name__}:{name}")
     return LocalName.of(target, fallback)
 
 

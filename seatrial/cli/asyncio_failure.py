@@ -7,8 +7,8 @@ from textwrap import indent
 
 from attrs import asdict, evolve
 
-from seatrial.aio.saved import SavedFailure, bounded, structure_failure
-from seatrial.aio.timeline import first_divergence, render_timeline
+from seatrial.aio.reporting.saved import SavedFailure, bounded, structure_failure
+from seatrial.aio.reporting.timeline import first_divergence, render_timeline
 from seatrial.checker.search.verdict import Verdict
 from seatrial.cli.exit_codes import INCOMPLETE
 from seatrial.cli.output import publish
@@ -38,7 +38,7 @@ def show_failure(
         raise WrongUsage("JSON has every event; add --format text or svg, or remove --steps")
     document = None
     if form == "svg":
-        from seatrial.aio.figure import failure_svg  # noqa: PLC0415  # it imports Jinja
+        from seatrial.aio.reporting.figure import failure_svg  # noqa: PLC0415  # it imports Jinja
 
         document = failure_svg(saved, steps)
     text = render_timeline(saved, steps, verbose=verbose)

@@ -10,8 +10,6 @@ from threading import Thread
 
 import click
 
-from seatrial.article.running.page import DEFAULT_SERVERS, RunningPage, recording_from
-from seatrial.article.running.timeline import SETTINGS, Setup
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.search.inspection import Inspector
@@ -27,6 +25,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.teaching.play import LivePage, play_html
+from seatrial.teaching.running.page import DEFAULT_SERVERS, RunningPage, recording_from
+from seatrial.teaching.running.timeline import SETTINGS, Setup
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link
 from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
@@ -34,8 +34,8 @@ from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
 STORY_ROUTE = "story"
 RUNNING_ROUTE = "live"
 FIGURES = {
-    "figure-7": "seatrial.properties.raft.figures:figure_7",
-    "figure-8": "seatrial.properties.raft.figures:figure_8",
+    "figure-7": "seatrial.scenarios.raft.figures:figure_7",
+    "figure-8": "seatrial.scenarios.raft.figures:figure_8",
 }
 
 

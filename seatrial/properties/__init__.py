@@ -1,1 +1,17 @@
-"""The properties, scenarios and lemmas of the built-in models. `catalogue` registers them by name."""
+"""The properties: what must be true of the models. `seatrial.scenarios` says where each one is checked.
+
+- `raft`, `kubernetes` and `ongaro` have predicates on states, steps and runs. A ``view`` shows a state to
+  users' own predicates.
+- `lemmas` has the arithmetic of quorums and availability, which Z3 proves for every cluster size.
+- `raft.proof` has inductive proofs of Raft's safety.
+
+Read these three files first:
+
+1. ``raft/safety.py`` has the safety properties of the Raft paper's Figure 3.
+2. ``kubernetes/store.py`` has what etcd promises to the rest of a cluster.
+3. ``lemmas/quorum.py`` shows why an even number of etcd members adds no fault tolerance.
+"""
+
+from seatrial.support.links import follow_link
+
+follow_link(__name__)

@@ -13,11 +13,11 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft.state import ServerId
-from seatrial.properties.raft.display.description import RaftDescription
-from seatrial.properties.raft.service.description import ServiceDescription
 from seatrial.real.group import FIRST_LEADER
 from seatrial.real.operations import Attempt, Read, Requests, observe_commit
 from seatrial.real.server import RealServer
+from seatrial.scenarios.raft.display.description import RaftDescription
+from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.support.text import say
 
 FORWARDING = (

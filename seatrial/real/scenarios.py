@@ -14,6 +14,7 @@ from seatrial.core.property import Property, PropertyResult, Shape, always, some
 from seatrial.core.scenario import Description, Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.etcd_extensions import EtcdPreVoteTransfer, EtcdReads, EtcdReadsByContext
+from seatrial.model.raft.group import make_bounds
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.messages import ReadIndexResponse
 from seatrial.model.raft.snapshots.rules import EtcdSnapshots, Snapshots
@@ -27,7 +28,6 @@ from seatrial.properties.raft.membership import (
     only_voters_campaign,
     removed_leader_steps_down,
 )
-from seatrial.properties.raft.parameters import make_bounds, make_membership_bounds, with_defaults
 from seatrial.properties.raft.pre_vote import quorum_check_needs_majority
 from seatrial.properties.raft.reachability import configuration_changed
 from seatrial.real.build import JANUARY_2015, etcd
@@ -40,6 +40,7 @@ from seatrial.real.server import InstallSnapshot, RealServer, TimeoutNow
 from seatrial.real.verbs import RealVerbs
 from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.parameters import make_membership_bounds, with_defaults
 from seatrial.support.text import say
 
 

@@ -6,8 +6,8 @@ from typing import Never
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Event
 from seatrial.model.raft.state import ServerId
-from seatrial.properties.raft.scripting.verbs import RaftVerbs
 from seatrial.real.operations import Change, Transfer
+from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
 
 
 class RealVerbs(RaftVerbs):

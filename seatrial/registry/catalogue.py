@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 from attrs import evolve
 
 from seatrial._compat.migrations import current_reference
-from seatrial._compat.stored_names import current_property, group_names
+from seatrial._compat.stored_names import current_property, group_names, stored_reference
 from seatrial.core.errors import WrongUsage, closest_match, unknown_name
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
@@ -67,7 +67,7 @@ def _modules(group: str) -> tuple[ModuleType, ...]:
 
     points = (point for name in group_names(group) for point in entry_points(group=name))
     names = [*_BUILT_IN[group], *(point.value for point in points)]
-    return tuple(map(import_module, dict.fromkeys(names)))
+    return tuple(dict.fromkeys(map(import_module, names)))
 
 
 def _all(attribute: str, *groups: str) -> tuple[Any, ...]:
@@ -192,7 +192,7 @@ def scenario_name(typed: str) -> str:
     if len(names) > 1:
         choices = ", ".join(f"{source}:{name}" for name in names)
         raise WrongUsage(f"{source} has {len(names)} scenarios; choose one of {choices}")
-    return f"{module.__name__}:{names[0]}"
+    return stored_reference(f"{module.__name__}:{names[0]}")
 
 
 def _refuse_ambiguous(typed: str) -> None:
@@ -236,9 +236,11 @@ def _scenario_attributes(module: ModuleType) -> list[str]:
 
 
 def reference_name(typed: str) -> str:
-    """Turn ``file.py:object`` into ``module:object`` by importing the file. Other names stay as they are."""
+    """Return a name as traces record it. This imports the file of ``file.py:object``, to name its module."""
     source, attribute = split_reference(typed)
-    return f"{load_module(source, typed).__name__}:{attribute}" if attribute and is_path(source) else typed
+    if attribute and is_path(source):
+        typed = f"{load_module(source, typed).__name__}:{attribute}"
+    return stored_reference(typed)
 
 
 def find_listed(name: str) -> Mapping[str, Scenario]:

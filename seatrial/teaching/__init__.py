@@ -10,5 +10,6 @@ of those traces by condition or by phase, never by step number, and its answers 
 the model no longer supports fails the build instead of misleading a class. Like a trace, a course cannot run
 code.
 
-Nothing here knows a protocol. Start at `play` or `gallery`, and see docs/guides/teaching.md.
+Only three folders know a protocol. `running` is the Raft cluster that runs by itself, `timing` has its clock,
+and `logs` answers exam questions about logs. Start at `play` or `gallery`, and see docs/guides/teaching.md.
 """

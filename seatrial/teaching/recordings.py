@@ -1,4 +1,4 @@
-"""Recorded runs with timers, for lessons. They need a model and its clock, so a higher layer makes them."""
+"""Recorded runs with timers, for lessons. `running` makes them, since the gallery knows no protocol."""
 
 from pkgutil import resolve_name
 

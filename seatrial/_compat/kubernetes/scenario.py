@@ -14,7 +14,7 @@ from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.properties.kubernetes import cluster_scenario
+from seatrial.scenarios.kubernetes import cluster_scenario
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 

@@ -14,9 +14,9 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.properties.kubernetes import pods
-from seatrial.properties.kubernetes.cluster_scenario import ClusterScenario
-from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
 from seatrial.properties.kubernetes.whole.properties import PROPERTIES_OF_THE_WRITE_PATH
+from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
+from seatrial.scenarios.kubernetes.clusters import W1, W2, W3, address, lease
 
 SPARE_POD_NAMES = 4
 """Names for replacement pods. Each adds actions at every node."""

@@ -1,1 +1,1 @@
-"""Notice global variables through which the hosts of a test share state, as real machines cannot."""
+"""Notice global variables through which the hosts or the runs of a test share state."""

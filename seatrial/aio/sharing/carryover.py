@@ -8,12 +8,12 @@ from collections import defaultdict
 from collections.abc import Callable
 from pathlib import Path
 
-from seatrial.aio.cells import Cell, package_of
+from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
-from seatrial.aio.module_state import module_state
-from seatrial.aio.outcome import Result
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.plan import Plan
-from seatrial.aio.run import run_plan
+from seatrial.aio.restoring.cells import Cell, package_of
+from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.sharing.monitors import Observer
 
 

@@ -4,7 +4,10 @@ from collections import defaultdict
 from collections.abc import Callable, Collection
 from types import ModuleType
 
-from seatrial.aio.cells import (
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.world import World
+from seatrial.aio.plan import CLIENT
+from seatrial.aio.restoring.cells import (
     PRIMITIVES,
     BoundedCache,
     Cell,
@@ -15,9 +18,6 @@ from seatrial.aio.cells import (
     pairs,
     with_copies,
 )
-from seatrial.aio.kernel.loop import HostLoop, current
-from seatrial.aio.kernel.world import World
-from seatrial.aio.plan import CLIENT
 
 SCAN_SPACING = 20
 """The switches between two comparisons of all cells, for each cell."""

@@ -14,7 +14,15 @@ from pathlib import Path
 from types import ModuleType
 from warnings import warn
 
-from seatrial.aio.cells import (
+from seatrial.aio.checking.failure import Failure
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import Definition
+from seatrial.aio.execution.run import run_plan
+from seatrial.aio.isolation.environment import OPT_OUT, environment
+from seatrial.aio.isolation.imports import imports
+from seatrial.aio.liveness.watchdog import STALLED
+from seatrial.aio.plan import Plan
+from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
     CellFinder,
@@ -25,20 +33,12 @@ from seatrial.aio.cells import (
     pairs,
     program_modules,
 )
-from seatrial.aio.definition import Definition
-from seatrial.aio.failure import Failure
-from seatrial.aio.isolation.environment import OPT_OUT, environment
-from seatrial.aio.isolation.imports import imports
-from seatrial.aio.module_state import module_state
-from seatrial.aio.one_time import OneTimeSetup
-from seatrial.aio.outcome import Result
-from seatrial.aio.plan import Plan
-from seatrial.aio.records import Records, is_in_library, is_within, split_path
-from seatrial.aio.run import run_plan
+from seatrial.aio.restoring.module_state import module_state
+from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
-from seatrial.aio.stale_results import StaleResults
-from seatrial.aio.watchdog import STALLED
+from seatrial.aio.sharing.one_time import OneTimeSetup
+from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30

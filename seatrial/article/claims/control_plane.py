@@ -8,7 +8,8 @@ from seatrial.article.evidence.messages import CHANNELS
 from seatrial.article.evidence.outages import FROM_BACKUP, LOST_POD, REBUILT
 from seatrial.model.kubernetes.mutants.apiserver import NoAuthoriser
 from seatrial.model.kubernetes.mutants.store import RestoreUnderApiservers, RestoreUnderKubelets, StoreOpenToAll
-from seatrial.properties.kubernetes import access, liveness, pods, reachability, scenarios, store
+from seatrial.properties.kubernetes import access, liveness, pods, reachability, store
+from seatrial.scenarios.kubernetes import scenarios
 
 APISERVER_RELAYS_ALL = Claim(
     "apiserver-relays-all",

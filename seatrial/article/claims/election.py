@@ -4,12 +4,12 @@ from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import raft_properties as group
 from seatrial.article.evidence import subjects, trials
 from seatrial.article.evidence.raft_scenarios import CONNECTED, CONNECTED_PREVOTE, GROUP, LED, LED_IN_LEASE, TIMELY, TIMELY_PREVOTE
-from seatrial.article.studies.clock import MS
 from seatrial.model.raft.mutants import votes
 from seatrial.properties.lemmas import quorum as quorum_lemmas
 from seatrial.properties.raft import liveness, reachability, safety, steps
-from seatrial.properties.raft.liveness_scenarios import FOLLOWERS, PARTIAL, PARTIAL_PREVOTE, PROGRESS, SPLIT_VOTES
 from seatrial.properties.raft.pre_vote import leader_deposed
+from seatrial.scenarios.raft.liveness_scenarios import FOLLOWERS, PARTIAL, PARTIAL_PREVOTE, PROGRESS, SPLIT_VOTES
+from seatrial.teaching.timing.clock import MS
 
 # Search bounds: elections only, the same with more messages in flight, and elections with one log entry.
 VOTES = {"terms": 2, "entries": 0, "requests": 0}

@@ -16,9 +16,9 @@ from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value, format_servers
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.membership import Membership, SingleChange
-from seatrial.properties.raft.operations import REPLACED_ONE, names_of, servers_in_mask
-from seatrial.properties.raft.parameters import invalid
 from seatrial.properties.raft.safety import election_safety, leader_completeness
+from seatrial.scenarios.raft.operations import REPLACED_ONE, names_of, servers_in_mask
+from seatrial.scenarios.raft.parameters import invalid
 from seatrial.support.text import say
 
 LATER_WRITE = Value("v2")

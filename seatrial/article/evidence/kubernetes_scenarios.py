@@ -17,10 +17,11 @@ from seatrial.model.kubernetes.events import StartContainer
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import external, single, stacked
-from seatrial.properties.kubernetes import reachability, scenarios, store
-from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of
-from seatrial.properties.kubernetes.display.description import KUBERNETES_DESCRIPTION
-from seatrial.properties.kubernetes.on_raft import ON_RAFT
+from seatrial.properties.kubernetes import reachability, store
+from seatrial.scenarios.kubernetes import scenarios
+from seatrial.scenarios.kubernetes.clusters import W1, A, B, topology_of
+from seatrial.scenarios.kubernetes.display.description import KUBERNETES_DESCRIPTION
+from seatrial.scenarios.kubernetes.on_raft import ON_RAFT
 
 
 def _extend(

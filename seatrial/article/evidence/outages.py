@@ -17,9 +17,10 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.topology import external
-from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, store, traffic
-from seatrial.properties.kubernetes.clusters import W1, A, address
-from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
+from seatrial.properties.kubernetes import access, liveness, reachability, store, traffic
+from seatrial.scenarios.kubernetes import clusters, scenarios
+from seatrial.scenarios.kubernetes.clusters import W1, A, address
+from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS
 
 # Missing control-plane components
 

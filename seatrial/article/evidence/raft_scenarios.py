@@ -11,7 +11,7 @@ from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import Property, properties_in
 from seatrial.core.system import System
 from seatrial.model.raft.events import Crash
-from seatrial.model.raft.group import raft_group
+from seatrial.model.raft.group import make_bounds, raft_group
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants.disks import AckBeforeFsync
 from seatrial.model.raft.rules import Raft
@@ -19,18 +19,17 @@ from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatPreVote
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.properties.raft.liveness_scenarios import PROGRESS
-from seatrial.properties.raft.parameters import (
+from seatrial.properties.raft.pre_vote import leader_deposed
+from seatrial.scenarios.raft.liveness_scenarios import PROGRESS
+from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
-    make_bounds,
     raft_builder,
     validate_prevote,
     validate_setup,
     with_defaults,
 )
-from seatrial.properties.raft.pre_vote import leader_deposed
-from seatrial.properties.raft.scenarios import PROPERTIES, RAFT, RETURN, rejoin_builder
+from seatrial.scenarios.raft.scenarios import PROPERTIES, RAFT, RETURN, rejoin_builder
 
 ARTICLE_PROPERTIES: tuple[Property, ...] = properties_in(article_properties)
 

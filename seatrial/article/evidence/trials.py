@@ -5,9 +5,9 @@ from typing import Any
 
 from seatrial.article.claim import Trials
 from seatrial.article.studies import elections
-from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import Row
 from seatrial.support.text import joined, say
+from seatrial.teaching.timing.clock import MS
 
 Rows = Sequence[Row]
 

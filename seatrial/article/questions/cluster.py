@@ -8,8 +8,8 @@ from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.mutants import control, node
 from seatrial.model.kubernetes.mutants import store as store_mutants
 from seatrial.properties.kubernetes import access, components, liveness, pods, reachability, store, traffic
-from seatrial.properties.kubernetes import scenarios as clusters
-from seatrial.properties.kubernetes.scenarios import INTRUDER, RESTORE
+from seatrial.scenarios.kubernetes import scenarios as clusters
+from seatrial.scenarios.kubernetes.scenarios import INTRUDER, RESTORE
 
 RESTORED_SNAPSHOT = Question(
     "restored-snapshot",

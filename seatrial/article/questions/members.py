@@ -10,11 +10,11 @@ from seatrial.article.studies.study import Row
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes.store import acknowledged_survives
 from seatrial.properties.raft import pre_vote, safety
-from seatrial.properties.raft.liveness_scenarios import PROGRESS
-from seatrial.properties.raft.operations import REPLACED, REPLACED_ONE
 from seatrial.properties.raft.reachability import configuration_changed as changed
 from seatrial.properties.raft.reachability import entry_committed as committed
-from seatrial.properties.raft.scenarios import RAFT, RETURN, RETURN_PREVOTE
+from seatrial.scenarios.raft.liveness_scenarios import PROGRESS
+from seatrial.scenarios.raft.operations import REPLACED, REPLACED_ONE
+from seatrial.scenarios.raft.scenarios import RAFT, RETURN, RETURN_PREVOTE
 
 STEPS = (
     ("three members", 3, 3),

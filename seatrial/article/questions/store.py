@@ -12,12 +12,12 @@ from seatrial.model.kubernetes.topology import external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes import liveness as kubernetes
 from seatrial.properties.kubernetes import reachability, store
-from seatrial.properties.kubernetes.scenarios import DEPOSED, RETRY, TOPOLOGY
 from seatrial.properties.lemmas import quorum, topology
 from seatrial.properties.raft import liveness
 from seatrial.properties.raft import reachability as raft
-from seatrial.properties.raft.liveness_scenarios import PARTIAL, PARTIAL_PREVOTE
-from seatrial.properties.raft.operations import PARTITIONED, PARTITIONED_CHECK_QUORUM
+from seatrial.scenarios.kubernetes.scenarios import DEPOSED, RETRY, TOPOLOGY
+from seatrial.scenarios.raft.liveness_scenarios import PARTIAL, PARTIAL_PREVOTE
+from seatrial.scenarios.raft.operations import PARTITIONED, PARTITIONED_CHECK_QUORUM
 
 committed, eventually_committed = raft.entry_committed, liveness.leader_commits_its_entries
 

@@ -5,9 +5,9 @@ from fractions import Fraction
 
 from seatrial.article.render.plot import Axis, Chart, Curve, Panel, fitted_panel
 from seatrial.article.studies import practice
-from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import ExperimentResult, Row, StudyResult
 from seatrial.support.text import say
+from seatrial.teaching.timing.clock import MS
 
 PANELS = {
     "randomness": "Varying the randomness",

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from seatrial.article.logs.question import format_logs
 from seatrial.article.render.formatter import Formatter
+from seatrial.teaching.logs.question import format_logs
 
 
 def logs_page(report: dict[str, Any], formatter: Formatter) -> str:

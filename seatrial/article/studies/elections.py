@@ -12,19 +12,19 @@ from typing import Any
 
 from attrs import frozen
 
-from seatrial.article.studies.clock import MS, SECOND, Experiment, ScheduledAction, Span, TimedTrace
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.raft_time import (
+from seatrial.article.studies.study import Row, Study
+from seatrial.core.system import GlobalState
+from seatrial.model.raft.events import Crash, ElectionTimeout
+from seatrial.model.raft.state import Server, ServerId
+from seatrial.teaching.timing.clock import MS, SECOND, Experiment, ScheduledAction, Span, TimedTrace
+from seatrial.teaching.timing.raft_time import (
     DEFAULT_VARIATION,
     RaftClock,
     around,
     expected_maximum,
     transit_ranges,
 )
-from seatrial.article.studies.study import Row, Study
-from seatrial.core.system import GlobalState
-from seatrial.model.raft.events import Crash, ElectionTimeout
-from seatrial.model.raft.state import Server, ServerId
 
 TIME_LIMIT = 10 * SECOND
 """A trial ends after this long without a leader. The paper's non-random elections took longer."""

@@ -10,15 +10,15 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.article.studies.clock import MS, Experiment, ScheduledAction, TimedTrace
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
 from seatrial.core.process import Message
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.events import ElectionTimeout, SendHeartbeat
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.support.text import say
+from seatrial.teaching.timing.clock import MS, Experiment, ScheduledAction, TimedTrace
+from seatrial.teaching.timing.raft_time import RaftClock
 
 ROUNDS = 20
 """Heartbeat intervals in a trial whose fault affects all followers."""

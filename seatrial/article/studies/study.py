@@ -10,11 +10,11 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.article.studies.clock import Experiment, Scheduler, trial_random
 from seatrial.checker.search.verdict import Progress
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
+from seatrial.teaching.timing.clock import Experiment, Scheduler, trial_random
 
 Row = Mapping[str, Any]
 """The values of one table row, by name."""

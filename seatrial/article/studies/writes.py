@@ -6,13 +6,13 @@ from math import comb, sqrt
 from statistics import fmean, pstdev
 from typing import Any
 
-from seatrial.article.studies.clock import MS, SECOND, Experiment, ScheduledAction, Span
 from seatrial.article.studies.led_group import led_group
-from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Value
+from seatrial.teaching.timing.clock import MS, SECOND, Experiment, ScheduledAction, Span
+from seatrial.teaching.timing.raft_time import RaftClock
 
 
 def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:

@@ -46,7 +46,7 @@ MAX_UNABRIDGED_STEPS = 200
 """A longer trace is abridged if it has long values, which needs version 5."""
 
 ASYNCIO_FORMAT = "asyncio failure"
-"""The ``format`` of the files that `seatrial.aio.saved` reads."""
+"""The ``format`` of the files that `seatrial.aio.reporting.saved` reads."""
 
 SCRIPTED = "scripted-run"
 """In place of a property: the trace is a script that violates none."""

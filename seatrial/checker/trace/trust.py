@@ -18,7 +18,9 @@ from seatrial.registry.catalogue import built_in_scenario, is_command, scenarios
 from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import as_typed, is_path, split_reference
 
-_MODEL_MODULE = re.compile(r"seatrial\.(model|properties|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII)
+_MODEL_MODULE = re.compile(
+    r"seatrial\.(model|properties|scenarios|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII
+)
 
 
 def check_names(

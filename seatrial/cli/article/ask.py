@@ -5,7 +5,6 @@ from pathlib import Path
 import click
 
 from seatrial.article.evaluation import ClaimEvaluator
-from seatrial.article.logs.question import make_question
 from seatrial.article.question import answer
 from seatrial.article.questions import QUESTIONS, find_question
 from seatrial.article.render.answer import answer_page, ask_command, caption, question_json, questions_page
@@ -21,6 +20,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_protocol
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.bilingual import HTML_LANGUAGES
+from seatrial.teaching.logs.question import make_question
 
 
 @click.command()

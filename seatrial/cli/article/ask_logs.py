@@ -3,10 +3,6 @@
 from pathlib import Path
 from typing import Any
 
-from seatrial.article.logs.answers import Answers, ImpossibleLogs
-from seatrial.article.logs.histories import Undecided
-from seatrial.article.logs.question import Log, Question, holds
-from seatrial.article.logs.runs import logs_of
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.logs import logs_page
 from seatrial.article.render.page import on_screen
@@ -17,6 +13,10 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.render.formats import render_summary
+from seatrial.teaching.logs.answers import Answers, ImpossibleLogs
+from seatrial.teaching.logs.histories import Undecided
+from seatrial.teaching.logs.question import Log, Question, holds
+from seatrial.teaching.logs.runs import logs_of
 
 
 def ask_logs(

@@ -11,7 +11,6 @@ from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.plot import draw
 from seatrial.article.render.studies import render_study
 from seatrial.article.studies import elections, heartbeats
-from seatrial.article.studies.clock import MS, Span
 from seatrial.article.studies.study import run_study
 from seatrial.cli.article.options import plot_option, seed_option, trials_option
 from seatrial.cli.options import FORMATS, ParsedType, language_option, report_options
@@ -19,6 +18,7 @@ from seatrial.cli.output import publish, write_text
 from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_protocol
+from seatrial.teaching.timing.clock import MS, Span
 
 STUDIES = {"crash": elections.STUDY, "heartbeats": heartbeats.STUDY}
 

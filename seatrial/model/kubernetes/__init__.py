@@ -1,8 +1,13 @@
-"""A model of a Kubernetes cluster: etcd, API servers, controllers, schedulers, kubelets and kube-proxy.
+"""Models of a Kubernetes cluster: etcd, API servers, controllers, schedulers, kubelets and kube-proxy.
 
-A `spec.Spec` lists the components, the initial objects and the fault budgets. `cluster.cluster` turns it into
-a transition system with one process per component, and one for all of etcd. `full_cluster` builds the same
-system with the Raft model in place of the abstract etcd.
+1. `whole.system.whole_cluster` is the main model. It has every component, on hosts and links, and its etcd
+   runs Raft. Its scenarios are ``kubernetes-stacked`` and ``kubernetes-external``.
+2. `cluster.cluster` has the components that a `spec.Spec` lists, and one process for all of etcd. It is small
+   enough to search exhaustively, as ``kubernetes`` and most ``kubernetes-*`` scenarios do.
+3. `store.raft_store.cluster_on_raft` has only API servers and Raft. ``kubernetes-on-raft`` uses it to check
+   what the second model assumes of etcd.
+4. `seatrial.audit.model` is a separate model of eviction and placement, for ``seatrial audit``.
+5. `seatrial._compat.kubernetes.full_cluster` is retired. It replays traces from before the main model.
 
 A process is a frozen record and a table of handlers. A handler takes the rules, a local state and an event,
 and returns the next state and the messages to send, or None if the event is disabled. `actions` combines the

@@ -1,7 +1,8 @@
 """Assemble Raft servers, clients, the network and faults into a `System`."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import combinations
+from typing import Any
 
 from attrs import field, frozen
 from attrs.validators import ge, le, optional
@@ -72,6 +73,11 @@ class RaftBounds:
     def _validate_down(self, _: object, down: int) -> None:
         if down > self.servers:
             raise ValueError(f"'down' must be <= 'servers' ({self.servers}): {down}")
+
+
+def make_bounds(parameters: Mapping[str, Any], **fixed: Any) -> RaftBounds:
+    """Combine parameter values with the settings that a scenario fixes."""
+    return RaftBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
 
 
 def servers_of(bounds: RaftBounds) -> tuple[ServerId, ...]:

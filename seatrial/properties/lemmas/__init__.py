@@ -6,5 +6,5 @@ functions refutes a lemma. Sets of members are encoded by the sizes of their Ven
 reduces claims about sets of any size to integer arithmetic. Start with `quorum.majorities_intersect`.
 
 A lemma with ``expected="refuted"`` states a tempting but false claim, and exists for its counterexample.
-`seatrial.properties.proofs` collects the lemmas for ``seatrial prove``.
+`seatrial.scenarios.proofs` collects the lemmas for ``seatrial prove``.
 """

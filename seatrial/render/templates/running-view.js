@@ -1,4 +1,4 @@
-// Draws the frames of a running cluster. See `seatrial.article.running.frames`. A recording has no `onMove`.
+// Draws the frames of a running cluster. See `seatrial.teaching.running.frames`. A recording has no `onMove`.
 // Controls are updated in place, so that they keep the focus and can be clicked while the cluster runs.
 const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capitalize }, onMove) => {
   const RADIUS = 58;

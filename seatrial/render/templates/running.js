@@ -1,5 +1,5 @@
 // The player of a running cluster. It holds one stretch of frames; the server has the rest of the run.
-// Times are the model's, in microseconds. See `seatrial.article.running.page`.
+// Times are the model's, in microseconds. See `seatrial.teaching.running.page`.
 (async () => {
   "use strict";
   const MS = 1000;

@@ -8,5 +8,5 @@ Steps that depend on several hosts, such as a timeout or a health check, pass a 
 network and the Raft servers. `health` and `maintenance` answer it. Start with `system.whole_cluster`.
 
 The model only says which steps are possible. The order in which a cluster settles, and with it each verdict
-of ``--events``, is in `seatrial.properties.kubernetes.whole.scripting`.
+of ``--events``, is in `seatrial.scenarios.kubernetes.whole.scripting`.
 """

@@ -5,6 +5,6 @@ that decision. Its docstring, which reports display, states the bug and its cons
 violated part of the paper and any known reports of the bug.
 
 A mutant is available by name once a scenario lists it in a mutation test, with the property that it violates
-and bounds that expose it (see `seatrial.properties.raft.mutation_tests`). Trace ids hash the mutant's name,
+and bounds that expose it (see `seatrial.scenarios.raft.mutation_tests`). Trace ids hash the mutant's name,
 so it must never change.
 """

@@ -1,1 +1,1 @@
-"""The parameters, properties and verbs of ``kubernetes-stacked`` and ``kubernetes-external``."""
+"""The properties of a whole cluster."""

@@ -10,9 +10,9 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.system import System
+from seatrial.model.raft.group import make_bounds
 from seatrial.model.raft.transfer.group import transfer_group
 from seatrial.model.raft.transfer.rules import PreVoteTransfer
-from seatrial.properties.raft.parameters import make_bounds
 from seatrial.properties.raft.proof import RAFT_IS_SAFE
 from seatrial.properties.raft.snapshots import properties as snapshots
 from seatrial.properties.raft.transfer import properties as transfer

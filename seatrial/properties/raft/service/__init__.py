@@ -1,7 +1,6 @@
-"""The properties, scenarios and trace descriptions of Raft with clients (`seatrial.model.raft.service`).
+"""The properties of Raft with clients (`seatrial.model.raft.service`).
 
 The main property is `properties.linearizable`, which reads only the operations that the clients have
 recorded. It would hold trivially if no operation saw another's effect, so the witnesses require observed
-writes, committed retries and reads at followers and deposed leaders. Every scenario starts with a leader
-whose no-op is committed, so that the search spends its states on the clients.
+writes, committed retries and reads at followers and deposed leaders.
 """

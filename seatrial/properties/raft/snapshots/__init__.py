@@ -1,4 +1,4 @@
-"""The properties, scenarios and trace descriptions of Raft with snapshots.
+"""The properties of Raft with snapshots.
 
 The model keeps compacted entries in the state as the snapshot's data, so the properties of basic Raft check
 a snapshot like any other log prefix. `properties` adds what they cannot see: that a snapshot covers only

@@ -26,13 +26,13 @@ from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.store import GET, Command
 from seatrial.properties.raft.proof import refinement as raft
 from seatrial.properties.raft.proof.reads.formatting import format_state
-from seatrial.properties.raft.service.scenarios import READS
+from seatrial.registry.catalogue import built_in_scenario
 from seatrial.support.text import say
 
 
 def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
     """Build the scenario, but search the election of n1 in term 1 instead of starting after it."""
-    system = READS.build(parameters, protocol)
+    system = built_in_scenario("raft-reads").build(parameters, protocol)
     first = system.processes[0]
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:

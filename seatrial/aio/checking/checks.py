@@ -1,0 +1,84 @@
+"""Evaluate the invariants of a test, and its checks after recovery."""
+
+from inspect import isawaitable
+
+from seatrial.aio.api import Host
+from seatrial.aio.checking.failure import Failure
+from seatrial.aio.checking.outcome import Outcome
+from seatrial.aio.checking.stacks import describe_tasks
+from seatrial.aio.checking.tolerance import IN_CHECK
+from seatrial.aio.definition import Check, Definition
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.plan import CLIENT
+from seatrial.checker.recorded.report import brief
+
+
+class Checks:
+    """The checks of one run.
+
+    Attributes:
+        evaluated: The invariants whose preconditions have held at least once.
+    """
+
+    def __init__(self, definition: Definition, test: object, observer: HostLoop, outcome: Outcome) -> None:
+        self._definition = definition
+        self._test = test
+        self._observer = observer
+        self._world = observer.world
+        self._outcome = outcome
+        self.evaluated: set[str] = set()
+
+    def check_invariants(self) -> None:
+        """Evaluate the invariants, after an iteration of the running host."""
+        loop, test, current.loop = current.loop, self._test, self._observer
+        assert loop is not None
+        for check in self._definition.invariants:
+            try:
+                if not check.preconditions or self._applies(check):
+                    self.evaluated.add(check.name)
+                    if (verdict := check.function(test)) is not None:
+                        self._judge(check, verdict)
+            except KeyboardInterrupt:
+                raise
+            except BaseException as error:  # noqa: BLE001  # also pytest.fail
+                self._outcome.fail_from(loop.machine.name, f"the invariant {check.name} is violated", error)
+        if self._world.on_inspect is not None:
+            self._world.on_inspect(loop)
+        current.loop = loop
+
+    def check_recovery(self, check: Check, host: Host | None) -> None:
+        """Run a check on a host, or else on the client, until it ends or its time is up."""
+        name = CLIENT if host is None else host.name
+        world, loop = self._world, self._observer.network.machines[name].loop
+        title = f"{check.name} fails after recovery"
+
+        async def evaluate() -> None:
+            IN_CHECK.set(True)
+            try:
+                verdict = check.function(self._test, *([host] if check.takes_host else []))
+                self._judge(check, await verdict if isawaitable(verdict) else verdict)
+            except (GeneratorExit, KeyboardInterrupt):
+                raise
+            except BaseException as error:  # noqa: BLE001  # also pytest.fail
+                self._outcome.fail_from(name, title, error)
+
+        if world.is_stopped or loop is None:
+            return
+        world.note("check", name, f"after recovery: {check.name}")
+        task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
+        deadline, stride = world.now + seconds, 1e-3
+        while not task.done() and not world.is_stopped and world.now < deadline:
+            world.run_until(min(deadline, world.now + stride))
+            stride *= 2
+        if not task.done():
+            message = f"it has not finished after {seconds:g} s\n{describe_tasks(world.loops)}"
+            self._outcome.fail(Failure(round(world.now, 6), name, title, message))
+
+    def _applies(self, check: Check) -> bool:
+        return all(condition(self._test) for condition in check.preconditions)
+
+    def _judge(self, check: Check, verdict: object) -> None:
+        if verdict is False:
+            raise AssertionError("it returned False")
+        if verdict is not None and verdict is not True:
+            self._world.refuse(f"{check.name} returned {brief(repr(verdict))}; use assert, or return a bool")

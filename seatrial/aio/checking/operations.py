@@ -1,0 +1,209 @@
+"""Run client operations, record their outcomes, and check the history."""
+
+import asyncio
+import re
+from collections import Counter
+from collections.abc import Callable
+from contextvars import ContextVar
+from inspect import signature
+from traceback import walk_tb
+from typing import Any, NamedTuple
+from weakref import ref
+
+from seatrial.aio.api import Host, Rejected
+from seatrial.aio.checking.tolerance import Tolerance
+from seatrial.aio.definition import Definition, Operation
+from seatrial.aio.isolation.output import describe_exception
+from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.network import Network
+from seatrial.aio.plan import CLIENT
+from seatrial.checker.recorded.check import check_history
+from seatrial.checker.recorded.history import RecordedHistory
+from seatrial.checker.recorded.report import HistoryReport, brief
+from seatrial.core.errors import CheckFailed
+
+MAX_STATES = 100_000
+"""The effort to check one history. It is not a time, so that every machine reaches the same verdict."""
+
+MAX_TIMEOUTS = 10
+"""The timeouts in a row after which a host seems stuck."""
+
+_ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
+
+_IS_NESTED = ContextVar("in an operation", default=False)
+
+_CLIENT = re.compile(r"\(client '(#\d+)', events? \d+(?: to \d+)?")
+"""How `check_history` identifies an operation. A timeline has other numbers for its events."""
+
+Ending = tuple[Any, BaseException | None]
+"""The result of an operation, or its exception."""
+
+
+class Pending(NamedTuple):
+    """An operation that has started."""
+
+    name: str
+    host: str
+    arguments: dict[str, Any]
+    started: float
+    loop: HostLoop
+    task: asyncio.Task[Ending]
+
+    def has_ended(self) -> bool:
+        """Return whether it has finished, or its program has crashed."""
+        return self.task.done() or not self.loop.is_alive
+
+
+class Operations:
+    """The operations of one run.
+
+    Attributes:
+        counts: The calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
+        errors: For each operation, its last expected exception.
+        stalls: Timeouts that point to a deadlock, unless faults explain them.
+    """
+
+    def __init__(
+        self,
+        definition: Definition,
+        test: object,
+        network: Network[HostLoop],
+        on_error: Callable[[str, BaseException], None],
+    ) -> None:
+        self._definition, self._test, self._network, self._on_error = definition, test, network, on_error
+        self._tolerance = Tolerance(definition)
+        self._history = None if definition.specification is None else RecordedHistory()
+        self._tasks: dict[asyncio.Task[Ending], Pending] = {}
+        self._calls = 0
+        self._moments: list[tuple[float, int]] = []  # for each event of the history
+        self.counts = Counter[tuple[str, str]]()
+        self.errors: dict[str, str] = {}
+        self.stalls: dict[str, str] = {}
+        self._timeouts: dict[str, int] = {}  # for each host, since its last success
+
+    def start(
+        self, operation: Operation, host: Host, arguments: dict[str, Any]
+    ) -> "asyncio.Task[Ending] | None":
+        """Start an operation on its machine, unless that is down."""
+        loop = self._network.machines[CLIENT if operation.is_remote else host.name].loop
+        if loop is None or not (operation.is_remote or host.is_up):
+            return None
+        task = loop.spawn(self._perform(loop, operation, host, arguments))
+        self._tasks[task] = Pending(operation.name, host.name, arguments, loop.world.now, loop, task)
+        task.add_done_callback(self._tasks.pop)
+        return task
+
+    async def call(self, operation: Operation, host: Host, /, *args: Any, **kwargs: Any) -> Any:
+        """Run an operation for a check that awaits it. One that another operation awaits is part of that."""
+        if _IS_NESTED.get():
+            return await operation.function(self._test, host, *args, **kwargs)
+        if not isinstance(host, Host):
+            raise TypeError(f"{operation.name} takes a host first, such as self.cluster[0]")
+        bound = signature(operation.function).bind(self._test, host, *args, **kwargs)
+        task = self.start(operation, host, dict([*bound.arguments.items()][2:]))
+        if task is None:
+            raise ConnectionRefusedError(f"{host.name} is down")
+        waiter = asyncio.get_running_loop().create_future()
+        task.add_done_callback(lambda _: None if waiter.done() else waiter.set_result(None))
+        await waiter
+        result, error = task.result()
+        if error is not None:
+            raise error
+        return result
+
+    async def _perform(
+        self, loop: HostLoop, operation: Operation, host: Host, arguments: dict[str, Any]
+    ) -> Ending:
+        name, history, world, machine = operation.name, self._history, loop.world, loop.machine.name
+        self._calls += 1
+        self.counts[name, "started"] += 1
+        client = f"#{self._calls}"
+        if history is not None or world.timeline is not None:
+            values = operation.values_of(arguments)
+            if history is not None:
+                history.call(client, name, *values)
+                self._note_moment()
+            if world.timeline is not None:
+                target = f" on {host.name}" if operation.is_remote else ""
+                text = brief(f"{name}({', '.join(map(repr, values))})")
+                world.note("call", machine, f"{client} {text}{target}")
+        _IS_NESTED.set(True)
+        try:
+            result = await operation.function(self._test, host, **arguments)
+        except (GeneratorExit, KeyboardInterrupt, SystemExit):
+            raise
+        except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
+            loop.require_alive()
+            self._on_exception(machine, client, name, error)
+            if isinstance(error, TimeoutError):
+                self._on_timeout(name, host.name, error)
+            return None, error
+        loop.require_alive()  # it may have caught the exception that ends a crashed program
+        if asyncio.iscoroutine(result):
+            result.close()
+            world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
+        self.counts[name, "succeeded"] += 1
+        world.waits.successes.append((name, ref(asyncio.current_task(loop))))
+        self._timeouts[host.name] = 0
+        if history is not None:
+            history.returns(client, result)
+            self._note_moment()
+        if world.timeline is not None:
+            world.note("outcome", machine, f"{client} returns {brief(repr(result))}")
+        return result, None
+
+    def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:
+        world, text = self._network.world, brief(describe_exception(error))
+        if isinstance(error, Rejected):
+            self.counts[name, "rejected"] += 1
+            if self._history is not None:
+                self._history.fails(client)
+                self._note_moment()
+            world.note("outcome", machine, f"{client} has no effect: {text}")
+        elif (unexpected := self._tolerance.unexpected(error)) is None:
+            if self._history is not None:
+                self._history.times_out(client)
+                self._note_moment()
+            world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
+        else:
+            self._on_error(f"the operation {name}", unexpected)
+        self.errors[name] = text
+
+    def _on_timeout(self, name: str, host: str, error: TimeoutError) -> None:
+        if name in self._definition.may_hang or name in self._definition.never:
+            return
+        self._timeouts[host] = self._timeouts.get(host, 0) + 1
+        frames = [*walk_tb((error.__cause__ or error).__traceback__)]
+        if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
+            place = locate(reversed([*walk_tb(error.__traceback__), *frames]))
+            self.stalls[name] = f"{name} times out while it waits for a lock at {place}"
+        elif self._timeouts[host] >= MAX_TIMEOUTS:
+            self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")
+
+    def unfinished(self) -> list[Pending]:
+        """Return the operations that still wait, although their program is running."""
+        return [pending for pending in self._tasks.values() if not pending.has_ended()]
+
+    def _note_moment(self) -> None:
+        world = self._network.world
+        self._moments.append((world.now, len(world.timeline or ()) + 1))
+
+    def explain(self, report: HistoryReport) -> tuple[str, float, int]:
+        """Return the reason for a violation, its time, and the length of the timeline up to then."""
+        heading, _, reason = report.message.partition("\n")
+        key = "" if report.key is None else f"{heading.removeprefix('VIOLATED: ').replace('the', 'The', 1)}\n"
+        text = _CLIENT.sub(r"(\1", key + reason).replace(", timed out)", ", unknown outcome)")
+        return text, *self._moments[(report.event or 0) - 1]
+
+    def check_history(self) -> HistoryReport | None:
+        """Return the verdict on the history, if the test has a specification."""
+        if self._history is None:
+            return None
+        specification, key = self._definition.specification, self._definition.history_key
+        try:
+            return check_history(
+                self._history, specification, key=key, time_limit=None, max_states=MAX_STATES
+            )
+        except CheckFailed as failed:
+            return failed.report  # type: ignore[no-any-return]

@@ -1,0 +1,82 @@
+"""The result of a run, and how its first failure is recorded."""
+
+from collections import Counter
+from traceback import walk_tb
+
+from attrs import Factory, define, evolve
+
+from seatrial.aio.checking.explanation import explain_assertion
+from seatrial.aio.checking.failure import Failure, failure_from, is_bare_assertion
+from seatrial.aio.checking.tolerance import Tolerance, remedy_for_skip
+from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.world import Event
+from seatrial.aio.plan import CLIENT
+from seatrial.core.errors import ModelError, WrongUsage
+
+CAUGHT = "an assertion fails"
+
+
+@define
+class Result:
+    """What a run has shown.
+
+    Attributes:
+        events: The timeline, if it was recorded.
+        counts: How often each thing happened, by subject and outcome.
+        errors: The last expected exception of each operation, and under ``""`` of the hosts.
+        warnings: Signs of a bug that do not fail the run, each under a short description.
+    """
+
+    failure: Failure | None = None
+    events: list[Event] = Factory(list)
+    seconds: float = 0.0
+    iterations: int = 0
+    counts: Counter[tuple[str, str]] = Factory(Counter)
+    errors: dict[str, str] = Factory(dict)
+    warnings: dict[str, str] = Factory(dict)
+
+
+class Outcome:
+    """Stops a run at its first failure.
+
+    Attributes:
+        is_overtime: Whether the run only goes on to confirm a suspicion, so that exceptions do not count.
+    """
+
+    def __init__(self, observer: HostLoop, tolerance: Tolerance) -> None:
+        self._observer = observer
+        self._world = observer.world
+        self._tolerance = tolerance
+        self.result = Result()
+        self.is_overtime = False
+
+    def fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
+        """Fail because something raises an exception, by default on the running host."""
+        name = host or (CLIENT if current.loop is None else current.loop.machine.name)
+        self.fail_from(name, f"{subject} raises {type(error).__name__}", error)
+
+    def fail_from(
+        self, host: str, title: str, error: BaseException, *, is_late: bool = False, remark: str = ""
+    ) -> None:
+        """Fail because of an exception. With `is_late`, the program may have run on since it was raised."""
+        if isinstance(error, WrongUsage | ModelError):
+            self._world.refuse(str(error))
+        elif remedy := remedy_for_skip(error):
+            place = locate([*walk_tb(error.__traceback__)][::-1])
+            self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
+        if self._world.is_stopped or self.is_overtime:
+            return
+        self.fail(failure := failure_from(self._world.now, host, title, error))
+        loop, current.loop = current.loop, current.loop or self._observer
+        values = explain_assertion(error) if is_bare_assertion(error) else []
+        current.loop = loop
+        lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
+        lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT), remark]
+        self.result.failure = evolve(failure, message="\n".join(filter(None, lines)))
+
+    def fail(self, failure: Failure) -> None:
+        """Stop the run with a failure, unless it has ended."""
+        if not self._world.is_stopped:
+            self._world.note("failure", failure.host, failure.title)
+            self.result.failure, self._world.is_stopped = failure, True

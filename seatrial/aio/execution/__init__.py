@@ -1,0 +1,1 @@
+"""Draw a plan from a seed, and run it. Start at `run`."""

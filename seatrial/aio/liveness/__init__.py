@@ -1,0 +1,1 @@
+"""Find the operations, tasks and callbacks that are stuck or have died. Start at `hangs`."""

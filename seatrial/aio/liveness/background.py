@@ -1,0 +1,278 @@
+"""Find the background tasks that an exception has ended, and that nothing has started again.
+
+A network error may end a task that sends one message, or that serves one connection. A task counts as a
+background task if the exception leaves a loop that was meant to go on.
+"""
+
+import asyncio
+import gc
+import sys
+from collections.abc import Iterable, Iterator
+from contextvars import ContextVar
+from functools import partial
+from inspect import currentframe
+from traceback import walk_stack, walk_tb
+from types import CodeType, CoroutineType
+from typing import Any, NamedTuple
+from weakref import ref
+
+from attrs import define, evolve
+
+from seatrial.aio.checking.failure import Failure, failure_from
+from seatrial.aio.checking.stacks import describe_wait, waiting_frames
+from seatrial.aio.checking.tolerance import IN_CHECK, leaves
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.network import IS_SERVING
+from seatrial.aio.liveness.overtime import Suspect
+from seatrial.aio.liveness.source_loops import is_in_service_loop, is_in_working_loop, service_loop_at
+
+REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
+
+START_SECONDS = 0.1
+"""A task that one from boot creates within this time of its own start also counts as from boot."""
+
+Task = asyncio.Task[Any]
+Key = tuple[HostLoop, str]
+"""A program, and the name of one of its coroutine functions."""
+
+_FAILED: ContextVar[ref[Task] | None] = ContextVar("failed task", default=None)
+"""The task whose exception has led to the running callback."""
+
+
+@define(eq=False)
+class _Start:
+    """The tasks of one function that a program has created at one time.
+
+    The references are weak, because asyncio reports an exception when its task is released.
+    """
+
+    time: float
+    tasks: list[ref[Task]]
+    is_from_boot: bool
+    is_serving: bool
+
+
+class _Death(NamedTuple):
+    """The end of a task. `function` is the one whose loop the exception has left."""
+
+    key: Key
+    start: _Start
+    function: CodeType
+    failure: Failure
+    is_certain: bool
+
+
+class BackgroundTasks:
+    """Watches the tasks of one run."""
+
+    def __init__(self) -> None:
+        self._latest: dict[Key, _Start] = {}
+        self._from_boot: dict[ref[Task], _Start] = {}
+        self._deaths: dict[ref[Task], _Death] = {}
+        self._successors: dict[ref[Task], list[ref[Task]]] = {}
+        self._may_go_on: list[ref[Task]] = []
+        self._plain_names: set[str] = set()
+        self._wrapped_names: dict[ref[Task], str] = {}
+
+    def is_from_boot(self, task: Task) -> bool:
+        """Return whether a task was created while its program started."""
+        return ref(task) in self._from_boot
+
+    def on_start(self, loop: HostLoop, task: Task) -> None:
+        """Note that a program has created a task."""
+        self._note_successor(loop, task)
+        name = _name_of(task)
+        if name not in self._plain_names:
+            name = self._unwrap(task, name)
+        key = loop, name
+        start = self._latest.get(key)
+        now = loop.world.now
+        if start is None or (start.time < now and not (start.is_from_boot and _is_sibling(loop, start))):
+            is_serving = IS_SERVING.get()
+            is_from_boot = not is_serving and self._is_booting(loop, is_first=start is None)
+            start = _Start(now, [], is_from_boot, is_serving)
+            self._latest[key] = start
+        elif start.is_from_boot and not self._is_booting(loop, is_first=True):
+            return  # it is neither one of them nor a replacement
+        if not IN_CHECK.get():
+            start.tasks.append(ref(task))
+            if start.is_from_boot:
+                self._from_boot[ref(task)] = start
+
+    def _note_successor(self, loop: HostLoop, task: Task) -> None:
+        """Record a task that another one starts after an exception in its loop, even indirectly."""
+        error = sys.exception()
+        if error is None and not self._successors:
+            return
+        running = asyncio.current_task(loop)
+        is_from_loop = error is not None and is_in_service_loop(walk_tb(error.__traceback__))
+        if running and is_from_loop and ref(running) not in self._deaths:
+            self._on_caught(loop, ref(running))
+        parent = ref(running) if running else _FAILED.get()
+        if parent in self._successors:
+            self._successors[parent].append(ref(task))
+            self._successors.setdefault(ref(task), [])
+
+    def on_retrieved(self, task: Task) -> None:
+        """Note that the running callback knows of a task's exception, and so may start a fallback."""
+        _FAILED.set(ref(task))
+        self._successors.setdefault(ref(task), [])
+
+    def _on_caught(self, loop: HostLoop, task: ref[Task]) -> None:
+        """Note that the running code handles an exception from the loop of a task."""
+        _FAILED.set(task)
+        self._successors.setdefault(task, [])
+        if is_in_service_loop(walk_stack(currentframe())):
+            self._may_go_on.append(task)
+            if self._forget_survivors not in loop.world.on_switch:
+                loop.world.on_switch.append(self._forget_survivors)
+
+    def _unwrap(self, task: Task, name: str) -> str:
+        """Return the name of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
+        for item in gc.get_referents(task.get_coro()):
+            if type(item) is CoroutineType:
+                self._wrapped_names[ref(task)] = item.cr_code.co_qualname
+                return item.cr_code.co_qualname
+        self._plain_names.add(name)
+        return name
+
+    def _is_booting(self, loop: HostLoop, *, is_first: bool) -> bool:
+        """Return whether boot is running, or a task that it started is still starting others."""
+        if not loop.process.is_booted:
+            return True
+        parent = asyncio.current_task(loop) if is_first else None
+        if parent is None or parent is loop.process.main:
+            return parent is not None
+        entry = self._from_boot.get(ref(parent))
+        return entry is not None and loop.world.now - entry.time < START_SECONDS
+
+    def on_uncaught(self, loop: HostLoop, task: Task, error: BaseException) -> None:
+        """Note that an exception has ended a task, and nothing has retrieved it."""
+        key = loop, self._wrapped_names.get(ref(task), _name_of(task))
+        start = self._latest.get(key)
+        if start is not None and ref(task) in start.tasks:
+            for part in leaves(error):
+                self._record(key, start, ref(task), part)
+
+    def on_logged(self, loop: HostLoop, error: BaseException) -> None:
+        """Note an exception that may end a task, whether the task or a callback logs it."""
+        names = {frame.f_code.co_qualname for frame, _ in walk_tb(error.__traceback__)}
+        running = asyncio.current_task(loop)
+        # A function that it calls may have caught the exception. In a dying task, that is only cleanup.
+        if running is not None and ref(running) not in self._deaths:
+            names.add(self._wrapped_names.get(ref(running), _name_of(running)))
+        for key, start, reference in self._tasks_of((loop, name) for name in sorted(names)):
+            task = reference()
+            if task is None:
+                continue
+            if task is running or (running is None and task.done()):
+                self._record(key, start, reference, error, is_caught=task is running)
+                if reference in self._deaths:
+                    self._on_caught(loop, reference)
+
+    def _tasks_of(self, keys: Iterable[Key]) -> Iterator[tuple[Key, _Start, ref[Task]]]:
+        for key in keys:
+            if start := self._latest.get(key):
+                yield from ((key, start, reference) for reference in start.tasks)
+
+    def _forget_survivors(self, _loop: HostLoop) -> None:
+        """Keep only those tasks as dead that have ended right after logging an exception in their loop."""
+        while self._may_go_on:
+            reference = self._may_go_on.pop()
+            if _is_running(reference):
+                self._deaths.pop(reference, None)
+                self._successors.pop(reference, None)
+
+    def suspects(self) -> Iterator[Suspect]:
+        """Yield the dead tasks. Call it after the exceptions that nothing retrieves have been reported."""
+        for key, start, reference in self._tasks_of(key for key in self._latest if key[0].is_alive):
+            task = reference()
+            if task is not None and task.done() and not task.cancelled():
+                error = task.exception()
+                if error is not None and _outermost_name(error) == _name_of(task):  # nothing has awaited it
+                    self._record(key, start, reference, error)
+        # If a fallback has died too, that is the bug, so it comes first.
+        fallbacks = {task for tasks in self._successors.values() for task in tasks}
+        for reference in sorted(self._deaths, key=lambda task: task not in fallbacks):
+            death = self._deaths[reference]
+            if not _is_running(reference) and not self._is_replaced(death):
+                now = round(death.key[0].world.now, 6)
+                yield Suspect(
+                    evolve(death.failure, time=now, message=f"{death.failure.message}\n{REMEDY}"),
+                    partial(self._is_replaced, death),
+                    is_certain=death.is_certain,
+                    excuse=partial(self._fallback_warning, reference, death),
+                )
+
+    def _fallback_warning(self, dead: ref[Task], death: _Death) -> str | None:
+        """Name the task that may have taken over. Only the user knows whether it does the same work."""
+        loop, _ = death.key
+        failure = death.failure
+        family = [dead]
+        if parent := loop.world.waits.parents.get(dead):
+            family.append(parent)
+        for member in family:
+            family += self._successors.get(member, ())  # a breadth-first search
+            task = member()
+            if task and is_in_working_loop(waiting_frames(task)):
+                name = self._wrapped_names.get(member, _name_of(task))
+                return (
+                    f"{failure.title} or hands over at {failure.place}: {failure.message}\n"
+                    f"The task {_short(name)} is taken for its fallback, and waits {describe_wait(task)}\n"
+                    "If it does other work, catch the exception inside the loop, or restart the dead task."
+                )
+        return None
+
+    def _is_replaced(self, death: _Death) -> bool:
+        loop, _ = death.key
+        if self._latest[death.key] is not death.start or not loop.is_alive:
+            return True
+        others = [task for task in asyncio.all_tasks(loop) if ref(task) not in death.start.tasks]
+        return any(frame.f_code is death.function for task in others for frame, _ in waiting_frames(task))
+
+    def _record(
+        self, key: Key, start: _Start, task: ref[Task], error: BaseException, *, is_caught: bool = False
+    ) -> None:
+        program, name = key
+        frames = program_frames(reversed([*walk_tb(error.__traceback__)]))
+        for frame, line in reversed(frames):
+            if loop := service_loop_at(frame.f_code.co_filename, line):
+                break
+        else:
+            return
+        if start.is_serving and not (loop.sleeps and isinstance(error, ConnectionRefusedError)):
+            return  # it ends with its connection
+        is_main_loop = start.is_from_boot and (loop.sleeps or frame.f_code.co_qualname == name)
+        if is_caught:
+            is_certain = loop.is_endless and (loop.sleeps or not isinstance(error, EOFError))
+        else:
+            is_certain = loop.is_endless or is_main_loop
+        if is_certain or is_main_loop or loop.sleeps:
+            title = f"the background task {_short(name)} dies"
+            failure = failure_from(0, program.machine.name, title, error)
+            self._deaths[task] = _Death(key, start, frame.f_code, failure, is_certain)
+
+
+def _is_running(reference: ref[Task]) -> bool:
+    task = reference()
+    return task is not None and not task.done()
+
+
+def _is_sibling(loop: HostLoop, start: _Start) -> bool:
+    """Return whether a new task joins those from boot, as for another peer, instead of replacing one."""
+    running = asyncio.current_task(loop)
+    return all(_is_running(task) and task() is not running for task in start.tasks)
+
+
+def _name_of(task: Task) -> str:
+    code: CodeType | None = getattr(task.get_coro(), "cr_code", None)
+    return "" if code is None else code.co_qualname
+
+
+def _short(name: str) -> str:
+    return name.rpartition("<locals>.")[2]
+
+
+def _outermost_name(error: BaseException) -> str | None:
+    return None if error.__traceback__ is None else error.__traceback__.tb_frame.f_code.co_qualname

@@ -1,0 +1,190 @@
+"""Find the operations and tasks that may wait forever."""
+
+import asyncio
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache, partial
+from math import inf
+from weakref import ref
+
+from seatrial.aio.checking.failure import Failure, failure_at
+from seatrial.aio.checking.operations import Pending
+from seatrial.aio.checking.stacks import (
+    awaited_future,
+    describe_tasks,
+    describe_wait,
+    pending_timeouts,
+    waiting_frames,
+)
+from seatrial.aio.definition import Definition
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.world import World
+from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
+from seatrial.aio.liveness.source_loops import is_in_service_loop
+from seatrial.aio.liveness.standbys import endless_lines, only_waits
+from seatrial.aio.liveness.wait_graph import Task, WaitGraph
+from seatrial.aio.plan import Call
+
+NO_HELP = "Neither more time nor further operations wake it."
+
+
+def hanging(
+    definition: Definition,
+    world: World[HostLoop],
+    operations: Iterable[Pending],
+    is_from_boot: Callable[[Task], bool],
+) -> Iterator[Suspect]:
+    """Yield the unfinished operations, and the tasks that wait for a lock or are deadlocked.
+
+    A deadlock in a server leaves no operation unfinished if its clients time out. Whatever may be waiting
+    for a message that was lost without notice is left out.
+    """
+    return _Hangs(definition, world, is_from_boot).suspects(operations)
+
+
+class _Hangs:
+    """Judges the waits at the end of a run."""
+
+    def __init__(
+        self, definition: Definition, world: World[HostLoop], is_from_boot: Callable[[Task], bool]
+    ) -> None:
+        self._definition = definition
+        self._world = world
+        self._is_from_boot = is_from_boot
+        self._graph = WaitGraph(world)
+        self._deadlocked = self._graph.deadlocked()
+        self._overview = cache(partial(describe_tasks, world.loops))
+
+    def suspects(self, operations: Iterable[Pending]) -> Iterator[Suspect]:
+        graph = self._graph
+        excused = set()
+        reported = set()
+        for operation in operations:
+            if operation.name in self._definition.may_hang:
+                excused.add(operation.task)
+            elif self._must_finish(operation):
+                reported.add(operation.task)
+                yield self._suspect_operation(operation)
+        deadlocked = self._deadlocked - graph.reachable(excused)
+        certainty = dict.fromkeys(deadlocked, True)
+        if not excused:
+            certainty = dict(self._lock_waits()) | certainty
+        suspects = {
+            task: self._suspect_task(task, is_certain=certainty[task]) for task in certainty.keys() - reported
+        }
+
+        def order(task: Task) -> tuple[bool, int, str]:
+            host = self._world.loops.index(graph.tasks[task])
+            return task not in graph.lock_waits, host, suspects[task].failure.traceback
+
+        yield from (suspects[task] for task in sorted(suspects, key=order))
+
+    def _must_finish(self, operation: Pending) -> bool:
+        """Overtime sits out a short timeout, which may be retried, but not a long one."""
+        return (
+            operation.name not in self._definition.never
+            and operation.started > self._world.last_silent_loss
+            and not any(MIN_SECONDS < seconds < inf for seconds in pending_timeouts(operation.task))
+        )
+
+    def _is_standby(self, operation: Pending) -> bool:
+        """Return whether earlier calls have succeeded in taking for good the lock that this one wants."""
+        wait = self._graph.lock_waits.get(operation.task)
+        if wait is None or wait.record.was_released or not wait.record.holds:
+            return False
+        if self._waits_for_leader(operation.task):
+            return True
+        handles_data = bool(operation.arguments) or hasattr(self._definition.specification, operation.name)
+        if not all(only_waits(*place, handles_data=handles_data) for place in _places(operation.task)):
+            return False
+        return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
+
+    def _waits_for_leader(self, task: Task) -> bool:
+        """Return whether the holders of a lock stay by design in the block that a task wants to enter."""
+        holders = [hold.task() for hold in self._graph.lock_waits[task].record.holds]
+        places = _places(task)
+        if not places or not holders or task in self._deadlocked:
+            return False
+        filename, line = places[0]
+        endless = {(filename, number) for number in endless_lines(filename, line)}
+        return all(holder is not None and endless.intersection(_places(holder)) for holder in holders)
+
+    def _lock_waits(self) -> Iterator[tuple[Task, bool]]:
+        """Yield the tasks that may never get a lock, with whether that is a bug even without a cycle."""
+        for task, wait in self._graph.lock_waits.items():
+            if self._may_await_lost_message(task):
+                continue
+            frames = [*waiting_frames(task)]
+            if not self._is_from_boot(task):
+                is_semaphore = isinstance(wait.record.lock, asyncio.Semaphore)
+                may_be_signal = is_semaphore and is_in_service_loop(frames[:2])  # acquire, and its caller
+                yield task, not (may_be_signal or self._waits_for_leader(task))
+                continue
+            others = self._graph.reachable([task]) - {task}
+            if others and others <= self._graph.lock_waits.keys():  # its holder waits for a leaked lock
+                yield task, all(self._graph.lock_waits[other].is_scoped for other in others)
+            elif not (others and is_in_service_loop(frames)):  # the workers of a pool take turns
+                yield task, not others and self._is_one_of_several_locks(task)
+
+    def _is_one_of_several_locks(self, task: Task) -> bool:
+        """Standbys wait for one lock. Waits for several locks on one host point to a leak."""
+        graph = self._graph
+        locks = {
+            id(wait.record)
+            for other, wait in graph.lock_waits.items()
+            if graph.tasks[other] is graph.tasks[task] and isinstance(wait.record.lock, asyncio.Lock)
+        }
+        return id(graph.lock_waits[task].record) in locks and len(locks) > 1
+
+    def _may_await_lost_message(self, task: Task) -> bool:
+        """Return whether a task depends on a lock that was not taken after the last silent loss."""
+        loss = self._world.last_silent_loss
+        graph = self._graph
+        records = [
+            graph.lock_waits[other].record for other in graph.reachable([task]) & graph.lock_waits.keys()
+        ]
+        return any(min((hold.since for hold in record.holds), default=0) <= loss for record in records)
+
+    def _suspect_operation(self, operation: Pending) -> Suspect:
+        name = operation.name
+        message = (
+            f"It has waited since {operation.started:.4f} s. {NO_HELP}\n"
+            f"If that is intended, set may_hang = [{name!r}]."
+        )
+        failure = self._failure(operation.task, f"the operation {name} never finishes", message)
+        arguments = {key: repr(value) for key, value in operation.arguments.items()}
+        call = Call(operation.started, name, operation.host, arguments)
+        return Suspect(failure, operation.has_ended, call, is_certain=not self._is_standby(operation))
+
+    def _suspect_task(self, task: Task, *, is_certain: bool) -> Suspect:
+        loop = self._graph.tasks[task]
+        wait = self._graph.lock_waits.get(task)
+        future = awaited_future(task) or task
+
+        def has_ended() -> bool:
+            call = self._world.waits.pending.get(ref(task))
+            return not loop.is_alive or (call is not wait.call if wait else future.done())
+
+        title = "a task waits forever for a lock" if wait else "tasks wait for each other in a cycle"
+        message = NO_HELP if is_certain else f"{NO_HELP} That is no bug if it is a standby."
+        return Suspect(self._failure(task, title, message), has_ended, is_certain=is_certain)
+
+    def _failure(self, task: Task, title: str, message: str) -> Failure:
+        host = self._graph.tasks[task].machine.name
+        if task in self._deadlocked:  # the title and the place identify saved failures, so they stay
+            message = f"{self._describe_cycle(task)}\n{message}"
+        return failure_at(
+            self._world.now, host, title, f"{message}\n{self._overview()}", waiting_frames(task)
+        )
+
+    def _describe_cycle(self, task: Task) -> str:
+        members = filter(self._graph.is_in_cycle, self._graph.reachable([task]) & self._deadlocked)
+        lines = {
+            f"  {self._graph.tasks[member].machine.name}: a task {describe_wait(member) or 'in asyncio'}"
+            for member in members
+        }
+        return "\n".join(["This is a deadlock. In the cycle:", *sorted(lines)])
+
+
+def _places(task: Task) -> list[tuple[str, int]]:
+    return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]

@@ -1,0 +1,144 @@
+"""Go on after a run has passed, to tell what is stuck for good from what is only waiting.
+
+A read from a queue waits for a later write, and a client may reconnect only at its next request. Overtime
+therefore starts further operations, and lets much more time pass.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import count, islice, product
+from typing import NamedTuple
+
+from seatrial.aio.checking.failure import Failure
+from seatrial.aio.definition import Definition, Operation
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.world import World
+from seatrial.aio.plan import Call, Plan
+
+BURST = 40
+"""How often an operation is repeated on the host of a suspect, which may wait for a whole batch."""
+
+MAX_COMBINATIONS = 8
+"""The argument lists with which one round tries an operation on a host."""
+
+CALL_SECONDS = 0.05
+"""The time between two operations."""
+
+MIN_SECONDS = 60
+"""The least time that passes without progress. It is also at least ten times ``recovery_seconds``."""
+
+MAX_TIMER_SECONDS = 600
+"""Overtime lasts until the pending timers of up to this length have expired."""
+
+IDLE_SECONDS = 86_400
+"""The time that passes if that takes at most `IDLE_ITERATIONS` iterations."""
+
+IDLE_ITERATIONS = 5000
+
+
+class Suspect(NamedTuple):
+    """An operation or a task that may be stuck for good.
+
+    Attributes:
+        failure: How the run fails if it is.
+        is_cleared: Returns whether it has turned out not to be.
+        call: The call of an operation. Others may need the same arguments in order to wake it.
+        is_certain: Whether it is a bug if it stays stuck. Otherwise, it gets a warning.
+        excuse: Returns the warning to give instead of the failure, if there is one after overtime.
+    """
+
+    failure: Failure
+    is_cleared: Callable[[], bool]
+    call: Call | None = None
+    is_certain: bool = True
+    excuse: Callable[[], str | None] | None = None
+
+
+class Overtime:
+    """Continues one run. `start` starts an operation."""
+
+    def __init__(
+        self, definition: Definition, plan: Plan, world: World[HostLoop], start: Callable[[Call], None]
+    ) -> None:
+        self._definition = definition
+        self._world = world
+        self._start = start
+        self._suspects: list[Suspect] = []
+        self._unique = count(1 + sum(len(call.arguments) for call in plan.calls))
+        self._values = dict(definition.values)
+        for name, key in definition.strategies:
+            drawn = [call.arguments[key] for call in plan.calls if call.operation == name]
+            self._values[name, key] = [*dict.fromkeys(drawn)]
+
+    def confirm(self, suspects: Sequence[Suspect]) -> list[Suspect]:
+        """Return the suspects that neither time nor further operations clear."""
+        if any(self._definition.weight(name) and not items for (name, _), items in self._values.items()):
+            return []  # this plan has no arguments for an operation that might clear them
+        self._suspects = [*suspects]
+        while self._is_undecided():
+            oldest = next((suspect for suspect in self._suspects if suspect.call), self._suspects[0])
+            if not any(map(self._advance, self._attempts(oldest))):
+                break
+        return self._suspects
+
+    def _is_undecided(self) -> bool:
+        return bool(self._suspects) and not self._world.is_stopped
+
+    def _advance(self, seconds: float) -> bool:
+        """Let time pass, and return whether that has cleared a suspect."""
+        self._world.run_until(self._world.now + seconds)
+        before = len(self._suspects)
+        self._suspects = [suspect for suspect in self._suspects if not suspect.is_cleared()]
+        return len(self._suspects) < before
+
+    def _attempts(self, suspect: Suspect) -> Iterator[float]:
+        """Start operations, and yield the seconds that should pass after each.
+
+        Operations of a kind that is waiting come last, since they compete for whatever it waits for.
+        """
+        definition = self._definition
+        waiting = {other.call.operation for other in self._suspects if other.call}
+        operations = [item for item in definition.operations.values() if definition.weight(item.name)]
+        yield CALL_SECONDS
+        yield from self._calls([item for item in operations if item.name not in waiting], suspect.call)
+        yield from self._calls([item for item in operations if item.name in waiting], suspect.call)
+        yield from self._pauses()
+        yield from self._calls(operations, None)
+
+    def _calls(self, operations: Sequence[Operation], waiting: Call | None) -> Iterator[float]:
+        awaited = {} if waiting is None else waiting.arguments
+        for operation, host in product(operations, self._definition.hosts):
+            for arguments in self._argument_lists(operation, awaited):
+                self._start(Call(self._world.now, operation.name, host, arguments))
+                yield CALL_SECONDS
+        if waiting is not None:
+            for operation, _ in product(operations, range(BURST)):
+                arguments = next(self._argument_lists(operation, awaited))
+                self._start(Call(self._world.now, operation.name, waiting.host, arguments))
+                yield CALL_SECONDS
+        yield self._definition.recovery_seconds
+
+    def _argument_lists(self, operation: Operation, awaited: Mapping[str, str]) -> Iterator[dict[str, str]]:
+        """Yield arguments for an operation, beginning with those of the call that waits."""
+        choices = {}
+        for key in operation.drawn:
+            if values := self._values.get((operation.name, key)):
+                matching = [value for value in awaited.values() if value in values]
+                if key in awaited and (operation.name, key) in self._definition.strategies:
+                    matching.insert(0, awaited[key])
+                choices[key] = dict.fromkeys([*matching, values[-1], *values[:MAX_COMBINATIONS]])
+        for combination in islice(product(*choices.values()), MAX_COMBINATIONS):
+            chosen = dict(zip(choices, combination, strict=True))
+            yield {key: chosen.get(key) or str(next(self._unique)) for key in operation.drawn}
+
+    def _pauses(self) -> Iterator[float]:
+        world = self._world
+        stride = self._definition.recovery_seconds
+        delays = [delay for loop in world.loops for delay in loop.timer_delays()]
+        latest_timer = max((delay for delay in delays if delay <= MAX_TIMER_SECONDS), default=0)
+        least = max(MIN_SECONDS, 10 * stride, latest_timer + stride)
+        last_iteration = world.iterations + IDLE_ITERATIONS
+        waited = 0.0
+        while waited < least or (waited < IDLE_SECONDS and world.iterations < last_iteration):
+            seconds = max(stride, waited / 4)
+            yield seconds
+            waited += seconds

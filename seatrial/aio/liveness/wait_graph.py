@@ -1,0 +1,98 @@
+"""The wait-for graph of the tasks at the end of a run, and its deadlocks."""
+
+import asyncio
+from collections.abc import Iterable
+from math import inf
+from typing import Any, NamedTuple, assert_never
+from weakref import ref
+
+from seatrial.aio.checking.stacks import awaited_future, pending_timeouts, waiting_frames
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.waits import Acquisition, Join, LockRecord
+from seatrial.aio.kernel.world import World
+
+Task = asyncio.Task[Any]
+
+
+class LockWait(NamedTuple):
+    """A call of ``acquire``. It `is_scoped` if a caller releases the lock, as ``async with`` does."""
+
+    call: Acquisition
+    record: LockRecord
+    is_scoped: bool
+
+
+class _Edges(NamedTuple):
+    targets: list[object]
+    needs_all: bool = True
+
+
+class WaitGraph:
+    """Links each task to the holders of the lock that it wants, or to the futures that it awaits."""
+
+    def __init__(self, world: World[HostLoop]) -> None:
+        self.tasks = {task: loop for loop in world.loops for task in asyncio.all_tasks(loop)}
+        self.lock_waits: dict[Task, LockWait] = {}
+        self._waits = world.waits
+        self._edges = {
+            whole: _Edges([part() for part in parts]) for whole, parts in world.waits.parts.items()
+        }
+        for task in self.tasks:
+            self._edges[task] = self._follow(task)
+
+    def reachable(self, tasks: Iterable[object]) -> set[Task]:
+        """Return some tasks, and all that they wait for."""
+        found: set[object] = set()
+        frontier: set[object] = {*tasks}
+        while frontier:
+            found |= frontier
+            frontier = {item for node in frontier & self._edges.keys() for item in self._edges[node].targets}
+            frontier -= found
+        return self.tasks.keys() & found
+
+    def is_in_cycle(self, task: Task) -> bool:
+        """Return whether a task waits for itself, directly or through others."""
+        return task in self.reachable(self._edges[task].targets)
+
+    def deadlocked(self) -> set[Task]:
+        """Return the tasks that are in a cycle without a timeout, or wait for one."""
+        stuck = self._reduce({*self._edges})
+        timed = {
+            task
+            for task in self.tasks.keys() & stuck
+            if any(0 < item < inf for item in pending_timeouts(task))
+        }
+        return self.tasks.keys() & self._reduce(stuck - timed)
+
+    def _reduce(self, stuck: set[object]) -> set[object]:
+        while free := {node for node in stuck if self._can_finish(node, stuck)}:
+            stuck -= free
+        return stuck
+
+    def _can_finish(self, node: object, stuck: set[object]) -> bool:
+        targets, needs_all = self._edges[node]
+        return stuck.isdisjoint(targets) or not (needs_all or stuck.issuperset(targets))
+
+    def _follow(self, task: Task) -> _Edges:
+        call = self._waits.pending.get(ref(task))
+        match call:
+            case None:
+                return _Edges([awaited_future(task)])
+            case Join(targets, needs_all):
+                return _Edges([target() for target in targets], needs_all)
+            case Acquisition(record):
+                wait = LockWait(call, record, _is_scoped(task))
+                self.lock_waits[task] = wait
+                holders: list[object] = [hold.task() for hold in record.holds]
+                if not wait.is_scoped and (record.is_signal or task in holders):
+                    holders.append(None)  # something else releases it, as in a window of requests
+                return _Edges(holders, needs_all=False)
+            case _:
+                assert_never(call)
+
+
+def _is_scoped(task: Task) -> bool:
+    frames = waiting_frames(task)
+    is_entering = any(frame.f_code.co_name == "__aenter__" for frame, _ in frames)
+    return is_entering or any("release" in frame.f_code.co_names for frame, _ in program_frames(frames))

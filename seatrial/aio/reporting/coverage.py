@@ -1,0 +1,151 @@
+"""What the runs of a test have covered, and whether that is enough for it to pass."""
+
+from collections import Counter
+from collections.abc import Iterator
+from warnings import warn
+
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import MESSAGE, Definition
+from seatrial.aio.plan import OPTIONAL_FAULTS, Plan
+from seatrial.core.errors import CheckFailed, ModelWarning
+from seatrial.support.text import plural
+
+MAX_UNDECIDED = 0.1
+"""The share of histories that may be too hard to check."""
+
+DECLINE = 10
+"""A warning is given if the first run does this many times as much as the later ones on average."""
+
+MIN_LATER_RUNS = 4
+"""The average of fewer runs depends too much on their faults."""
+
+
+class Coverage:
+    """Adds up the runs of a test.
+
+    Attributes:
+        shared: The part of the summary that is about shared global variables.
+        advice: The sentences to add to the message of a failure.
+    """
+
+    def __init__(self, definition: Definition) -> None:
+        self._definition = definition
+        self.runs, self.seconds = 0, 0.0
+        self._counts, self._faults = Counter[tuple[str, str]](), Counter[str]()
+        self._errors: dict[str, str] = {}
+        self._warnings: dict[str, str] = {}
+        self._first_counts = Counter[tuple[str, str]]()
+        self.shared = ""
+        self.advice: list[str] = []
+
+    def add(self, plan: Plan, result: Result) -> None:
+        """Count a run."""
+        self.runs, self.seconds = self.runs + 1, self.seconds + result.seconds
+        if self.runs == 1:
+            self._first_counts = result.counts
+        self._counts += result.counts
+        self._faults.update(fault.kind for fault in plan.faults)
+        self._errors = result.errors | self._errors  # the first run has no faults, so its errors tell most
+        self._warnings = result.warnings | self._warnings
+
+    def warn(self) -> None:
+        """Issue a warning for each sign of a bug that does not fail a run."""
+        for message in (*self._warnings.values(), *self._declines()):
+            warn(f"{self._definition.name}: {message}", ModelWarning, stacklevel=1)
+
+    def _declines(self) -> Iterator[str]:
+        later_runs = self.runs - 1
+        measures = {
+            "message": [("", "messages")],
+            "successful operation": [(name, "succeeded") for name in self._definition.operations],
+        }
+        for noun, keys in measures.items():
+            first = sum(self._first_counts[key] for key in keys)
+            later = sum(self._counts[key] for key in keys) - first
+            if later_runs >= MIN_LATER_RUNS and first * later_runs > DECLINE * later:
+                yield (
+                    f"later runs do far less than the first: it had {plural(first, noun)}, and the other "
+                    f"{later_runs:,} had {later:,} in all. If state outlives a run, reset it in before_run. "
+                    f"Look at {self.shared or 'fixtures and installed libraries'}"
+                )
+
+    def assert_not_vacuous(self) -> None:
+        """Raise CheckFailed if the runs may have passed only because nothing happened."""
+        __tracebackhide__ = True
+        if problem := next(self._problems(), None):
+            raise CheckFailed(f"vacuous: {problem}")
+
+    def _problems(self) -> Iterator[str]:
+        definition, counts = self._definition, self._counts
+        is_checked = any(counts[check.name, "evaluated"] for check in definition.invariants)
+        if not definition.operations and not definition.recovery_checks and not is_checked:
+            yield (
+                "no operation succeeded, because there is none, and no check was evaluated; add a method "
+                "with @operation, @invariant() or @after_recovery"
+            )
+        if not definition.operations and definition.specification is not None:
+            yield "the specification has no history to check; add a method with @operation"
+        idle = [name for name in definition.operations if not counts[name, "succeeded"]]
+        if idle and len(idle) == len(definition.operations):
+            yield f"no operation succeeded in {plural(self.runs, 'run')}; {self._why(idle[0])}"
+        for name in idle:
+            if name not in definition.never and definition.weight(name):
+                yield (
+                    f"{name} never succeeded; {self._why(name)}. If that is intended, {self._exemption(name)}"
+                )
+        for check in definition.invariants:
+            if not counts[check.name, "evaluated"] and check.name not in definition.never:
+                exemption = self._exemption(check.name)
+                yield f"no run evaluated {check.name}; weaken its precondition, or {exemption}"
+        if len(definition.linked) > 1 and not counts["", "messages"] and MESSAGE not in definition.never:
+            yield (
+                "no message passed between two machines, so no network fault had an effect; give the program "
+                f"host.address and those of host.peers instead of localhost, or {self._exemption(MESSAGE)}"
+            )
+        if counts["history", "incomplete"] > MAX_UNDECIDED * self.runs:
+            yield (
+                f"{counts['history', 'incomplete']} of {self.runs} histories were too hard to check; set "
+                "history_key, or lower seconds or operations_per_second"
+            )
+
+    def _exemption(self, name: str) -> str:
+        return f"set never = {sorted({*self._definition.never, name})}"
+
+    def _why(self, name: str) -> str:
+        if name in self._errors:
+            return f"{name} ended with {self._errors[name]}"
+        return f"{name} never {'ended' if self._counts[name, 'started'] else 'started on a host that was up'}"
+
+    def summary(self) -> str:
+        """Return the line for pytest's summary."""
+        definition, counts = self._definition, self._counts
+        operations = (
+            f"{name} {counts[name, 'succeeded']:,} of {counts[name, 'started']:,}"
+            for name in definition.operations
+        )
+        untried = [kind for kind in definition.faults if not self._faults[kind]]
+        off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
+        waiting = counts["", "unfinished"]
+        duration = plural(round(self.seconds), "simulated second")
+        parts = [
+            f"{definition.name}: {plural(self.runs, 'run')}, {duration}",
+            f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
+            f"succeeded: {', '.join(operations)}" if definition.operations else "",
+            f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
+            f"never injected: {', '.join(untried)}" if untried else "",
+            f"faults that are off: {', '.join(off)}" if off else "",
+            "NOT tested under power: files that C code such as sqlite3 writes"
+            if counts["", "native files"]
+            else "",
+            self.shared,
+        ]
+        if definition.specification is not None:
+            undecided = counts["history", "incomplete"]
+            note = f" ({undecided:,} more undecided)" if undecided else ""
+            parts.append(f"linearizable histories: {counts['history', 'holds']:,}{note}")
+        if counts["", "tolerated"]:
+            parts.append(f"uncaught but tolerated: {counts['', 'tolerated']:,}, such as {self._errors['']}")
+        if self._warnings:
+            first = next(iter(self._warnings))
+            parts.append(f"{plural(len(self._warnings), 'warning')}, such as {first}")
+        return "; ".join(filter(None, parts))

@@ -1,0 +1,148 @@
+"""Show a saved failure as text: the faults, operations, messages and log lines, in order."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from textwrap import indent
+
+from seatrial.aio.kernel.world import Event
+from seatrial.aio.reporting.saved import TRAFFIC, SavedFailure
+from seatrial.core.errors import WrongUsage
+from seatrial.support.printable import printable
+from seatrial.support.text import plural
+
+WIDTH = 110
+"""The characters of an event's text in an abridged timeline."""
+
+MAX_ROWS = 40
+"""An abridged timeline has at most this many events, unless the plan itself has more."""
+
+LATE = 0.02
+"""A message that took more seconds than this is shown with the time at which it was sent."""
+
+MARKS = {"fault": "!", "down": "!", "failure": "✗", "call": ">", "outcome": "<", "log": "|"}
+
+_ESCAPE, _WORD = re.compile(r"\\x[0-9a-f]{2}|\\[nrt\\]"), re.compile(r"[a-z]{4}|[\d.]{7}")
+"""Of a binary message, an abridged timeline shows only the parts that contain words."""
+
+_SIZE = re.compile(r"\([\d,]+ bytes\)")
+"""The beginning of a binary message that the test has not decoded."""
+
+Rows = list[tuple[int, Event]]
+"""Events with their numbers, from 1."""
+
+
+def select_events(
+    events: Sequence[Event], span: tuple[int, int | None] | None = None, *, is_complete: bool = False
+) -> Rows:
+    """Return a range of the events, or all, or else the steps and the traffic that is closest to them."""
+    rows = [*enumerate(events, start=1)]
+    if span is not None:
+        first, last = span[0], len(rows) if span[1] is None else span[1]
+        if not 1 <= first <= last <= len(rows):
+            raise WrongUsage(
+                f"the timeline has {plural(len(rows), 'event')}; choose --steps within 1-{len(rows)}"
+            )
+        return rows[first - 1 : last]
+    if is_complete:
+        return rows
+    distances, since = [], len(rows)
+    for number, event in rows:
+        since = since + 1 if event.kind in TRAFFIC else 0
+        distance = min(since, (len(rows) - number) / 2)
+        distances.append((min(distance, 3) if event.kind == "log" else distance, -number))
+    steps = sum(event.kind not in TRAFFIC for event in events)
+    kept = {-number for _, number in sorted(distances)[: max(MAX_ROWS, steps + 20)]}
+    return [row for row in rows if row[0] in kept]
+
+
+def event_text(event: Event, width: int | None = None) -> str:
+    """Return what happened, on one line."""
+    text = printable(event.text).replace("\n", r"\n")
+    if width is not None and event.source is not None and _SIZE.match(text) and text.count(r"\x") > 2:
+        words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
+        text = f"{' '.join(words)} …"
+    if width is not None and len(text) > width:
+        text = f"{text[: width - 1]}…"
+    if event.kind == "lost":
+        return f"lost: {text}"
+    is_late = event.sent is not None and event.time - event.sent > LATE
+    return f"(sent at {event.sent:.4f}) {text}" if is_late else text
+
+
+def event_place(event: Event) -> str:
+    """Return the host of an event, or both ends of a message."""
+    return event.host if event.source is None else f"{event.source} → {event.host}"
+
+
+def describe_event(event: Event) -> str:
+    """Return an event with its exact time."""
+    return f"{event.time:.6f} s, {event_place(event)}: {event_text(event)}"
+
+
+def first_divergence(first: Sequence[Event], second: Sequence[Event], names: tuple[str, str]) -> str | None:
+    """Describe the first event at which two timelines differ."""
+    for number, pair in enumerate(zip_longest(first, second), start=1):
+        if pair[0] != pair[1]:
+            width, texts = (
+                max(map(len, names)) + 1,
+                [describe_event(event) if event else "(the run ends)" for event in pair],
+            )
+            lines = (f"  {f'{name}:':{width}} {text}" for name, text in zip(names, texts, strict=True))
+            return "\n".join([f"The first difference is event {number}:", *lines])
+    return None
+
+
+def describe_gap(events: Sequence[Event]) -> str:
+    """Count the events that are not shown."""
+    kinds = Counter("log line" if event.kind == "log" else "message" for event in events)
+    return f"… {', '.join(plural(count, kind) for kind, count in kinds.items())}"
+
+
+def headline(saved: SavedFailure) -> str:
+    """Return how the run fails, as a sentence. One that starts with the name of a method keeps its case."""
+    title = saved.failure.title
+    return f"{title[0].upper()}{title[1:]}" if title.startswith(("the ", "a ", "an ")) else title
+
+
+def caption(saved: SavedFailure) -> str:
+    """Return the id, the test and the size of the plan."""
+    plan = saved.plan
+    seed = "" if saved.hash_seed is None else f", PYTHONHASHSEED={saved.hash_seed}"
+    steps = f"{plural(len(plan.faults), 'fault')} and {plural(len(plan.calls), 'operation')}"
+    return f"{saved.id}: {saved.test}, {steps}{seed}"
+
+
+def render_timeline(
+    saved: SavedFailure, span: tuple[int, int | None] | None = None, *, verbose: bool = False
+) -> str:
+    """Return the failure and its timeline. Without `verbose` or a range, a long timeline is abridged."""
+    failure, is_abridged = saved.failure, not verbose and span is None
+    parts = [
+        "\n".join(
+            filter(None, [f"{headline(saved)}.", indent(failure.message, "  "), failure.traceback.rstrip()])
+        ),
+        caption(saved),
+        "\n".join(
+            _lines(saved, select_events(saved.events, span, is_complete=verbose), is_abridged=is_abridged)
+        ),
+    ]
+    if saved.omitted:
+        parts.append(f"The file leaves out {saved.omitted:,} early messages and log lines.")
+    return printable("\n\n".join(filter(None, parts)))
+
+
+def _lines(saved: SavedFailure, rows: Rows, *, is_abridged: bool) -> Iterator[str]:
+    if not rows:
+        return
+    digits, width = max(5, len(str(rows[-1][0]))), max(4, *(len(event_place(event)) for _, event in rows))
+    yield f"{'event':>{digits}}   seconds  host"
+    previous = 0
+    for number, event in rows:
+        if is_abridged and number > previous + 1:
+            yield f"{'':{digits + width + 16}}{describe_gap(saved.events[previous : number - 1])}"
+        mark = MARKS.get(event.kind, " ")
+        text = event_text(event, WIDTH if is_abridged else None)
+        yield f"{number:{digits}} {event.time:9.4f}  {event_place(event):{width}}  {mark} {text}"
+        previous = number

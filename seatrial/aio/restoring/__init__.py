@@ -1,0 +1,1 @@
+"""Restore a program's global variables before each run. Start at `module_state`."""

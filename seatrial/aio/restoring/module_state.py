@@ -1,0 +1,360 @@
+"""Undo the changes of a run to the user's modules, so that every run begins with the same state."""
+
+import os
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, nullcontext
+from enum import Enum
+from functools import cached_property
+from inspect import getattr_static
+from itertools import chain
+from types import ModuleType, NoneType
+from weakref import WeakKeyDictionary
+
+from seatrial.aio.definition import Definition
+from seatrial.aio.isolation.imports import imports
+from seatrial.aio.restoring.cells import (
+    BoundedCache,
+    Cell,
+    CellFinder,
+    Content,
+    differ,
+    is_library,
+    package_of,
+    pairs,
+    program_modules,
+    with_copies,
+    write_changed,
+)
+from seatrial.aio.restoring.installed import InstalledPackages
+from seatrial.aio.restoring.kept import (
+    PLAIN_MODULES,
+    Setup,
+    Values,
+    can_restore,
+    changed_entries,
+    unchanged,
+    write_entries,
+)
+from seatrial.aio.restoring.records import Records, is_within, source_of, split_path, statements
+from seatrial.aio.restoring.totals import Total, overwritten_names
+
+_SCALARS = (int, float, str, Enum, NoneType)
+
+_leftovers: list[tuple[Cell, Content]] = []
+"""The contents that earlier tests have left for inspection. The runs of later tests do not see them."""
+
+_filled_caches: list[Cell] = []
+"""The same for bounded caches, which the next test clears."""
+
+_setups: list[tuple[dict[object, Content], Setup]] = []
+"""The setups of earlier tests, each with the inputs of its ``before_run``."""
+
+
+class ModuleState:
+    """The state of the user's modules before the first run of a test, apart from the test's results.
+
+    Attributes:
+        changes: The entries that the last run has changed.
+        setup: What ``before_run`` has done. Each run begins with it.
+        guards: The other entries with which each run begins.
+        earlier_setups: The setups to try if ``before_run`` raises, without what a fixture has reset.
+    """
+
+    def __init__(self, definition: Definition) -> None:
+        self.changes: Values = {}
+        self.guards: Values = {}
+        self._is_running = False
+        self._test = type(definition.test)
+        self._records = Records(definition)
+        self._other_setups = [Setup(unchanged(old.values), old.objects) for _, old in _setups]
+        self.earlier_setups = self._other_setups
+        self._cells: dict[tuple[type, int], Cell] = {}
+        self._totals: dict[Cell, Total] = {}
+        self._undone: set[str] = set()
+        self._last_run: dict[Cell, Content] = {}
+        self._continued: dict[Cell, Content] = {}
+        self._on_run_end: Callable[[list[Cell]], None] | None = None
+        self._hides_results = False
+        self._packages: set[str] = set()
+        self._used_caches: set[Cell] = set()
+        while _filled_caches:
+            cache = _filled_caches.pop()
+            cache.write(cache.initial)
+        self._hidden = self._hide_leftovers() if _leftovers else []
+        modules = self._modules()
+        self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._warm_caches = [
+            cell for cell in self._with_results if isinstance(cell, BoundedCache) and cell.initial != [0]
+        ]
+        self._add_cells(modules)
+        self._inputs = self._read_inputs(definition)
+        self.setup = Setup({}, [])
+        for (inputs, _), setup in zip(_setups, self.earlier_setups, strict=True):
+            if all(_are_equal(self._inputs.get(key, items), items) for key, items in inputs.items()):
+                self.setup = setup  # which this before_run would only repeat
+
+    def _read_inputs(self, definition: Definition) -> dict[object, Content]:
+        """Return what ``before_run`` may read: the test's attributes, the environment and the modules."""
+        names = sorted({"before_run", *self._records.named_by_before_run})
+        inputs: dict[object, Content] = {key: cell.initial for key, cell in self._cells.items()}
+        inputs["self"] = [repr(getattr_static(definition.test, name, None)) for name in names]
+        inputs["os.environ"] = [repr(sorted((os.environ | {"PYTEST_CURRENT_TEST": ""}).items()))]
+        return inputs
+
+    @cached_property
+    def installed(self) -> InstalledPackages:
+        """The installed packages, which are not restored until `add_packages` names them."""
+        return InstalledPackages(self._test, self._records.is_listed)
+
+    def add_packages(self, packages: set[str]) -> None:
+        """Restore some installed packages, now and after all further runs."""
+        self._packages |= packages
+        self._add_libraries()
+        self.count_next_run()
+        self.restore()
+
+    def _replace_warm_caches(self, cleanup: ExitStack) -> None:
+        """A bounded cache can only be emptied, so a test uses copies of those that have entries."""
+        copies = {id(cell.owner): cell.copy() for cell in self._warm_caches if cell.can_copy}
+        for cell in self._with_results:
+            content = with_copies(cell.initial, copies)
+            if cell.changes_since(content):
+                cell.write(content)
+                cleanup.callback(cell.undo, cell.initial, content)
+        modules = self._modules()
+        self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._cells.clear()
+        self._add_cells(modules)
+
+    def growing_caches(self) -> set[str]:
+        """Return the bounded caches to which runs have added entries that could not be removed."""
+        caches = [cell for cell in self._cells.values() if isinstance(cell, BoundedCache)]
+        return {name for cell in (*caches, *self._warm_caches) for name in cell.unrestored()}
+
+    def keep_counted_caches(self) -> bool:
+        """Stop clearing bounded caches if another test reads their statistics. Return whether it does."""
+        if not self._used_caches or "cache_info" not in self._records.named_after_test(self._modules()):
+            return False
+        self._cells = {key: cell for key, cell in self._cells.items() if cell not in self._used_caches}
+        self._with_results = [cell for cell in self._with_results if not isinstance(cell, BoundedCache)]
+        _filled_caches.extend(self._used_caches)
+        return True
+
+    def _hide_leftovers(self) -> list[tuple[Cell, Content, Content]]:
+        """Undo the totals of earlier tests. Return each cell with its contents before and after that."""
+        shown = [(cell, cell.read()) for cell, _ in _leftovers]
+        for cell, content in reversed(_leftovers):
+            cell.undo(cell.initial, content)
+        names = self._records.named_by_fixtures()
+        for cell, content in shown:
+            if cell.has_keys:  # a fixture may have assigned the very constant that was left
+                assigned = {
+                    key: value
+                    for key, value in pairs(content)
+                    if key in names and isinstance(value, int | str | Enum | None)
+                }
+                wanted = dict(pairs(cell.read())) | assigned
+                cell.write([*chain.from_iterable(wanted.items())])
+        return [(cell, content, cell.read()) for cell, content in shown]
+
+    def has_stale_results(self) -> bool:
+        """Return whether the test has records of earlier runs, whose other effects were undone."""
+        return bool(self._totals) and any(cell.changes_since(cell.initial) for cell in self._with_results)
+
+    @contextmanager
+    def keeping_results(self, *, are_hidden: bool) -> Iterator[None]:
+        """Undo what a run adds to the test's results. It may also begin without those of earlier runs."""
+        contents = {cell: cell.read() for cell in self._with_results}
+        if are_hidden:
+            write_changed({cell: cell.initial for cell in contents})
+        try:
+            yield
+        finally:
+            write_changed(contents)
+
+    @contextmanager
+    def continuing(self) -> Iterator[None]:
+        """Begin a run with the variables and results that the last such run has left."""
+        with self.keeping_results(are_hidden=True):
+            write_changed(self._continued)
+            self._on_run_end = self._keep_for_next_run
+            yield
+
+    def hide_results(self) -> None:
+        """Begin all further runs without the results of earlier ones."""
+        self._hides_results = True
+
+    def adopt_continued(self) -> None:
+        """Replace the results and totals with those of the runs that have continued each other."""
+        write_changed(self._continued)
+        self._totals.clear()
+        self.count_next_run()
+        self.restore()
+
+    def unrestored(self) -> set[str]:
+        """Return the variables whose state cannot be restored."""
+        return {name for cell in self._cells.values() for name in cell.unrestored()}
+
+    def is_inspected(self) -> bool:
+        """Return whether runs were undone, and another test or a fixture names what they have changed."""
+        if not self._totals:
+            return False
+        paths = {path for cell in self._with_results for path in cell.changes_since(cell.initial)}
+        paths |= self._undone
+        names = {name for path in paths for name in path.removeprefix(split_path(path)[0]).split(".") if name}
+        return not names.isdisjoint(
+            self._records.named_after_test([*self._modules(), *self.installed.modules])
+        )
+
+    def watches(self, cell: Cell) -> bool:
+        """Return whether the object of a cell is restored after each run."""
+        return (type(cell), id(cell.owner)) in self._cells
+
+    def keep_setup(self, count_products: Callable[[], int], *, is_random: bool) -> None:
+        """Keep what the first call of ``before_run`` has changed, except what later calls change again.
+
+        Files and attributes of the test last for one run. If a later call makes fewer, nothing is kept.
+        A random choice, or an object such as a database, would hide bugs, so it is only a last resort.
+        """
+        values, objects, products = self.setup
+        if products is None:
+            changed = [cell for cell in self._cells.values() if cell.changes_since(cell.initial)]
+            found = self._find_cells(self._modules()) if changed else []
+            objects = [cell for cell in found if not self.watches(cell)]
+            setup = Setup(dict(chain.from_iterable(map(changed_entries, changed))), objects, count_products())
+            modules = [module.__name__ for module in self._modules()]
+            if values or not setup.values or (not is_random and can_restore(setup.values, modules)):
+                self.setup = setup
+            else:
+                self.earlier_setups = [*self._other_setups, setup]
+        elif values:
+            values = unchanged(values) if count_products() >= products else {}
+            self.setup = Setup(values, objects if values else [], products)
+
+    def count_next_run(self) -> None:
+        """Add the changes of the next run to the totals. Repetitions of a plan do not count."""
+        self._on_run_end = self._add_to_totals
+
+    @contextmanager
+    def leaving_totals(self) -> Iterator[None]:
+        """At the end of a test, write the changes of its runs on top of those of earlier tests."""
+        with ExitStack() as cleanup:
+            if self._warm_caches:
+                self._replace_warm_caches(cleanup)
+            cleanup.callback(self._write_totals)
+            for cell, before, after in reversed(self._hidden):
+                cleanup.callback(cell.undo, before, after)
+            yield
+
+    def _write_totals(self) -> None:
+        """An object of a library, such as a lock, gets its state of the last run: a sum may be invalid."""
+        plain = PLAIN_MODULES | {module.__name__ for module in self._modules()}
+        opaque = {cell.path for cell in self._cells.values() if type(cell.owner).__module__ not in plain}
+        opaque |= self._packages
+        for cell, total in self._totals.items():
+            before = cell.read()
+            is_reset = cell.path.rpartition(".")[2] in self._records.named_by_before_run
+            if is_within(cell.path, opaque) or (type(cell) is Cell and is_reset):
+                cell.write(self._last_run.get(cell, cell.initial))
+            else:
+                overall = Total(cell, before, self._overwritten)
+                overall.add(total.content())
+                cell.write(overall.content())
+            cell.initial = before
+        write_entries(self.setup.values | self.guards, self._totals)
+        _leftovers.extend((cell, cell.read()) for cell in self._totals)
+        _setups.append((self._inputs, self.setup))
+
+    @cached_property
+    def _overwritten(self) -> set[str]:
+        code = (item for module in self._modules() for item in statements(source_of(module)))
+        return overwritten_names(code) | self._records.named_by_before_run
+
+    def restore(self) -> None:
+        """Return to the state before the first run."""
+        changed = [cell for cell in self._cells.values() if cell.changes_since(cell.initial)]
+        if self._is_running:
+            self._is_running = False
+            self.changes = dict(chain.from_iterable(map(changed_entries, changed)))
+        if self._on_run_end is not None:
+            self._on_run_end(changed)
+            self._on_run_end = None
+        for cell in changed:
+            cell.write(cell.initial)
+
+    def _keep_for_next_run(self, changed: list[Cell]) -> None:
+        self._continued = {cell: cell.read() for cell in (*changed, *self._with_results)}
+
+    def _add_to_totals(self, changed: list[Cell]) -> None:
+        self._used_caches.update(cell for cell in changed if isinstance(cell, BoundedCache))
+        self._last_run = {cell: cell.read() for cell in changed if cell not in self._used_caches}
+        for cell, content in self._last_run.items():
+            self._undone.update(cell.changes_since(cell.initial))
+            if cell not in self._totals:
+                self._totals[cell] = Total(cell, cell.initial, self._overwritten)
+            self._totals[cell].add(content)
+
+    @contextmanager
+    def restoring(self) -> Iterator[None]:
+        """Return to that state after a run."""
+        imports.observers.append(self._keeping_import)
+        try:
+            with self.keeping_results(are_hidden=True) if self._hides_results else nullcontext():
+                write_changed({cell: cell.initial for cell in self.setup.objects})
+                write_entries(self.setup.values | self.guards, self._cells.values())
+                self._is_running = True
+                yield
+        finally:
+            imports.observers.pop()
+            self.restore()
+
+    @contextmanager
+    def _keeping_import(self) -> Iterator[None]:
+        """A module is imported only once, so its effects, such as registering a plugin, must last."""
+        cells = (*self._cells.values(), *self._with_results, *self.installed.cells)
+        contents = {cell: cell.read() if cell.changes_since(cell.initial) else cell.initial for cell in cells}
+        yield
+        for cell, content in contents.items():
+            if cell.changes_since(content):
+                cell.keep_changes_since(content)
+        # During a run, a private name leads to the copy of one host.
+        self._add_cells(
+            [item for item in self._modules() if item.__name__.partition(".")[0] not in imports.private]
+        )
+        self.installed.add_imported()
+        self._add_libraries()
+
+    def _add_libraries(self) -> None:
+        self._add_found([cell for cell in self.installed.cells if package_of(cell.path) in self._packages])
+
+    def _modules(self) -> list[ModuleType]:
+        modules = program_modules(self._test, imports.late, is_direct=True)
+        return [module for module in modules if not is_library(module)]
+
+    def _find_cells(self, modules: list[ModuleType]) -> list[Cell]:
+        return CellFinder(modules, self._records.is_listed, self._records.result_filter(modules)).cells()
+
+    def _add_cells(self, modules: list[ModuleType]) -> None:
+        self._add_found(self._find_cells(modules))
+
+    def _add_found(self, cells: list[Cell]) -> None:
+        for cell in cells:
+            self._cells.setdefault((type(cell), id(cell.owner)), cell)
+
+
+def _are_equal(first: Content, second: Content) -> bool:
+    """Return whether two contents have the same objects, or equal numbers and strings."""
+    return len(first) == len(second) and all(
+        old == new if isinstance(old, _SCALARS) and type(old) is type(new) else not differ(old, new)
+        for old, new in zip(first, second, strict=True)
+    )
+
+
+_states = WeakKeyDictionary[Definition, ModuleState]()
+
+
+def module_state(definition: Definition) -> ModuleState:
+    """Return the state that the modules had at the first call for this test."""
+    if definition not in _states:
+        _states[definition] = ModuleState(definition)
+    return _states[definition]

@@ -1,0 +1,121 @@
+"""Stop restoring the variables that guard setup whose effects cannot be undone, such as a table in SQLite.
+
+A run is deterministic, so restoring is to blame if its repetition ends differently. The failure of another
+plan is no such evidence, since keeping a cache could hide it.
+"""
+
+from contextlib import suppress
+from pathlib import Path
+
+from seatrial.aio.checking.failure import Failure
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import Definition
+from seatrial.aio.execution.run import Monitor, run_plan
+from seatrial.aio.plan import Plan
+from seatrial.aio.restoring.cells import Namespace
+from seatrial.aio.restoring.kept import Entry, Setup, Values
+from seatrial.aio.restoring.module_state import module_state
+from seatrial.core.errors import WrongUsage
+
+MAX_SINGLE_GUARDS = 8
+"""The variables that are each tried alone, before all are kept together."""
+
+_earlier_guards: Values = {}
+"""The guards that earlier tests have found."""
+
+
+class OneTimeSetup:
+    """Runs the plans of one test.
+
+    Attributes:
+        changes: The entries that the runs have changed, with their first values.
+    """
+
+    def __init__(self, directory: Path, definition: Definition) -> None:
+        self._directory = directory
+        self._definition = definition
+        self._state = module_state(definition)
+        self.changes: Values = {}
+        self._passed: list[Plan] = []
+        self._setup = self._state.setup  # with which the latest run began
+
+    def run(self, plan: Plan, monitor: Monitor | None = None) -> Result:
+        """Execute a plan. If ``before_run`` raises, try without its setup, or with that of other tests."""
+        state = self._state
+        self._setup = state.setup
+        try:
+            result = run_plan(self._directory, self._definition, plan, monitor=monitor)
+        except WrongUsage:
+            raise
+        except Exception:
+            others = state.earlier_setups if state.setup.products is None else ()
+            values = {entry: value for setup in others for entry, value in setup.values.items()}
+            if self._setup.values:
+                state.setup = Setup({}, [], 0)
+            elif values:
+                state.setup = Setup(values, [cell for setup in others for cell in setup.objects])
+            else:
+                raise
+            result = run_plan(self._directory, self._definition, plan, monitor=monitor)
+        if not result.failure and state.changes.keys() - self.changes.keys():
+            self._passed[1:] = [plan]  # the first and the latest that changed something new
+        self.changes = state.changes | self.changes
+        return result
+
+    def explains(self, plan: Plan, failure: Failure) -> bool:
+        """Return whether a failed plan must be run again, because what is kept between runs has changed."""
+        state = self._state
+        is_inherited = self._setup.values and self._setup.products is None
+        is_reduced = len(state.setup.values) < len(self._setup.values)
+        if not (self.changes or self._setup.values or _earlier_guards):
+            return False
+        if not self._try(plan, failure, {}, self._setup):
+            self.repair_ending(plan, failure)  # for shrinking
+            return False
+        if is_inherited and self._try(plan, None, {}, Setup({}, [])):  # a fixture may have undone it
+            return True
+        earlier = {entry: value for entry, value in _earlier_guards.items() if state.watches(entry.cell)}
+        return is_reduced or self.repair() or (bool(earlier) and self._try(plan, None, earlier))
+
+    def repair(self) -> bool:
+        """Repeat up to two runs that have passed. Return whether one needed a repair, and got it."""
+        repaired = [plan for plan in self._passed if self.repair_ending(plan, None)]
+        return bool(repaired)
+
+    def names(self, values: Values) -> set[str]:
+        """Return the variables to which entries belong, except those that only ``before_run`` changes."""
+        return {_variable(entry) for entry in values.keys() - self._state.setup.values.keys()}
+
+    def repair_ending(self, plan: Plan, ending: Failure | None) -> bool:
+        """Change what is kept if a plan no longer has its ending. Return whether that has helped."""
+        state = self._state
+        known = state.setup.values | state.guards
+        new = {entry: value for entry, value in self.changes.items() if entry not in known}
+        if not (new or state.setup.values) or self._try(plan, ending, {}):
+            return False
+        names = [*dict.fromkeys(map(_variable, new))][:MAX_SINGLE_GUARDS]
+        singles = [{entry: new[entry] for entry in new if _variable(entry) == name} for name in names]
+        if new and any(self._try(plan, ending, guards) for guards in (*singles, new)):
+            return True
+        return bool(state.setup.values) and self._try(plan, ending, {}, Setup({}, [], 0))
+
+    def _try(self, plan: Plan, ending: Failure | None, guards: Values, setup: Setup | None = None) -> bool:
+        """Adopt more guards or another setup, if a plan then has the given ending."""
+        state = self._state
+        before = (state.guards, state.setup)
+        state.guards = state.guards | guards
+        state.setup = setup or state.setup
+        is_adopted = False
+        try:
+            with suppress(Exception), state.keeping_results(are_hidden=True):  # before_run may raise
+                failure = run_plan(self._directory, self._definition, plan).failure
+                is_adopted = ending.is_like(failure) if ending else not failure
+        finally:
+            if not is_adopted:
+                state.guards, state.setup = before
+        _earlier_guards.update(state.guards)
+        return is_adopted
+
+
+def _variable(entry: Entry) -> str:
+    return f"{entry.cell.path}.{entry.key}" if isinstance(entry.cell, Namespace) else entry.cell.variable

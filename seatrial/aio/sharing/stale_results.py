@@ -1,0 +1,80 @@
+"""Judge the runs of a test that remembers earlier runs, which the restored program has forgotten."""
+
+from contextlib import suppress
+from pathlib import Path
+
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import Definition
+from seatrial.aio.execution.run import run_plan
+from seatrial.aio.plan import Plan
+from seatrial.aio.restoring.module_state import module_state
+from seatrial.testing.time_budget import TIME_BUDGET
+
+MAX_PLANS = 1000
+"""The most plans that are kept for repetition. A first failure after more runs is never excused."""
+
+WARNING = (
+    "a run fails only because the test remembers earlier runs, while the program's globals are restored. "
+    "It passes if both are reset, and if neither is. Reset the test's records in before_run"
+)
+
+
+class StaleResults:
+    """Excuses a failure that restoring has caused, as when a counter repeats the ids of an earlier run."""
+
+    def __init__(self, directory: Path, definition: Definition) -> None:
+        self._directory = directory
+        self._definition = definition
+        self._state = module_state(definition)
+        self._pending: list[Plan] = []
+        self._has_excused = False
+
+    def judge(self, plan: Plan, result: Result) -> Result:
+        """Return the result that counts. It must be called for every plan, in order."""
+        if len(self._pending) >= MAX_PLANS:
+            return result
+        is_first = not self._pending and not self._has_excused
+        self._pending.append(plan)
+        if not result.failure:
+            return (self._fail_without_restoring() if self._has_excused else None) or result
+        if is_first or not self._state.has_stale_results():
+            return result
+        with self._state.keeping_results(are_hidden=True):
+            fresh = self._run(plan)
+        if fresh.failure:
+            self._state.hide_results()  # or shrinking would end at a failure that they cause
+            return fresh
+        with self._state.keeping_results(are_hidden=False):
+            is_repeatable = result.failure.is_like(self._run(plan).failure)
+        if not is_repeatable or self._fail_without_restoring():
+            return result
+        self._has_excused = True
+        fresh.warnings["stale results"] = WARNING
+        return fresh
+
+    def finish(self) -> None:
+        """Leave the state of runs that continue each other, if sums of restored runs will not do.
+
+        Each excused run has stopped early, and code that reads a variable later may need its exact value.
+        A test with a time budget has no time left for the latter.
+        """
+        may_repeat = TIME_BUDGET.get() is None and len(self._pending) < MAX_PLANS
+        is_read = may_repeat and (self._state.keep_counted_caches() or self._state.is_inspected())
+        if self._has_excused or is_read:
+            is_continued = False
+            with self._state.installed.experiment(), suppress(Exception):  # before_run may need restoring
+                is_continued = not self._fail_without_restoring()
+            if is_continued:
+                self._state.adopt_continued()
+
+    def _fail_without_restoring(self) -> Result | None:
+        """Return the first failure if the program remembers earlier runs too. A check may compare runs."""
+        while self._pending:
+            with self._state.continuing():
+                result = self._run(self._pending.pop(0))
+            if result.failure:
+                return result
+        return None
+
+    def _run(self, plan: Plan) -> Result:
+        return run_plan(self._directory, self._definition, plan)

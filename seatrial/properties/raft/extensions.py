@@ -1,8 +1,0 @@
-"""The scenarios beyond elections and replication: snapshots, clients, reads and leadership transfer."""
-
-from seatrial.properties.raft.combined.scenarios import ETCD_SERVER_SCENARIO
-from seatrial.properties.raft.service.scenarios import SERVICE_SCENARIOS
-from seatrial.properties.raft.snapshots.scenarios import SNAPSHOT_SCENARIOS
-from seatrial.properties.raft.transfer.scenarios import TRANSFER_SCENARIOS
-
-EXTENSIONS = (*SNAPSHOT_SCENARIOS, *SERVICE_SCENARIOS, *TRANSFER_SCENARIOS, ETCD_SERVER_SCENARIO)

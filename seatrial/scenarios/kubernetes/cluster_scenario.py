@@ -1,0 +1,42 @@
+"""The class of the scenarios that are built from a `Spec`."""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from attrs import field, frozen
+
+from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.kubernetes.spec import Spec
+from seatrial.model.kubernetes.topology import Kind
+from seatrial.scenarios.kubernetes.display.scope import omitted_parts, scope
+from seatrial.scenarios.kubernetes.further_searches import further_searches
+from seatrial.support.text import Identifier, say
+
+
+@frozen
+class ClusterScenario(Scenario):
+    """A Kubernetes scenario. `spec` returns its cluster for some parameter values."""
+
+    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
+    further_searches: Callable[[Scenario], tuple[FurtherSearch, ...]] = field(
+        default=further_searches, eq=False, kw_only=True
+    )
+
+    def design_warning(self, given: Mapping[str, object]) -> str | None:
+        if self.name != "kubernetes":  # the others are not presented as highly available
+            return None
+        topology = self.spec(self.with_defaults(self.complete(given))).topology
+        if topology.tolerated:
+            return None
+        host = next(host for host in topology.hosts if not topology.is_manageable(frozenset({host})))
+        members = f" --members {topology.members}" if topology.kind is Kind.EXTERNAL else ""
+        command = f"seatrial check kubernetes --control-planes {topology.control_planes}{members} --events 1"
+        return say(
+            "one failure stops this cluster: without {}, it accepts no writes and starts no new pods. "
+            "The search below does not check availability; for that, run {}",
+            Identifier(host),
+            Identifier(command),
+        )
+
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness), *omitted_parts(self.name)]

@@ -1,0 +1,140 @@
+"""The steps with which a healthy cluster passes time, for scripted runs.
+
+The model has no clock. The interval between two lists of a component stands for a timeout: a lease that is
+unchanged has expired. So a kubelet that can renew its lease does so before the node lifecycle controller
+lists again, and a standby lists only while the holder of its lease cannot reach etcd.
+"""
+
+from collections.abc import Hashable, Iterator
+
+from seatrial.core.process import ProcessId
+from seatrial.model.kubernetes.api.grants import LEASE_OF
+from seatrial.model.kubernetes.api.objects import Leadership, Lease, Role
+from seatrial.model.kubernetes.api.requests import Ask, Update
+from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.node.proxy import Proxy
+from seatrial.model.kubernetes.spec import apiserver_on, host_of, kubelet_on
+from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.properties.kubernetes.view import committed
+from seatrial.scenarios.kubernetes.scripting.etcd_routine import EtcdRoutine
+
+ON_WORKERS = ("end", "static-pod", "restart-container", "start", "lose-contact")
+"""The kinds of the steps that a worker takes without the control plane."""
+
+LISTS_TO_LEAD = 3
+"""A standby sees a lease, finds it unchanged and takes it, and then sees that it leads."""
+
+LISTS_TO_SUSPECT = 2
+"""The node lifecycle controller sees a lease, and then finds it unchanged or renewed."""
+
+
+class Routine(EtcdRoutine):
+    """Lets components reconcile, and keeps only the steps that achieve something."""
+
+    def _round(self) -> None:
+        """Give every component that should act one turn."""
+        self._check_health()
+        self._take_all(*ON_WORKERS)
+        for action in self.script.candidates("watch"):
+            self._attempt(action)
+        for client in self._clients():
+            self._reconcile(client)
+
+    def _check_health(self) -> None:
+        """Run the health checks, and let the leaders without a quorum give up."""
+        view = self._view
+        failing = [
+            host for host in view.control_planes if host.runs("apiserver") and host.name not in view.serving
+        ]
+        connected = view.etcd.connected if view.etcd.has_quorum else ()
+        is_due = any(member.is_leader and member not in connected for member in view.etcd.members)
+        is_due |= any(host.name in (view.balancer or ()) for host in failing)
+        if is_due and "quorum-checks" not in self.script.explicit:
+            self.script.grow("quorum-checks", 1, "settle")
+        unready = {apiserver_on(host.name) for host in failing if self.script.candidates("quorum")}
+        for action in self.script.candidates("probe"):
+            if unready.isdisjoint(dict(action.parts)):
+                self.script.try_take(action)
+        self._take_all("quorum")
+
+    def _progress(self) -> Hashable:
+        """Return the view, and what components wait to observe. Lease renewals are no progress."""
+        components = (local for local in self.script.state.locals if isinstance(local, Component))
+        memories = (local.memory for local in components if local.role is not Role.NODE_LIFECYCLE)
+        return self._view, tuple([memory and memory.remembered for memory in memories])
+
+    def _clients(self) -> Iterator[str]:
+        """Yield the leading components or their successors, and then the kubelets and proxies."""
+        serving = {*map(host_of, self._serving_apiservers())}
+        states = self.script.locals
+        if not serving:
+            return
+        by_role: dict[Role, list[Component]] = {}
+        for local in states:
+            if isinstance(local, Component) and local.memory is not None and host_of(local.id) in serving:
+                by_role.setdefault(local.role, []).append(local)
+        for role, components in by_role.items():
+            leases = committed(self._local(ETCD)).values(Leadership)
+            holders = [host_of(lease.holder) for lease in leases if lease.name == LEASE_OF[role]]
+            chosen = next((local for local in components if host_of(local.id) in holders), components[0])
+            yield from (local.id for local in components if local is chosen or local.leads)
+        yield from (local.id for local in states if isinstance(local, Kubelet | Proxy))
+
+    def _reconcile(self, client: str) -> None:
+        """Let a client list and act until it makes progress. Undo its steps if it makes none."""
+        length, before, local = self.script.length, self._progress(), self._local(client)
+        is_monitor = isinstance(local, Component) and local.role is Role.NODE_LIFECYCLE
+        lists = LISTS_TO_LEAD if isinstance(local, Component) and not local.leads else 1
+        if is_monitor and not {*self._node_leases()} <= local.memory.remembered:
+            lists = max(lists, LISTS_TO_SUSPECT)
+        for remaining in reversed(range(lists)):
+            if is_monitor:
+                self._renew_node_leases(client)
+            if not self._list(client):
+                break
+            if not remaining and not self._has_request(client) and self._progress() == before:
+                break  # committing the renewal of its own lease would only take time
+            self._commit()
+            if self._progress() != before:
+                return
+        self.script.rewind(length)
+
+    def _list(self, client: str) -> bool:
+        """Give a client the current objects, and return whether it could get them."""
+        lists = [action for action in self.script.candidates("list") if action.parts[0][0] == client]
+        if not any(map(self.script.try_take, lists)):
+            self._commit(everywhere=True)  # its API server's member may be behind
+            if not any(map(self.script.try_take, lists)):
+                return False
+        self._drain(lambda message: message.destination == client)
+        return True
+
+    def _has_request(self, client: str) -> bool:
+        """Return whether a client has sent a request that is not about a lease."""
+        payloads = (message.payload for message in self.script.in_flight if message.source == client)
+        requests = (payload.request for payload in payloads if isinstance(payload, Ask))
+        return any(not (isinstance(item, Update) and isinstance(item.value, Lease)) for item in requests)
+
+    def _serving_apiservers(self) -> set[ProcessId]:
+        return {*map(apiserver_on, self._view.serving)}
+
+    def _node_leases(self) -> list[Lease]:
+        return [
+            item for item in committed(self._local(ETCD)).values(Lease) if not isinstance(item, Leadership)
+        ]
+
+    def _renew(self, node: str, apiservers: set[ProcessId]) -> bool:
+        """Let a kubelet send a heartbeat to one of some API servers, and return whether it could."""
+        renewals = self._at(kubelet_on(node), "renew")
+        return any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals)
+
+    def _renew_node_leases(self, monitor: str) -> None:
+        """Renew each lease that a node lifecycle controller has already seen, if its kubelet can."""
+        seen = self._local(monitor).memory.remembered
+        apiservers = self._serving_apiservers()
+        for lease in self._node_leases():
+            if lease in seen and self._renew(lease.name, apiservers):
+                while self._take_all("replicate"):  # the abstract etcd takes one write at a time
+                    pass
+        self._commit()

@@ -1,0 +1,1 @@
+"""The parameters, faults, verbs and recovery of ``kubernetes-stacked`` and ``kubernetes-external``."""

@@ -1,0 +1,167 @@
+"""Let a whole cluster settle in stages, between which a search decides who leads and where a pod goes."""
+
+from collections.abc import Hashable, Sequence
+from typing import Any
+
+from seatrial.model.kubernetes.api.objects import Node, Pod, Role
+from seatrial.model.kubernetes.api.requests import Ask, Bind
+from seatrial.model.kubernetes.control_plane.decision import Preferred
+from seatrial.model.kubernetes.spec import BALANCER, component_on, host_of
+from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
+from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.scenarios.kubernetes.whole.parameters import uses_readyz
+from seatrial.scenarios.kubernetes.whole.scripting.verbs import WholeClusterVerbs
+from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
+
+STAGES = frozenset({"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "move"})
+"""The parts of a choice that say what is being decided. The others name hosts."""
+
+RECONCILE = (("reconcile",),)
+"""Not a choice, but a point at which states can be merged before the costly part."""
+
+
+class _PlacementDue(Exception):  # noqa: N818  # not an error
+    """Interrupts the routine, with the alternatives for the next pod."""
+
+
+class StagedVerbs(WholeClusterVerbs):
+    """Each stage does a part of `settle`."""
+
+    _stops_for_placements = False
+
+    def begin(self) -> Sequence[Hashable]:
+        """Settle, and return the hosts that may hold a virtual IP. That matters only if links can be cut."""
+        self.settle()
+        if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
+            return ()
+        return [("move", host) for host in self._view.serving]
+
+    def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: PLR0911  # one return per case
+        """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
+        match choice:
+            case None:
+                return self._elections() or self._after_election()
+            case ("elect", host):
+                self._campaign(host)
+                return self._after_election()
+            case ("hold", host):
+                self._check(host, passed=True)
+                return self._after_election()
+            case ("lease", role, host):
+                self._reconcile(component_on(host, role))
+                return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
+            case ("reconcile",):
+                return self._placements()
+            case ("place", scheduler, node):
+                self._prefer(scheduler, node)
+                self._reconcile(scheduler)
+                return self._placements()
+            case ("move", host):
+                self._move_virtual_ip(host)
+            case ("lead", host):
+                self.elect(host)
+            case _:
+                raise ValueError(f"unknown choice: {choice!r}")
+        return ()
+
+    def _placements(self) -> Sequence[Hashable]:
+        self._stops_for_placements = True
+        try:
+            self._pass_time()
+        except _PlacementDue as due:
+            return due.args
+        finally:
+            self._stops_for_placements = False
+        return ()
+
+    def _move_virtual_ip(self, host: str) -> None:
+        """Let the holder miss a health check, which `host` then passes first."""
+        for holder in set(self._pool) - {host}:
+            self.cut(BALANCER, holder)
+            self._check(holder, passed=False)
+            self.heal()
+            self._check(host, passed=True)
+
+    def _elections(self) -> Sequence[Hashable]:
+        self._flush()
+        self._take_all("quorum")
+        if (leader := self._survey().leader) is not None:
+            self._propose(leader)  # a member that returns with a higher term deposes it
+        survey = self._survey()
+        start = self.script.length
+        winners = []
+        for status in survey.statuses if survey.leader is None else ():
+            if self._campaign(status.host):
+                winners.append(("elect", status.host))
+            self.script.rewind(start)
+        return winners
+
+    def _campaign(self, host: str) -> bool:
+        for _ in range(MAX_ELECTIONS):
+            if not self._try(Query(MissLeader(host))):
+                break
+            self._flush()
+        return self._server(host).leads()
+
+    def _holders(self) -> Sequence[Hashable]:
+        """Return the hosts that can take a virtual IP, if its holder fails a check."""
+        self._commit()
+        self._steer()
+        for host in self._pool:
+            self._check(host, passed=False)
+        start = self.script.length
+        holders = []
+        for host in () if self._pool else self._control_hosts:
+            if self._check(host, passed=True):
+                holders.append(("hold", host))
+            self.script.rewind(start)
+        return holders
+
+    def _check(self, host: str, *, passed: bool) -> bool:
+        return self._try(Query(CheckHealth(host, passed, uses_readyz(self.script.parameters))))
+
+    def _after_election(self) -> Sequence[Hashable]:
+        if self._network.endpoint is Endpoint.VIP and (holders := self._holders()):
+            return holders
+        self._prepare()
+        self._take_all("exit")
+        return self._leases(Role.SCHEDULER) or self._leases(Role.REPLICA_SET) or RECONCILE
+
+    def _leases(self, role: Role) -> Sequence[Hashable]:
+        hosts = sorted(map(host_of, self._serving_apiservers()))
+        components = {host: self._local(component_on(host, role)) for host in hosts}
+        if any(component.leads for component in components.values()):
+            return ()
+        return [
+            ("lease", role, host) for host, component in components.items() if component.memory is not None
+        ]
+
+    def _turn(self, client: str) -> None:
+        if self._stops_for_placements and client == component_on(host_of(client), Role.SCHEDULER):
+            nodes = self._feasible_nodes(client)
+            if len(nodes) > 1:
+                raise _PlacementDue(*(("place", client, node) for node in nodes))
+        super()._turn(client)
+
+    def _feasible_nodes(self, scheduler: str) -> list[str]:
+        """Return the nodes to which the scheduler's own rules would bind the next pod."""
+        data = self._store.latest
+        if all(pod.node for pod in data.values(Pod)):
+            return []
+        start = self.script.length
+        nodes: set[str] = set()
+        for node in data.values(Node):
+            if self._prefer(scheduler, node.name) and self._list(scheduler):
+                asks = [
+                    message.payload for message in self.script.in_flight if isinstance(message.payload, Ask)
+                ]
+                nodes |= {ask.request.node for ask in asks if isinstance(ask.request, Bind)}
+            self.script.rewind(start)
+        return sorted(nodes)
+
+    def _prefer(self, scheduler: str, node: str) -> bool:
+        actions = (
+            action for action in self.script.with_event(Preferred(node)) if scheduler in dict(action.parts)
+        )
+        return any(map(self.script.try_take, actions))

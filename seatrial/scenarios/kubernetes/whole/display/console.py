@@ -1,0 +1,155 @@
+"""The controls of a whole cluster in ``seatrial play``, and the output of ``kubectl``."""
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations
+
+from attrs import evolve
+
+from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
+from seatrial.core.headline import Importance
+from seatrial.core.picture import Host, Picture, wire_target
+from seatrial.model.kubernetes.spec import BALANCER, USER
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view_parts import HostView
+from seatrial.scenarios.kubernetes.display.explanation import store_in
+from seatrial.scenarios.kubernetes.display.headlines import etcd_events, host_events, worker_events
+from seatrial.scenarios.kubernetes.display.links import host_names
+from seatrial.scenarios.kubernetes.whole.display.headlines import endpoint_events
+from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
+from seatrial.scenarios.kubernetes.whole.faults import VERBS, Situation, possible_verbs
+from seatrial.support.text import Identifier, joined, say
+
+
+class WholeClusterConsole(Console):
+    """A failure takes effect at once. The cluster reacts when the player lets time pass."""
+
+    view: KubernetesView
+    verbs = (*dict.fromkeys(verb.name for verb in VERBS), "cut", "create_pod", "settle")
+    opening = (SETTLE,)
+    is_default = True
+
+    @property
+    def _network(self) -> Network:
+        """The links and hosts, without a user's choice of a server."""
+        network = next(local for local in self.locals if isinstance(local, Network))
+        return evolve(network, choices=frozenset())
+
+    def picture(self) -> Picture:
+        picture = WholeClusterPicture(self.locals).picture()
+        rows = tuple(tuple(map(self._with_target, row)) for row in picture.rows)
+        zones = tuple(evolve(zone, target=f"zone {zone.name}") for zone in picture.zones)
+        return evolve(picture, rows=rows, zones=zones)
+
+    def _with_target(self, host: Host) -> Host:
+        is_machine = host.name in self.view or host.name == BALANCER
+        return evolve(host, target=str(host.name)) if is_machine else host
+
+    def controls(self) -> Iterator[Control]:
+        yield Control(say("let time pass"), (SETTLE,))
+        yield Control(say("create a pod"), (Call("create_pod"),))
+        if self.view.cut_links:
+            yield Control(say("restore all links"), (HEAL,))
+        yield from self._fault_controls()
+        yield from map(self._isolation, self.view.hosts)
+        for host in self.view.control_planes:
+            yield evolve(self._link(host.name, BALANCER), target=wire_target(host.name, "above"))
+        for first, second in combinations(self.view.etcd.members, 2):
+            yield evolve(self._link(first.name, second.name), group=say("More network failures"))
+
+    def _fault_controls(self) -> Iterator[Control]:
+        store = next(local for local in self.locals if isinstance(local, ReplicatedStore))
+        situation = Situation(self.view, self._network, store)
+        for fault, verb, arguments in possible_verbs(situation):
+            if verb.button is None:
+                continue
+            control = Control(verb.button(situation, *arguments), (Call(verb.name, arguments),))
+            if fault.shape is None:
+                yield evolve(control, group=say("More network failures"))
+            else:
+                yield evolve(control, target=fault.shape(*arguments))
+
+    def _isolation(self, host: HostView) -> Control:
+        """Return the control for the wire that joins a member to its peers, or another host to all."""
+        members = self.view.etcd.members
+        is_external = host.api is None and host not in self.view.workers
+        target = wire_target(host.name, "above" if is_external else "below")
+        if host.member is not None and len(members) > 1:
+            peers = [member.name for member in members]
+        else:
+            peers = [BALANCER, *(other.name for other in self.view.hosts)]
+        cut = [(host.name, peer) for peer in peers if (host.name, peer) in self.view.cut_links]
+        is_alone = all((host.name, peer) in cut for peer in peers if peer not in {host.name, BALANCER})
+        if cut and (host.is_cut_off or is_alone):
+            return Control(say("reconnect {}", host.name), reconnecting(cut, self.view.cut_links), target)
+        return Control(say("isolate {}", host.name), (Call("isolate", (host.name,)),), target)
+
+    def _link(self, *ends: str) -> Control:
+        endpoint = self._network.endpoint
+        names = host_names(ends, endpoint) if endpoint.is_direct else ends
+        if ends in self.view.cut_links:
+            return Control(say("reconnect {} and {}", *names), reconnecting([ends], self.view.cut_links))
+        return Control(say("disconnect {} and {}", *names), (Call("cut", ends),))
+
+    def events(self, old: KubernetesView) -> Iterator[str]:
+        new = self.view
+        for headline in (*host_events(old, new), *etcd_events(old, new, store_in(self.locals))):
+            yield headline.text
+        for was, host in zip(old.hosts, new.hosts, strict=True):
+            if was.is_up and host.is_up and was.is_cut_off != host.is_cut_off:
+                yield say("{}: {}", host.name, say("cut off") if host.is_cut_off else say("reconnected"))
+        yield from (headline.text for headline in endpoint_events(old, new))
+        if writes := list(self._writes(old)):
+            yield say("{}: {}", say("etcd commits"), joined(", ", writes))
+        for was, host in zip(old.hosts, new.hosts, strict=True):
+            yield from (item.text for item in worker_events(was, host) if item.importance > Importance.MINOR)
+
+    def _writes(self, old: KubernetesView) -> Iterator[str]:
+        ready = {node.name for node in old.nodes if node.is_ready}
+        for node in self.view.nodes:
+            if node.is_ready != (node.name in ready):
+                yield say("mark {} as reachable" if node.is_ready else "mark {} as unreachable", node.name)
+        yield from (say("remove {}", pod.name) for pod in old.pods if pod.name not in self.view)
+        for pod in self.view.pods:
+            was = next((item for item in old.pods if item.name == pod.name), None)
+            if was is None:
+                yield say("create {}", pod.name)
+            if pod.node and (was is None or was.node != pod.node):
+                yield say("bind {} to {}", pod.name, pod.node)
+            if pod.phase == "Terminating" and (was is None or was.phase != pod.phase):
+                yield say("mark {} for deletion", pod.name)
+
+    def terminal(self) -> list[str]:
+        command = Identifier("$ kubectl get nodes,pods")
+        if outage := self.view.outage:
+            hosts = [host.name for host in self.view.control_planes]
+            reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
+            if any(self.view[host].runs("apiserver") for host in reached):
+                error = "Error from server: etcdserver: request timed out"
+            else:
+                error = "Unable to connect to the server: i/o timeout"
+            return [command, Identifier(error), "", outage]
+        roles = {host.name: "control-plane" for host in self.view.control_planes}
+        nodes = [
+            (f"node/{node.name}", "Ready" if node.is_ready else "NotReady", roles.get(node.name, "<none>"))
+            for node in self.view.nodes
+        ]
+        pods = [(f"pod/{pod.name}", str(pod.phase), pod.node or "<none>") for pod in self.view.pods]
+        return [command, *_table("ROLES", nodes), "", *_table("NODE", pods)]
+
+    def assertions(self, *, is_exact: bool) -> Iterator[str]:
+        down = [str(host.name) for host in self.view.hosts if not host.is_up]
+        yield f"[host.name for host in cluster.hosts if not host.is_up] == {down!r}"
+        if not self.view.is_balancer_up:
+            yield "not cluster.is_balancer_up"
+        yield "cluster.outage is not None" if self.view.outage else "cluster.outage is None"
+        if is_exact:
+            yield f"cluster.running == {[str(pod) for pod in self.view.running]!r}"
+
+
+def _table(last_column: str, rows: Sequence[tuple[str, str, str]]) -> Iterator[str]:
+    if rows:
+        for name, status, last in (("NAME", "STATUS", last_column), *rows):
+            yield Identifier(f"{name:11} {status:13} {last}")

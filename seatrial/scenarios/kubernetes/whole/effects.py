@@ -1,0 +1,116 @@
+"""The cells of the table of failures: what each means for writes, new pods and workloads, at worst.
+
+A wait follows from the parts that were lost, whether or not they led anything in the run that was searched.
+"""
+
+from collections.abc import Sequence
+from math import ceil
+from typing import Literal
+
+from seatrial.core.incidents import Course, Duration, Effect
+from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.scenarios.kubernetes.whole import timers
+from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, replicas_restored, writes_succeed
+from seatrial.scenarios.kubernetes.whole.health import Health
+from seatrial.support.text import Identifier, say
+
+MAX_SECONDS_SHOWN = 180
+"""A longer duration is shown in minutes."""
+
+Courses = Sequence[Course[Health]]
+
+
+def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[str, Effect]:
+    """Return the worst effects of some courses that a failure can take, by column."""
+    writes = _longest([_write_failover(course, endpoint) for course in courses])
+    loses_apiserver = any(course.during.apiservers < course.before.apiservers for course in courses)
+    control = writes + timers.LEADER_FAILOVER if writes.high or loses_apiserver else timers.NO_WAIT
+    lost_nodes = max(course.before.nodes - course.during.nodes for course in courses)
+    replacement = control + timers.replacement(toleration, max(1, lost_nodes))
+    effects = {
+        "writes": _writes(courses, writes),
+        "new_pods": _new_pods(courses, control + timers.POD_START if control.high else control),
+    }
+    for index, workload in enumerate(courses[0].before.workloads):
+        effects[workload.name] = _workload(courses, index, replacement)
+    return effects
+
+
+def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
+    before = course.before
+    during = course.during
+    wait = timers.NO_WAIT
+    if during.members < before.members or during.endpoints < before.endpoints:
+        wait += timers.ETCD_FAILOVER
+    if during.apiservers < before.apiservers or during.backends < before.backends:
+        wait += timers.ENDPOINT_FAILOVER[endpoint]
+    return wait
+
+
+def _longest(durations: Sequence[Duration]) -> Duration:
+    return max(durations, key=lambda duration: duration.high)
+
+
+def _writes(courses: Courses, wait: Duration) -> Effect:
+    heading = say("API writes")
+    for course in courses:
+        if cause := course.unmet.get(writes_succeed.name):
+            return Effect(heading, "fails", say("FAIL until repair"), cause=cause)
+    return _pause(heading, wait)
+
+
+def _new_pods(courses: Courses, wait: Duration) -> Effect:
+    heading = say("new pods")
+    failing = [course for course in courses if new_pod_runs.name in course.unmet]
+    if not failing:
+        return _pause(heading, wait)
+    for course in failing:
+        if not course.after.is_full or writes_succeed.name in course.unmet:
+            return Effect(heading, "fails", say("FAIL until repair"), cause=course.unmet[new_pod_runs.name])
+    if any(replicas_restored.name in course.unmet for course in courses):
+        text = say("no room for another pod")
+    else:
+        text = say("replicas restored, no room for another pod")
+    return Effect(heading, "no-room", text, cause=failing[0].unmet[new_pod_runs.name])
+
+
+def _pause(heading: str, wait: Duration) -> Effect:
+    if not wait.high:
+        return Effect(heading, "ok", say("ok"))
+    return Effect(heading, "pause", say("pause, {}", _span(wait)), wait)
+
+
+def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
+    workload = courses[0].before.workloads[index]
+    replicas = workload.replicas
+    heading = say(
+        "{} ({} replica)" if replicas == 1 else "{} ({} replicas)", Identifier(workload.name), replicas
+    )
+    finally_serving = min(course.after.workloads[index].serving for course in courses)
+    serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
+    if serving >= replicas:
+        is_restored = all(course.after.workloads[index].is_restored for course in courses)
+        text = say("serves") if is_restored else say("serves, on stale routes")
+        return Effect(heading, "ok", text, serving=replicas)
+    status: Literal["reduced", "down"] = "reduced" if serving else "down"
+    share = say("{some} of {all}", some=serving, all=replicas) if serving else say("DOWN")
+    if finally_serving == serving:
+        if serving >= min(course.before.workloads[index].serving for course in courses):
+            text = say("{}, as before", share)
+        elif all(course.after.workloads[index].is_restored for course in courses):
+            text = say("{} until repair (running, but not reached)", share)
+        else:
+            text = say("{} until repair", share)
+        return Effect(heading, status, text, serving=serving)
+    text = say("{} for {}", share, _span(wait))
+    if finally_serving < replicas:
+        text = say("{}, then {} of {}", text, finally_serving, replicas)
+    return Effect(heading, status, text, wait, serving=serving)
+
+
+def _span(wait: Duration) -> str:
+    if not wait.low:
+        return say("up to {} s", wait.high)
+    if wait.high <= MAX_SECONDS_SHOWN or wait.low < 60:
+        return say("{} to {} s", wait.low, wait.high)
+    return say("{} to {} min", wait.low // 60, ceil(wait.high / 60))

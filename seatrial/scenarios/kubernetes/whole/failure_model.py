@@ -1,0 +1,252 @@
+"""The failures and repairs of a whole cluster that a search tries, and the goals of its settled states."""
+
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from typing import Any, ClassVar
+
+from seatrial.core.errors import WrongUsage
+from seatrial.core.incidents import Course, Effect, FieldKind, Incident, Merging
+from seatrial.core.property import Property
+from seatrial.core.verbs import Script
+from seatrial.model.kubernetes.api.objects import Pod, StatefulPod
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.scenarios.kubernetes.display.explanation import view_of
+from seatrial.scenarios.kubernetes.parameters import LABELS
+from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
+from seatrial.scenarios.kubernetes.whole.effects import effects_of
+from seatrial.scenarios.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, Situation, incidents_in
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements, role_of
+from seatrial.scenarios.kubernetes.whole.goals import (
+    GOALS,
+    keeps_serving,
+    new_pod_runs,
+    replicas_restored,
+    writes_succeed,
+)
+from seatrial.scenarios.kubernetes.whole.health import Health, health_of
+from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, uses_readyz
+from seatrial.scenarios.kubernetes.whole.settled_key import (
+    COARSE_FIELDS,
+    DETAILED_FIELDS,
+    coarse_key,
+    detailed_key,
+    final_key,
+    has_bridge,
+)
+from seatrial.support.text import Identifier, joined, say
+
+SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
+"""The budgets with which 0 leaves out some incidents."""
+
+
+EVENTS_TO_BLOCK_A_POD = 3
+"""A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
+
+
+def _stage(choices: Sequence[Any]) -> frozenset[str]:
+    return frozenset(part for choice in choices for part in choice if part in STAGES)
+
+
+class ClusterFailures(StagedVerbs):
+    """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
+
+    goals: ClassVar[Mapping[str, Property]] = GOALS
+    interim_goal: ClassVar[Property] = keeps_serving
+    coarse_fields: ClassVar[Mapping[str, FieldKind]] = COARSE_FIELDS
+    detailed_fields: ClassVar[Mapping[str, FieldKind]] = DETAILED_FIELDS
+    budgets: ClassVar[tuple[str, ...]] = (
+        *SWITCHES,
+        *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
+        *("terms", "batches", "user-pods", "writes", "pods", "placements"),
+        *("operations", "forced-deletions", "member-changes"),
+    )
+
+    def __init__(self, script: Script, memo: set[Hashable]) -> None:
+        super().__init__(script)
+        self._idle = memo
+
+    @staticmethod
+    def parameters_for(
+        values: Mapping[str, Any], given: Collection[str], events: int, *, is_new: bool = True
+    ) -> dict[str, Any]:
+        for name in ClusterFailures.budgets:
+            if name in given and (name not in SWITCHES or values[name]):
+                remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
+                raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
+        if not values["deaths"] and not values["cuts"]:
+            raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
+        may_have_scaled = values["operations"]
+        most_replicas = values["pods"] if may_have_scaled else values["replicas"]
+        changed = {
+            "user-pods": values["user-pods"] + 1,
+            "writes": values["writes"] + events + 1,
+            "pods": values["pods"] + events * most_replicas,
+            "placements": 1,
+        }
+        replicas = values["replicas"] + values["stateful-replicas"]
+        if is_new and "capacity" not in given and values["capacity"] == replicas:
+            changed["capacity"] = values["capacity"] + 1  # one worker has room for the new pod too
+        return changed
+
+    @staticmethod
+    def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
+        endpoint = ENDPOINTS[values["api-endpoint"]]
+        assumed = []
+        if endpoint is Endpoint.RELIABLE:
+            assumed.append(say("the load balancer never fails (--api-endpoint balancer lets it)"))
+        if endpoint is Endpoint.BALANCER:
+            assumed.append(say("API clients reach the load balancer while it is up"))
+        if endpoint is not Endpoint.FIXED and uses_readyz(values):
+            assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
+        if is_new and not values[FIRST_NODES.name]:
+            assumed.append(say("pods start spread over nodes, not zones (--first-nodes places them)"))
+        assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
+        assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
+        omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
+        options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
+        omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
+        return say("assumed: {}", joined("; ", assumed)), omitted
+
+    @staticmethod
+    def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
+        if not layout_of(values).zones:
+            return [say("NOT CHECKED: losing the only zone, which stops everything; see --zones")]
+        if [incident.verb for incident in interruption] == [ClusterFailures.crash_zone.__name__]:
+            return [say("all replicas may start in that zone; --first-nodes chooses their nodes")]
+        return []
+
+    @staticmethod
+    def other_starts(values: Mapping[str, Any], events: int, merging: Merging) -> Iterator[dict[str, Any]]:
+        if values[FIRST_NODES.name]:
+            return
+        by_host = merging is not Merging.COARSE
+        by_name: list[type[Pod]] = []
+        if by_host or events >= EVENTS_TO_BLOCK_A_POD:
+            by_name.append(StatefulPod)
+        if merging is Merging.NONE:
+            by_name.append(Pod)
+        for nodes in other_placements(layout_of(values), values, by_host=by_host, by_name=by_name):
+            yield {FIRST_NODES.name: nodes}
+
+    @staticmethod
+    def effects(courses: Sequence[Course[Health]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
+        return effects_of(courses, ENDPOINTS[values["api-endpoint"]], values["toleration"])
+
+    def health(self) -> Health:
+        return health_of(self.script.locals, self._view)
+
+    def interruption(self, health: Health) -> str | None:
+        return health.interruption
+
+    def is_interim(self, choices: Sequence[Hashable]) -> bool:
+        return choices == RECONCILE
+
+    def key(self, choices: Sequence[Any], *, is_detailed: bool) -> Hashable:
+        if is_detailed:
+            return detailed_key(self._store, self._network, self.script.locals), tuple(choices)
+        return coarse_key(self._store, self._network, self.script.locals), _stage(choices)
+
+    def final_key(self, choices: Sequence[Any]) -> Hashable:
+        stage = _stage(choices)
+        if not stage.isdisjoint({"elect", "hold"}):
+            return self.key(choices, is_detailed=False)
+        return final_key(self._store, self._network, self.script.locals, self._view), stage
+
+    # Incidents
+
+    @staticmethod
+    def incident_texts(states: tuple[Any, ...]) -> Sequence[str]:
+        network = next(local for local in states if isinstance(local, Network))
+        store = next(local for local in states if isinstance(local, ReplicatedStore))
+        situation = Situation(view_of(states), network, store)
+        return [incident.text for incident in incidents_in(situation, lambda _: True)]
+
+    def incidents(self) -> Sequence[Incident]:
+        return list(incidents_in(self._faults, lambda kind: bool(self.script.candidates(kind))))
+
+    def preludes(self, incidents: Sequence[Incident]) -> Mapping[Hashable, Sequence[Incident]]:
+        members = self._store.hosts
+        links = self._network.links
+        survey = self._survey()
+        leader = survey.leader
+        if leader is None or has_bridge(members, links):  # the key has the leader
+            return {}
+        bridging = [
+            incident
+            for incident in incidents
+            if incident.verb == self.cut_zones.__name__
+            and has_bridge(members, links | self._faults.zone_link(*incident.arguments))
+        ]
+        followers = [host for host in survey.followers_of(leader) if host != leader.host]
+        return {("lead", host): bridging for host in followers if bridging}
+
+    def symmetry_class(self) -> Hashable:
+        network = self._network
+        zone_of = dict(network.zones)
+        # Unless the user has placed the pods, the search tries every symmetric placement.
+        pods = self._view.pods if self.script.parameters[FIRST_NODES.name] else ()
+        zones: dict[str | None, list[tuple[Any, ...]]] = {}
+        for host in (*self._hosts, BALANCER):
+            damage = (host in network.dead, sum(host in link for link in network.links))
+            own = tuple(pod.name for pod in pods if pod.node == host)
+            zones.setdefault(zone_of.get(host), []).append((role_of(host, network.endpoint), damage, own))
+        return tuple(sorted(tuple(sorted(hosts)) for hosts in zones.values()))
+
+    # Goals
+
+    def leave_mark(self) -> None:
+        if self._view.outage is None:
+            self._prepare_request()
+            self._write(None, self._backend)
+
+    def unmet_goals(self, *, is_detailed: bool) -> Iterator[tuple[str, str]]:
+        if self._pool:
+            self._read(None, self._backend, cached=False)  # lets the properties look for earlier writes
+        start = self.script.length
+        trials: dict[str, Callable[[], str | None]] = {
+            writes_succeed.name: self._try_writes,
+            new_pod_runs.name: lambda: self._try_new_pod(on_every_node=is_detailed),
+            replicas_restored.name: lambda: replicas_restored(self.script.locals),
+        }
+        for goal, trial in trials.items():
+            self.script.rewind(start)
+            if reason := trial():
+                yield goal, reason
+
+    def _try_writes(self) -> str | None:
+        """Write through every backend and member, until one fails."""
+        start = self.script.length
+        if not self._pool:
+            self._write(None, None)
+        for host, member in self._routes(self._pool):
+            self.script.rewind(start)
+            self._route(None, host, member)
+            if self._write(None, host) != "acknowledged":
+                break
+        return writes_succeed(self.script.locals)
+
+    def _try_new_pod(self, *, on_every_node: bool) -> str | None:
+        try:
+            self.create_pod()
+        except WrongUsage:
+            reason = new_pod_runs(self.script.locals)
+            if reason is None:  # it has judged an earlier pod
+                raise
+            return reason
+        if on_every_node:
+            return self._try_placements([None])
+        self.settle()
+        return new_pod_runs(self.script.locals)
+
+    def _try_placements(self, choices: Sequence[Hashable]) -> str | None:
+        """Settle after each of the choices that are due, until the new pod does not run."""
+        if not choices:
+            return new_pod_runs(self.script.locals)
+        start = self.script.length
+        for choice in choices:
+            self.script.rewind(start)
+            if reason := self._try_placements(self.proceed(choice)):
+                return reason
+        return None

@@ -1,0 +1,145 @@
+"""The nodes on which the replicas start: a parameter, and all values that the scheduler could give it."""
+
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterator, Sequence
+
+from attrs import evolve, frozen
+
+from seatrial.core.lists import read_words
+from seatrial.core.parameter import OptionalParameter, Values
+from seatrial.core.process import replace
+from seatrial.model.kubernetes.api.objects import Endpoints, NodeName, Pod
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.whole.layout import Layout
+from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.scenarios.kubernetes.clusters import address
+
+BASE = 16
+"""More than the number of hosts that run pods."""
+
+
+@frozen
+class FirstNodes(OptionalParameter):
+    """The node of each replica, such as ``w1,w3``. Stored with one digit for each, or as 0 for in turn."""
+
+    @property
+    def metavar(self) -> str:
+        return "NODES"
+
+    @property
+    def range(self) -> str:
+        return "comma-separated nodes, or none"
+
+    def validate(self, value: object, before: Values) -> int:
+        if value in (0, None, "none"):  # the value may be a list
+            return 0
+        hosts = _pod_hosts(before)
+        nodes: Sequence[object] = ()
+        if isinstance(value, str):
+            nodes = read_words(value)
+        elif isinstance(value, list | tuple):
+            nodes = value
+        elif type(value) is int:
+            nodes = _decode(value, hosts)
+        count = min(before["replicas"] + before["stateful-replicas"], before["capacity"] * len(hosts))
+        fit = all(node in hosts and nodes.count(node) <= before["capacity"] for node in nodes)
+        if len(nodes) != count or not fit:
+            expected = f"one of {', '.join(hosts)} per replica, {count} in all, within the capacity of each"
+            raise self.invalid(value, expected)
+        return _encode(nodes, hosts)
+
+    def display_value(self, value: int | None, before: Values) -> str:  # overrides
+        return ",".join(_decode(value, _pod_hosts(before))) if value else "none"
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
+        return False
+
+
+FIRST_NODES = FirstNodes("first-nodes", "the node on which each replica starts; those of web come first", 0)
+
+
+def _pod_hosts(values: Values) -> list[str]:
+    prefix = "w" if values["workers"] else "cp"
+    return [f"{prefix}{index + 1}" for index in range(values["workers"] or values["control-planes"])]
+
+
+def _encode(nodes: Sequence[object], hosts: Sequence[object]) -> int:
+    return int("".join(f"{hosts.index(node) + 1:x}" for node in nodes) or "0", BASE)
+
+
+def _decode(value: int, hosts: Sequence[str]) -> list[str]:
+    names = {f"{number:x}": host for number, host in enumerate(hosts, 1)}
+    return [names.get(digit, "?") for digit in f"{value:x}"]
+
+
+def _initial_pods(layout: Layout) -> list[Pod]:
+    return [value for value in layout.spec.stored if isinstance(value, Pod)]
+
+
+def with_first_nodes(layout: Layout, values: Values) -> Layout:
+    """Move the replicas of a layout to the nodes that the parameter names, if it does."""
+    if not values[FIRST_NODES.name]:
+        return layout
+    load = Counter[str]()
+    pods = []
+    nodes = _decode(values[FIRST_NODES.name], _pod_hosts(values))
+    for pod, node in zip(_initial_pods(layout), map(NodeName, nodes), strict=False):  # spare hosts add room
+        load[node] += 1
+        pods.append(replace(pod, node=node, address=address(node, load[node])))
+    addresses = frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)
+    others = [
+        replace(value, addresses=addresses) if isinstance(value, Endpoints) else value
+        for value in layout.spec.stored
+        if not isinstance(value, Pod)
+    ]
+    workers = tuple(
+        evolve(worker, runs=tuple((pod.name, pod.uid) for pod in pods if pod.node == worker.name))
+        for worker in layout.spec.workers
+    )
+    return evolve(layout, spec=evolve(layout.spec, stored=(*pods, *others), workers=workers))
+
+
+def other_placements(
+    layout: Layout, values: Values, *, by_host: bool, by_name: Collection[type[Pod]]
+) -> Iterator[int]:
+    """Yield the other values of the parameter that spread the pods evenly, in any order of creation.
+
+    Args:
+        layout: The cluster with the default placement.
+        values: Its parameters.
+        by_host: Whether to tell symmetric hosts and zones apart.
+        by_name: The classes whose pods are told apart.
+    """
+    hosts = _pod_hosts(values)
+    pods = _initial_pods(layout)
+    labels = [pod.name if type(pod) in by_name else type(pod).__name__ for pod in pods]
+
+    def key(nodes: Sequence[str | None]) -> Hashable:
+        zones: dict[str | None, list[tuple[str, ...]]] = {}
+        for host in (*layout.hosts, BALANCER):
+            own = sorted(label for label, node in zip(labels, nodes, strict=False) if node == host)
+            role = host if by_host else role_of(host, layout.endpoint)
+            zones.setdefault(layout.zones.get(host), []).append((role, str(host in layout.spec.dead), *own))
+        return tuple(sorted(tuple(sorted(zone)) for zone in zones.values()))
+
+    fewest, fuller_hosts = divmod(len(pods), len(hosts))
+    seen = {key([pod.node for pod in pods])}
+
+    def extend(nodes: tuple[str, ...]) -> Iterator[int]:
+        if key(nodes) in seen:
+            return
+        seen.add(key(nodes))
+        if len(nodes) == len(pods):
+            yield _encode(nodes, hosts)
+            return
+        may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
+        for host in hosts:
+            if nodes.count(host) < fewest + may_exceed:
+                yield from extend((*nodes, host))
+
+    return extend(())
+
+
+def role_of(host: str, endpoint: Endpoint) -> str:
+    """Return a name that is equal for interchangeable hosts."""
+    return host if endpoint is Endpoint.FIXED and host == "cp1" else host.rstrip("0123456789")

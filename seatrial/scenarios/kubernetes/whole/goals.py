@@ -1,0 +1,77 @@
+"""What a whole cluster should do once it has settled. The first two goals judge a client's last request."""
+
+from collections.abc import Collection
+
+from seatrial.core.property import PropertyResult, Shape, always
+from seatrial.model.kubernetes.api.objects import Pod, Scale
+from seatrial.model.kubernetes.api.requests import Create, Result
+from seatrial.model.kubernetes.spec import KUBECTL, USER
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
+from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
+from seatrial.scenarios.kubernetes.whole.health import health_of, restored_replicas
+from seatrial.support.text import Identifier, say
+
+
+@always(Shape.ALL, object, cites="")
+def writes_succeed(states: Locals) -> PropertyResult:
+    """Once the cluster has settled, a write is acknowledged, whichever way it takes."""
+    if last_created(states, USER) is not None:
+        return None
+    view = view_of(states)
+    if view.outage:
+        return view.outage
+    failing = [host for host in view.balancer or () if view[host].api != "serving"]
+    if view.degraded:
+        return say("some writes time out: API servers still use a member without a leader")
+    return say("the writes that go through {} fail", failing or say("the load balancer"))
+
+
+@always(Shape.ALL, object, cites="")
+def new_pod_runs(states: Locals) -> PropertyResult:
+    """Once the cluster has settled, a new pod is bound and started."""
+    view = view_of(states)
+    pod = last_created(states, KUBECTL.id)
+    if view.outage or not isinstance(pod, Pod):
+        return view.outage or say("a new pod cannot be created")
+    if pod.name in view.running and view[pod.name].phase == "Running":
+        return None
+    return say("a new pod stays Pending")
+
+
+@always(Shape.ALL, object, cites="")
+def replicas_restored(states: Locals) -> PropertyResult:
+    """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
+    return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET))
+
+
+@always(Shape.ALL, object, cites="")
+def keeps_serving(states: Locals) -> PropertyResult:
+    """Right after each event, and once the cluster has settled, every workload has a replica that serves."""
+    return health_of(states, view_of(states)).interruption
+
+
+def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:
+    """Describe the first of some workloads that does not have its replicas running on Ready nodes."""
+    owners = restored_replicas(view_of(states))
+    store = next(local for local in states if isinstance(local, ReplicatedStore))
+    for scale in store.latest.values(Scale):
+        count = owners.count(scale.name)
+        if scale.name in workloads and count != scale.replicas:
+            return say(
+                "{} has {} of its {} replicas on Ready nodes", Identifier(scale.name), count, scale.replicas
+            )
+    return None
+
+
+def last_created(states: Locals, client: str) -> object:
+    """Return the object of a client's last request, if that was an acknowledged creation."""
+    user = next(local for local in states if isinstance(local, User) and local.id == client)
+    match user.outcomes:
+        case (*_, (Create(value=value), Result.ACKNOWLEDGED)):
+            return value
+    return None
+
+
+GOALS = {goal.name: goal for goal in (writes_succeed, new_pod_runs, replicas_restored)}

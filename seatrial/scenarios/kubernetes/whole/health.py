@@ -1,0 +1,168 @@
+"""Count the parts of a whole cluster that work, and the replicas that serve."""
+
+from collections.abc import Collection, Sequence
+
+from attrs import frozen
+
+from seatrial.model.kubernetes.api.objects import Scale
+from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.reachability import reachable_hosts
+from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
+from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.display.explanation import Locals
+from seatrial.support.text import Identifier, say
+
+
+@frozen
+class Workload:
+    """A Deployment or a StatefulSet, with the number of its replicas that serve.
+
+    It `is_restored` if the API shows all of them running on Ready nodes.
+    """
+
+    name: str
+    replicas: int
+    serving: int
+    is_restored: bool
+
+
+@frozen
+class Health:
+    """What works in a state. It names no host, so it is equal for states that are merged.
+
+    Attributes:
+        members: The etcd members that are connected.
+        endpoints: The fewest members that a serving API server reaches.
+        apiservers: The API servers that serve.
+        backends: Those of them that are linked to the API endpoint.
+        nodes: The kubelets that reach one of those.
+        is_full: Whether there are Ready nodes for pods, and none has room for another.
+        workloads: Those that should have replicas.
+    """
+
+    members: int
+    endpoints: int
+    apiservers: int
+    backends: int
+    nodes: int
+    is_full: bool
+    workloads: tuple[Workload, ...]
+
+    @property
+    def interruption(self) -> str | None:
+        """Which workload does not serve, if any."""
+        names = (Identifier(workload.name) for workload in self.workloads if not workload.serving)
+        return next((say("no replica of {} serves", name) for name in names), None)
+
+
+def health_of(states: Locals, view: KubernetesView) -> Health:
+    """Return the health of a state in which elections and health checks are over."""
+    network = next(local for local in states if isinstance(local, Network))
+    store = next(local for local in states if isinstance(local, ReplicatedStore))
+    clients = connected_clients(view, network)
+    sides = [_serving_replicas(view, side, clients) for side in main_sides(view, network)]
+    restored = restored_replicas(view)
+    room = [
+        node.capacity - sum(pod.node == node.name for pod in view.pods)
+        for node in view.nodes
+        if node.is_ready and node.capacity
+    ]
+    return Health(
+        members=len(view.etcd.connected),
+        endpoints=min((len(endpoints_of(store, network, host)) for host in view.serving), default=0),
+        apiservers=len(view.serving),
+        backends=sum(network.are_linked(BALANCER, host) for host in view.serving),
+        nodes=sum(kubelet_on(host.name) in clients for host in view.hosts),
+        is_full=bool(room) and max(room) <= 0,
+        workloads=tuple(
+            Workload(
+                scale.name,
+                scale.replicas,
+                min(side.count(scale.name) for side in sides),
+                restored.count(scale.name) == scale.replicas,
+            )
+            for scale in sorted(store.latest.values(Scale), key=lambda scale: scale.name != DEPLOYMENT)
+            if scale.replicas
+        ),
+    )
+
+
+def restored_replicas(view: KubernetesView) -> list[str]:
+    """Return the workload of each replica that runs on a Ready node."""
+    ready = {node.name for node in view.nodes if node.is_ready}
+    return [
+        STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT
+        for pod in view.pods
+        if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
+    ]
+
+
+def connected_clients(view: KubernetesView, network: Network) -> set[str]:
+    """Return the running kubelets and kube-proxies that reach an API server that serves."""
+    control_hosts = [host.name for host in view.control_planes]
+    serving = set(view.serving)
+    running = [kubelet_on(host.name) for host in view.hosts if host.runs("kubelet")]
+    running += [proxy_on(host.name) for host in view.hosts if host.runs("proxy")]
+    return {
+        client
+        for client in running
+        if serving.intersection(reachable_hosts(network, client, control_hosts, view.balancer or ()))
+    }
+
+
+def main_sides(view: KubernetesView, network: Network) -> list[set[str]]:
+    """Return the sides of a partition on which users may be: the largest that they are not cut off from."""
+    sides: list[set[str]] = []
+    for host in (host for host in view.hosts if host.is_up):
+        linked = [side for side in sides if any(network.are_linked(host.name, other) for other in side)]
+        sides = [side for side in sides if side not in linked]
+        sides.append({host.name}.union(*linked))
+    cut_off = {host for link in network.links if BALANCER in link for host in link}
+    names = {host.name for host in view.hosts}
+    isolated = {
+        worker.name
+        for worker in view.workers
+        if not any(network.are_linked(worker.name, other) for other in names - {worker.name})
+    }
+    if names - cut_off - isolated:  # users are with those hosts, even if they are down
+        sides = [side for side in sides if not side <= isolated]
+    main = _largest([side for side in sides if not side <= cut_off]) or [set()]
+    zone_of = dict(network.zones)
+    if BALANCER in zone_of and all(zone_of[host] == zone_of[BALANCER] for side in main for host in side):
+        # A load balancer on one host may have been cut off from the users, with its zone.
+        own = {host for host, zone in zone_of.items() if zone == zone_of[BALANCER]}
+        outside = [side for side in sides if side.isdisjoint(own)]
+        if names - own and names - own <= cut_off:  # the links do not tell which zones are cut off
+            main += outside or [set()]
+        else:
+            main += _largest(outside)
+    return main
+
+
+def _largest(sides: Sequence[set[str]]) -> list[set[str]]:
+    return [side for side in sides if len(side) == max(map(len, sides))]
+
+
+def _serving_replicas(view: KubernetesView, side: Collection[str], clients: Collection[str]) -> Sequence[str]:
+    """Return the workload of each replica that runs on one side, and that traffic is still sent to.
+
+    While a kube-proxy reaches the API, it drops the pods of a node that does not. Otherwise, routes stay.
+    """
+    hosts = [host for host in view.hosts if host.name in side and host.is_up]
+    informed = [host for host in hosts if proxy_on(host.name) in clients]
+    routes = {address for host in informed or hosts for address in host.routes}
+    bare = {pod.name for pod in view.pods if pod.is_bare}
+    wanted = {pod.name for pod in view.pods if pod.phase == "Running"}
+    workloads = []
+    for sandbox in (sandbox for host in hosts for sandbox in host.sandboxes):
+        is_dropped = informed and (kubelet_on(sandbox.host) not in clients or sandbox.pod not in wanted)
+        if sandbox.state != "running" or sandbox.pod in bare or is_dropped:
+            continue
+        if sandbox.pod.startswith(STATEFUL_SET):
+            workloads.append(STATEFUL_SET)
+        elif sandbox.address in routes:
+            workloads.append(DEPLOYMENT)
+    return workloads

@@ -1,0 +1,374 @@
+"""The parameters of a whole cluster."""
+
+import json
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any, ClassVar
+from warnings import warn
+
+from attrs import field, frozen
+
+from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.lists import AmbiguousList, read_json_names
+from seatrial.core.parameter import MAX_SIZE, EventsParameter, OptionalParameter, Parameter, Values
+from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS, LABELS
+from seatrial.scenarios.kubernetes.whole.typed_zones import (
+    DoubtfulNames,
+    doubt_about_number,
+    may_be_one_name,
+    read_zones,
+    write_zones,
+)
+from seatrial.support.printable import printable
+
+MAX_HOSTS = 7
+"""The largest number of control-plane nodes, and of etcd members."""
+
+MAX_WORKERS = 10
+MAX_REPLICAS = 20
+MAX_SPARE_HOSTS = 6
+MAX_POD_NAMES = 1000
+
+SPARE_POD_NAMES = 4
+"""Names beyond those for one replacement of every pod. Each adds actions at every worker."""
+
+ZONES = ("a", "b", "c", "d", "e", "f", "g")
+"""The names of zones that the user has only counted."""
+
+MAX_ZONE_BYTES = 100
+"""The longest name of a zone, in UTF-8. Ten such names stay below Python's limit on an integer's digits."""
+
+NAMES_PREFIX = b"zones:"
+"""Starts a `Placement` that is stored as text, which makes it larger than any that is stored as digits."""
+
+LARGER_CLUSTERS = "for a larger cluster, run seatrial audit on a dump of it"
+
+HEALTH_CHECKS = ("readyz", "tcp")
+ENDPOINTS = tuple(Endpoint)
+
+REVISION = 2
+"""The current model. A trace without a revision has the first."""
+
+FIRST_REVISION_PARAMETERS = frozenset(
+    {"terms", "batches", "deaths", "returns", "cuts", "failures", "control-planes", "members", "user-pods"}
+)
+
+
+@frozen
+class HealthCheck(OptionalParameter):
+    """One of some `names`, stored as its index."""
+
+    names: ClassVar[tuple[str, ...]] = HEALTH_CHECKS
+
+    @property
+    def metavar(self) -> str:
+        return "CHECK"
+
+    @property
+    def is_switch(self) -> bool:
+        return False
+
+    @property
+    def range(self) -> str:
+        return " or ".join(self.names)
+
+    def validate(self, value: object, before: Values) -> int | None:
+        return super().validate(self.names.index(value) if value in self.names else value, before)
+
+    def display_value(self, value: int | None, before: Values) -> str:  # overrides
+        return self.names[value or 0]
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
+        return False
+
+
+@frozen
+class ApiEndpoint(HealthCheck):
+    """One of `ENDPOINTS`, stored as its index."""
+
+    names: ClassVar[tuple[str, ...]] = tuple(endpoint.value for endpoint in ENDPOINTS)
+
+    @property
+    def metavar(self) -> str:
+        return "KIND"
+
+
+@frozen
+class WorkerCount(OptionalParameter):
+    """The number of workers. The error for too many names the tool for large clusters."""
+
+    def validate(self, value: object, before: Values) -> int | None:
+        if isinstance(value, int) and value > MAX_WORKERS:
+            raise self.invalid(value, f"{self.range}; {LARGER_CLUSTERS}")
+        return super().validate(value, before)
+
+
+@frozen
+class ZoneCount(OptionalParameter):
+    """The number of zones. The error for names says which options take them."""
+
+    def validate(self, value: object, before: Values) -> int | None:
+        if isinstance(value, str):
+            members = ", --member-zones" if "members" in before else ""
+            options = f"--control-plane-zones{members} and --worker-zones"
+            raise self.invalid(value, f"{self.range}, or name the zone of each host with {options}")
+        return super().validate(value, before)
+
+
+@frozen
+class Placement(OptionalParameter):
+    """The zone of each host, such as ``a,a,b``. Stored as `placement_of` returns it, or as 0 for in turn.
+
+    Args:
+        size: The parameter that counts the hosts, if any. Unless it is given, the zones imply it.
+        max_hosts: The most zones that can be listed.
+    """
+
+    size: str = field(default="", kw_only=True)
+    max_hosts: int = field(default=MAX_HOSTS, kw_only=True)
+
+    @property
+    def metavar(self) -> str:
+        return "ZONES"
+
+    @property
+    def range(self) -> str:
+        return "comma-separated names, or none"
+
+    def implied_values(self, value: object) -> Mapping[str, int]:
+        try:
+            names = self._names(value)
+        except AmbiguousList:  # the number of hosts may settle it
+            return {}
+        return {self.size: len(names)} if self.size and names else {}
+
+    def validate(self, value: object, before: Values) -> int:
+        names = self._names(value, before.get(self.size))
+        size = before[self.size] if self.size else len(names)
+        if names and not size:
+            raise self.invalid(value, f"none, because the cluster has no {self.size}")
+        if names and len(names) != size:
+            example = ",".join(ZONES[index % 2] for index in range(size))
+            raise self.invalid(value, f"one zone per host, {size} in all, such as {example}")
+        return placement_of(names)
+
+    def _names(self, value: object, hosts: int | None = None) -> list[str]:
+        """Return the zones in a text, a list or a stored value. Raises WrongUsage if one is invalid."""
+        if value in (0, None, "none"):  # the value may be a list
+            return []
+        if isinstance(value, str):
+            names = self._read(value, hosts)
+        elif isinstance(value, list | tuple) and all(isinstance(name, str) for name in value):
+            names = list(value)
+        elif isinstance(value, int) and zones_in(value):
+            names = zones_in(value)
+        else:
+            raise self.invalid(value, "the names of zones as text, such as a,b,a")
+        names = [name.strip() for name in names]
+        if len(names) > self.max_hosts:
+            remedy = f"; {LARGER_CLUSTERS}" if self.size else ""
+            raise self.invalid(value, f"one zone per host, for at most {self.max_hosts} hosts{remedy}")
+        for name in names:
+            if expected := _expected_name(name):
+                raise self.invalid(value, expected)
+        return names
+
+    def _read(self, text: str, hosts: int | None) -> list[str]:
+        """Read a text. If only its commas divide it into one zone per host, other separators are in names."""
+        at_commas = text.split(",")
+        try:
+            zones = read_zones(text)
+        except WrongUsage as error:
+            is_settled = len(at_commas) == hosts or may_be_one_name(text) or isinstance(error, DoubtfulNames)
+            if is_settled and isinstance(error, AmbiguousList):
+                return at_commas
+            exact = 'or give the exact names as a JSON list, such as ["eu west 1"]'
+            raise type(error)(f"invalid {self.option}: {error}, {exact}") from None
+        return at_commas if len(at_commas) == hosts != len(zones) else zones
+
+    def warn_if_ambiguous(self, given: Values) -> None:
+        """Warn about valid text with several readings, unless the given number of hosts settles it."""
+        text = given.get(self.name)
+        if isinstance(text, str) and read_json_names(text) is None:
+            try:
+                zones = read_zones(text)
+                doubt = None if self.size in given else doubt_about_number(text, zones)
+            except AmbiguousList as error:
+                zones = [name.strip() for name in text.split(",")]
+                doubt = None if self.size in given and not isinstance(error, DoubtfulNames) else str(error)
+            if doubt:
+                exact = json.dumps(zones, ensure_ascii=False)
+                warn(f"{self.option} is read as {exact}, but {doubt}, or give that list", ModelWarning, 1)
+
+    def display_value(self, value: int | None, before: Values) -> str:  # overrides
+        return write_zones(zones_in(value)) if value else "none"
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
+        return False
+
+
+def _expected_name(name: str) -> str | None:
+    """Return the rule that the name of a zone breaks, if any."""
+    if not name:
+        return "a name for every zone; one is empty"
+    if name == "none":
+        return "another name than none, which stands for no zones"
+    if "," in name or "\n" in name or "\t" in name or printable(name) != name:
+        return "names without commas or control characters"
+    if len(name.encode()) > MAX_ZONE_BYTES:
+        return f"names of at most {MAX_ZONE_BYTES} bytes"
+    return None
+
+
+def placement_of(zones: Sequence[str]) -> int:
+    """Return the value of a `Placement`. Traces store only integers.
+
+    The zones a to g become the digits 1 to 7. With any other name, the integer holds the bytes of the list.
+    """
+    if all(zone in ZONES for zone in zones):
+        return int("".join(str(ZONES.index(zone) + 1) for zone in zones) or 0)
+    return int.from_bytes(NAMES_PREFIX + ",".join(zones).encode())
+
+
+def zones_in(placement: int) -> list[str]:
+    """Return the zones of a `Placement`, or nothing if the integer stands for none."""
+    data = placement.to_bytes((placement.bit_length() + 7) // 8) if placement > 0 else b""
+    if data.startswith(NAMES_PREFIX):
+        return data.removeprefix(NAMES_PREFIX).decode(errors="surrogateescape").split(",")
+    names = {str(number): name for number, name in enumerate(ZONES, 1)}
+    digits = str(placement)
+    return [names[digit] for digit in digits] if set(digits) <= names.keys() else []
+
+
+def uses_readyz(values: Mapping[str, Any]) -> bool:
+    """Return whether the health check asks ``/readyz``, instead of only opening the port."""
+    index: int = values["health-check"]
+    return HEALTH_CHECKS[index] == "readyz"
+
+
+def zones_in_turn(values: Values) -> Sequence[str]:
+    """Return the zones that hosts without a `Placement` fill: a, b, …, unless the others have other names."""
+    counted = ZONES[: values["zones"]]
+    named = _named_zones(values)
+    return counted if set(named) <= set(counted) else named
+
+
+def _named_zones(values: Values) -> list[str]:
+    placements = ("control-plane-zones", "worker-zones", "member-zones", "spare-zones")
+    return list(dict.fromkeys(zone for name in placements for zone in zones_in(values.get(name, 0))))
+
+
+def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
+    """Return the parameters of a cluster with external or stacked etcd."""
+    sizes = ("control-planes", "members") if is_external else ("control-planes",)
+    placements = [
+        Placement("control-plane-zones", "the zone of each control-plane node", 0, size="control-planes"),
+        Placement("worker-zones", "the zone of each worker", 0, size="workers", max_hosts=MAX_WORKERS),
+    ]
+    if is_external:
+        placements.append(Placement("member-zones", "the zone of each etcd member", 0, size="members"))
+    off = partial(OptionalParameter, default=0, maximum=MAX_SIZE)
+    return (
+        Parameter("terms", "the highest term", 12, minimum=1, maximum=MAX_SIZE),
+        Parameter("batches", "log entries, each with a batch of write requests", 100, maximum=MAX_SIZE),
+        Parameter(
+            "deaths",
+            DESCRIPTIONS["deaths"],
+            4,
+            enables=("host-died", "return"),
+            label=LABELS["deaths"],
+            is_fault=True,
+        ),
+        Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100, label=LABELS["returns"]),
+        Parameter(
+            "cuts", "network partitions and cuts of one link; healing is not counted", 4, is_fault=True
+        ),
+        Parameter("failures", DESCRIPTIONS["failures"], 1, is_fault=True),
+        *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),
+        off("user-pods", "pods that a user creates with kubectl"),
+        WorkerCount(
+            "workers",
+            "worker nodes; with 0, the control-plane nodes run the pods",
+            3,
+            maximum=MAX_WORKERS,
+            label="worker-nodes",
+        ),
+        ZoneCount(
+            "zones", "zones, which the hosts of each kind fill in turn", 1, minimum=1, maximum=len(ZONES)
+        ),
+        *placements,
+        OptionalParameter("replicas", "pods of the Deployment web", 2, maximum=MAX_REPLICAS),
+        OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
+        OptionalParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
+        HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
+        ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
+        EventsParameter(
+            "toleration",
+            "seconds for which pods stay on an unreachable node; only sets the durations of --events",
+            300,
+            maximum=86_400,
+        ),
+        off("placements", "1 lets a scheduler choose any node that fits, 0 only the emptiest", maximum=1),
+        off("stops", "stops of one program, such as an API server", is_fault=True),
+        off("operations", "times that an operator scales or deletes", is_fault=True),
+        off("forced-deletions", "pods that an operator deletes by force", is_fault=True),
+        off("member-changes", "etcd members that are added or removed", is_fault=True),
+        off(
+            "spare-hosts",
+            "further hosts, down at first, that can get an etcd member",
+            maximum=MAX_SPARE_HOSTS,
+        ),
+        Placement("spare-zones", "the zones that the spare hosts fill in turn", 0, max_hosts=MAX_SPARE_HOSTS),
+        off("restores", "restores of etcd from a backup", is_fault=True),
+        Parameter("writes", "objects that the user creates", 3, minimum=1, maximum=MAX_SIZE),
+        Parameter(
+            "pods", "the highest number in a pod's name", _enough_names, minimum=1, maximum=MAX_POD_NAMES
+        ),
+        Parameter(
+            "revision",
+            "the model; 1 is only for the runs of earlier releases",
+            REVISION,
+            minimum=1,
+            maximum=REVISION,
+        ),
+    )
+
+
+def _room_for_all(values: Values) -> int:
+    return int(max(2, values["replicas"] + values["stateful-replicas"]))
+
+
+def _enough_names(values: Values) -> int:
+    return int(2 * values["replicas"] + SPARE_POD_NAMES)
+
+
+def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
+    """Return an error message if the parameter values are inconsistent."""
+    if values["pods"] < values["replicas"]:
+        return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
+    if ENDPOINTS[values["api-endpoint"]] is Endpoint.FIXED and values["health-check"]:
+        return "--health-check has no effect with --api-endpoint fixed, which checks nothing; remove it"
+    hosts = max(values["control-planes"], values["workers"], values.get("members", 0))
+    if values["zones"] > hosts:
+        return f"invalid --zones: {values['zones']}; use at most {hosts}, or one would have no host"
+    if problem := _validate_zones(declared, values):
+        return problem
+    for parameter in declared if values["revision"] < REVISION else ():
+        is_newer = parameter.name not in {*FIRST_REVISION_PARAMETERS, "revision"}
+        if is_newer and values[parameter.name] != parameter.default_value(values):
+            return f"the model of revision 1 has no {parameter.option}; remove it, or use a newer run"
+    return None
+
+
+def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
+    placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
+    used = set(_named_zones(values))
+    needed = [parameter for parameter in placements if parameter.size and values[parameter.size]]
+    missing = [parameter.option for parameter in needed if not values[parameter.name]]
+    counted = set(zones_in_turn(values))
+    if used and missing and values["zones"] == 1:
+        return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
+    if values["zones"] > 1 and (len(counted) != values["zones"] or (not missing and used != counted)):
+        return f"--zones is {values['zones']}, but hosts are placed in {', '.join(sorted(used))}; correct one"
+    return None

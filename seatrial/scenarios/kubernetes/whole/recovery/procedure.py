@@ -1,0 +1,195 @@
+"""Let a cluster settle with its faults, and again after each repair. Check the goals that it owes."""
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any
+
+from seatrial.core.parameter import MAX_SIZE
+from seatrial.core.property import Property
+from seatrial.core.recovery import OutOfStepsError, Procedure, Recovery, Stall
+from seatrial.core.system import Action
+from seatrial.model.kubernetes.faults import Return
+from seatrial.model.kubernetes.spec import KUBECTL
+from seatrial.model.kubernetes.whole.actions.kinds import FAULT_KINDS, REPAIR_KINDS
+from seatrial.model.kubernetes.whole.network import Endpoint, Reconnect
+from seatrial.scenarios.kubernetes.display.explanation import spare_hosts
+from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
+from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
+from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST, Races
+from seatrial.scenarios.kubernetes.whole.recovery.retry import Retry
+from seatrial.scenarios.kubernetes.whole.recovery.settling import SETTLES, WRITES
+from seatrial.support.text import say
+
+GOALS = (
+    writes_succeed,
+    new_pod_runs,
+    convergence.owed_replicas_restored,
+    convergence.nodes_converge,
+    convergence.pods_converge,
+    convergence.endpoints_converge,
+    convergence.routes_converge,
+    convergence.leases_move_forward,
+    convergence.pods_fit,
+    convergence.evictions_pause,
+    convergence.routes_survive,
+    convergence.backup_restores,
+    convergence.pending_pods_go_first,
+    convergence.forced_deletion_is_immediate,
+)
+
+NEEDED_PARAMETERS = {
+    convergence.backup_restores.name: "restores",
+    convergence.pending_pods_go_first.name: "operations",
+    convergence.forced_deletion_is_immediate.name: "forced-deletions",
+}
+
+RECOVERY_STEPS = 200_000
+"""Far more than the largest cluster needs. One that never comes to rest runs out of rounds much sooner."""
+
+INTERVAL = 5
+"""The runs for each recovery, which takes as long as several of them."""
+
+OPERATIONS = ("submit", "scale", "delete", "force-delete", "pin", "change", "join", "backup", "restore")
+
+
+def recovery_of(values: Mapping[str, Any]) -> Recovery:
+    """Return the recovery check of a cluster with these parameters."""
+    most_replicas = values["replicas"]
+    if values["operations"]:
+        most_replicas = max(most_replicas, values["pods"] // 2) + MAX_BURST
+    larger = {
+        "writes": min(values["writes"] + 2, MAX_SIZE),
+        "user-pods": min(values["user-pods"] + 2, MAX_SIZE),
+        "pods": min(values["pods"] + 2 * most_replicas, MAX_POD_NAMES),
+        "placements": 1,
+    }
+    procedure = Procedure(
+        recover=lambda attempt: _Recovery(attempt).recover(),
+        parameters=larger,
+        settle=lambda attempt: _Recovery(attempt).pause(),
+        incidents={*FAULT_KINDS, *REPAIR_KINDS, *OPERATIONS},
+        retry=lambda attempt, goal: Retry(attempt).meets(goal),
+    )
+    goals = [
+        goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
+    ]
+    return Recovery(tuple(goal.name for goal in goals), None, INTERVAL, procedure=procedure)
+
+
+class _Recovery(Races):
+    def recover(self) -> Stall | None:
+        try:
+            for goal in self._due_goals():
+                if goal.name in self._recovery.goals:
+                    self._recovery.judged.add(goal.name)
+                    if message := goal(self.script.locals):
+                        return Stall(goal.name, message, ())
+        except OutOfStepsError:
+            return Stall("recovery", "the recovery has used all its steps", (), is_out_of_steps=True)
+        if self._is_restless:
+            return Stall("recovery", "the cluster never comes to rest", ())
+        return None
+
+    # Goals
+
+    def _due_goals(self) -> Iterator[Property]:
+        """Drive the recovery. Yield each goal that is owed, while the run is in the state that it judges."""
+        race = self._recovery.random.choice((self.delay_leaders, self.scale_in_a_burst, self._lose_workers))
+        has_raced = False
+        while True:
+            yield from self._goals_after_settling()
+            if self._is_restless:
+                return
+            expected = Expectations(self.script.locals)
+            if not has_raced and expected.owes_writes and expected.has_scheduler and expected.has_controllers:
+                has_raced = True
+                yield from self._goals_of_races(race, expected)
+            if not self._repair():
+                return
+
+    def _goals_of_races(
+        self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations
+    ) -> Iterator[Property]:
+        """Try the short races and a long one, and undo each."""
+        settled = self.script.length
+        self.read_from_new_leader(expected)
+        self.script.rewind(settled)
+        yield from self.delay_heartbeats(expected)
+        self.script.rewind(settled)
+        yield from self.delete_by_force(expected)
+        self.script.rewind(settled)
+        yield from race(expected)
+        if self.script.length > settled:
+            yield from self._goals_after_settling()
+            self.script.rewind(settled)
+
+    def _lose_workers(self, expected: Expectations) -> Iterator[Property]:
+        settled = self.script.length
+        self.lose_busy_workers(expected)
+        if self.script.length > settled:
+            yield from self._goals_after_settling()
+            while self._repair():
+                pass
+
+    def _goals_after_settling(self) -> Iterator[Property]:
+        self._recovery.begin(SETTLES)
+        self._prepare()
+        did_fit = convergence.pods_fit(self.script.locals) is None
+        had_routes = convergence.routes_survive(self.script.locals) is None
+        self.settle()
+        expected = Expectations(self.script.locals)
+        settled = self.script.length
+        for host in expected.backends if expected.owes_writes else ():
+            self._recovery.begin(WRITES)
+            self._route(None, host, self._endpoint(host))
+            self._write(None, host)
+            yield writes_succeed
+            self.script.rewind(settled)
+        if expected.owes_new_pod and not self._is_restless:
+            self._recovery.begin(say("a user creates a pod"))
+            self._request(KUBECTL.id)
+            self.settle()
+            yield new_pod_runs
+            self.script.rewind(settled)
+        owes_virtual_ip = expected.network.endpoint is Endpoint.VIP and expected.candidates
+        owed = (
+            (convergence.nodes_converge, expected.has_controllers),
+            (convergence.pods_fit, expected.has_scheduler and did_fit),
+            (convergence.routes_survive, had_routes),
+            (convergence.pods_converge, True),
+            (convergence.owed_replicas_restored, expected.owed_workloads),
+            (convergence.endpoints_converge, expected.has_controllers),
+            (convergence.routes_converge, expected.backends or owes_virtual_ip),
+        )
+        yield from (goal for goal, is_owed in owed if is_owed)
+        if self._store.snapshot is not None and expected.members:
+            self._recovery.begin(say("the operator restores the backup"))
+            if not self._take_all("halt"):  # its weight is 0
+                return
+            self._take_all("reset")
+            any(map(self.script.try_take, self.script.candidates("restore")))
+            yield convergence.backup_restores
+            self.script.rewind(settled)
+
+    # Repairs
+
+    def _repair(self) -> bool:
+        """Repair one fault, and return whether there was one. The programs of a host start together."""
+        actions = list(filter(self._is_repair, self.script.candidates("return", "resume", "heal", "join")))
+        self._recovery.random.shuffle(actions)
+        for action in actions:
+            self._recovery.begin(str(action))
+            if self.script.try_take(action):
+                for other in actions if action.kind == "resume" else ():
+                    if other.kind == "resume" and other.parts[0] == action.parts[0]:
+                        self.script.try_take(other)
+                return True
+        return False
+
+    def _is_repair(self, action: Action) -> bool:
+        """A spare host that was never used stays down, and `Reconnect` trades one cut for another."""
+        _, event = action.parts[0]
+        if isinstance(event, Return):
+            return event.host not in spare_hosts(self.script.locals)
+        return not isinstance(event, Reconnect)

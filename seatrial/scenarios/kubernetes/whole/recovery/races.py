@@ -1,0 +1,155 @@
+"""Requests with bad timing, which a settled cluster must withstand. Random steps rarely line them up.
+
+Messages are late, or workers fail while they are busy. Each race yields the goals that apply on its way.
+"""
+
+from collections.abc import Iterator
+
+from seatrial.core.property import Property
+from seatrial.core.system import Action
+from seatrial.model.kubernetes.api.objects import Role
+from seatrial.model.kubernetes.api.requests import Delete, Resize
+from seatrial.model.kubernetes.faults import Die
+from seatrial.model.kubernetes.spec import KUBECTL, USER, component_on
+from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.events import Campaign, Order
+from seatrial.model.kubernetes.whole.network import Choose, CutLinks
+from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
+from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.scenarios.kubernetes.whole.recovery.settling import Settling
+from seatrial.support.text import say
+
+MAX_BURST = 5
+"""The most pods that a race adds to the Deployment: one more than the default cluster has room for."""
+
+TAKEOVER = say("the standbys take over")
+
+
+class Races(Settling):
+    """Each race needs a cluster that owes writes, and has a scheduler and controllers."""
+
+    def read_from_new_leader(self, expected: Expectations) -> None:
+        """A new leader does not know yet that the last write has committed."""
+        self._recovery.begin(say("a user writes, and reads while etcd changes its leader"))
+        self._request(USER)
+        self._try(
+            Campaign(self._recovery.random.choice(sorted(expected.members)), frozenset(self._store.hosts))
+        )
+        self._flush()
+        for host, member in self._routes(expected.apiservers):
+            self._route(host, host, member)
+            self._read(host, host, cached=False)
+
+    def delay_heartbeats(self, expected: Expectations) -> Iterator[Property]:
+        """Most kubelets are late at once, which must not drain a zone."""
+        if any(node.no_execute for node in expected.nodes.values()):
+            return
+        random = self._recovery.random
+        nodes = sorted(expected.reachable)
+        punctual = random.sample(nodes, random.randint(0, len(nodes) // 2))
+        self._recovery.begin(say("the heartbeats of most nodes are late"))
+        for renewing in (nodes, punctual):
+            for node in renewing:
+                self._renew(node, self._serving_apiservers())
+            self._commit()
+            for monitor in self._components(expected, Role.NODE_LIFECYCLE, leads=True):
+                self._list(monitor)
+        self._commit()
+        yield convergence.evictions_pause
+
+    def delay_leaders(self, expected: Expectations) -> Iterator[Property]:
+        """The requests of the leading scheduler and controller arrive after their standbys have acted."""
+        random = self._recovery.random
+        self._recovery.begin(say("pods are wanted, but the leaders' requests are delayed"))
+        self._request(KUBECTL.id)
+        self._resize(expected.replicas[DEPLOYMENT] + 1)
+        for scheduler in self._components(expected, Role.SCHEDULER, leads=True):
+            self._prefer(scheduler, random.choice(expected.feasible or sorted(expected.kubelets)))
+            self._list(scheduler)
+        for controller in self._components(expected, Role.REPLICA_SET, leads=True):
+            self._list(controller)
+        self._delayed = self.script.in_flight
+        self._recovery.begin(TAKEOVER)
+        for role in (Role.SCHEDULER, Role.NODE_LIFECYCLE):
+            if standbys := self._components(expected, role, leads=False):
+                self._reconcile(random.choice(standbys))
+        yield convergence.nodes_converge
+        self.settle()
+        self._recovery.begin(say("the delayed requests arrive"))
+        self._delayed = ()
+        self._commit()
+        yield convergence.leases_move_forward
+
+    def scale_in_a_burst(self, expected: Expectations) -> Iterator[Property]:
+        """The scheduler binds pods faster than it sees the results. They are deleted before they start."""
+        replicas = expected.replicas[DEPLOYMENT]
+        count = min(MAX_BURST, sum(map(expected.room_on, expected.feasible)) + 1)
+        did_fit = convergence.pods_fit(self.script.locals) is None
+        self._recovery.begin(say("the operator scales up in a burst"))
+        if not self._resize(replicas + count):
+            return
+        for controller in self._components(expected, Role.REPLICA_SET, leads=True) * count:
+            self._list(controller)
+        self._commit(everywhere=True)
+        for scheduler in self._components(expected, Role.SCHEDULER, leads=True) * count:
+            self._list(scheduler)
+        self._commit()
+        if did_fit:
+            yield convergence.pods_fit
+        self._recovery.begin(say("the operator scales down again"))
+        self._resize(replicas)
+        started = {bool(pod.address) for pod in Expectations(self.script.locals).pods_of(DEPLOYMENT)}
+        if started == {False, True} and convergence.pending_pods_go_first(self.script.locals) is None:
+            for controller in self._components(expected, Role.REPLICA_SET, leads=True):
+                self._reconcile(controller)
+            yield convergence.pending_pods_go_first
+
+    def lose_busy_workers(self, expected: Expectations) -> None:
+        """Up to two workers with pods fail or are cut off, as far as the fault budgets allow."""
+        random = self._recovery.random
+        self._recovery.begin(say("the operator scales up in a burst"))
+        if self._resize(expected.replicas[DEPLOYMENT] + random.randint(1, MAX_BURST)):
+            self.pause()
+        busy = {pod.node for pod in Expectations(self.script.locals).pods}
+        workers = sorted(expected.reachable.intersection(busy).difference(self._control_hosts))
+        for worker in random.sample(workers, min(len(workers), random.randint(1, 2))):
+            faults: list[Action] = []
+            if self._network.deaths < self.script.parameters["deaths"]:
+                faults += [  # the loss of a whole zone has a unit
+                    death for death in self.script.with_event(Die(worker)) if death.unit is None
+                ]
+            if self._network.cuts < self.script.parameters["cuts"]:
+                faults += self.script.with_event(CutLinks(links_between([worker], self._hosts)))
+            if faults:
+                fault = random.choice(faults)
+                self._recovery.begin(str(fault))
+                self.script.try_take(fault)
+
+    def delete_by_force(self, expected: Expectations) -> Iterator[Property]:
+        """The operator does not wait for a kubelet, even if the pod is already Terminating."""
+        if not expected.pods or not self.script.candidates("force-delete"):
+            return
+        pod = self._recovery.random.choice(expected.pods)
+        self._recovery.begin(say("the operator deletes a pod by force"))
+        for force in self._recovery.random.choice(([True], [False, True])):
+            is_sent = self._try(Order(Delete(pod.key, force=force)))
+            self._commit()
+            if force and is_sent:
+                yield convergence.forced_deletion_is_immediate
+
+    def _request(self, user: str) -> None:
+        """Send and commit the next request of a user."""
+        self._try(Choose(USER, None))
+        any(map(self.script.try_take, self._at(user, "submit")))
+        self._commit()
+
+    def _resize(self, replicas: int) -> bool:
+        """Scale the Deployment, and return whether the cluster has an operator to do that."""
+        has_operator = self._try(Order(Resize(DEPLOYMENT, replicas)))
+        self._commit(everywhere=True)
+        return has_operator
+
+    def _components(self, expected: Expectations, role: Role, *, leads: bool) -> list[str]:
+        components = (self._local(component_on(host, role)) for host in expected.apiservers)
+        return [item.id for item in components if item.memory is not None and item.leads == leads]

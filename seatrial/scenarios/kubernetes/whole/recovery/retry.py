@@ -1,0 +1,72 @@
+"""Give the goal of a trace another chance. The recorded steps lack those that only corrected rules take."""
+
+from seatrial.core.property import Property
+from seatrial.model.kubernetes.spec import KUBECTL, USER
+from seatrial.model.kubernetes.whole.actions.kinds import FAULT_KINDS, REPAIR_KINDS
+from seatrial.scenarios.kubernetes.whole.goals import (
+    last_created,
+    new_pod_runs,
+    replicas_restored,
+    writes_succeed,
+)
+from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.scenarios.kubernetes.whole.recovery.races import TAKEOVER, Races
+from seatrial.scenarios.kubernetes.whole.recovery.settling import SETTLES, WRITES
+
+AT_REST = (
+    new_pod_runs.name,
+    replicas_restored.name,
+    convergence.nodes_converge.name,
+    convergence.pods_converge.name,
+    convergence.endpoints_converge.name,
+    convergence.routes_converge.name,
+)
+"""The goals that are judged at rest, except in one race. The others forbid an event, which time may hide."""
+
+
+class Retry(Races):
+    """Continues a recorded run. Its last caption tells a recovery's goal from that of ``check --events``."""
+
+    def meets(self, goal: Property) -> bool:
+        """Return whether the cluster comes to rest and meets a goal."""
+        captions = self._recovery.captions
+        phase = captions[-1][1] if captions else None
+        if goal.source is not None:
+            return self._meets_at_rest(goal)
+        if goal.name == writes_succeed.name:
+            return self._writes_succeed(only_owed=phase == WRITES)
+        owed = convergence.owed_replicas_restored
+        if goal.name == owed.name and phase == SETTLES and owed(self.script.locals):
+            return self._meets_at_rest(owed)
+        if goal.name == new_pod_runs.name and last_created(self.script.locals, KUBECTL.id) is None:
+            self._settle_before_request(KUBECTL.id)
+            self._request(KUBECTL.id)
+        return goal.name in AT_REST and phase != TAKEOVER and self._meets_at_rest(goal)
+
+    def _meets_at_rest(self, goal: Property) -> bool:
+        self.settle()
+        return not self._is_restless and goal(self.script.locals) is None
+
+    def _writes_succeed(self, *, only_owed: bool) -> bool:
+        self._settle_before_request(USER)
+        routes = self._routes(self._pool)
+        if only_owed:
+            routes = [(host, self._endpoint(host)) for host in Expectations(self.script.locals).backends]
+        settled = self.script.length
+        for host, member in routes:
+            self.script.rewind(settled)
+            self._route(None, host, member)
+            if self._write(None, host) != "acknowledged":
+                return False
+        return bool(routes) and not self._is_restless
+
+    def _settle_before_request(self, user: str) -> None:
+        """Undo the request that a user has made since the last fault or repair, if any. Then settle."""
+        for index, action in reversed(list(enumerate(self.script.actions))):
+            if action.kind in FAULT_KINDS or action.kind in REPAIR_KINDS:
+                break
+            if action.kind == "submit" and user in dict(action.parts):
+                self.script.rewind(index)
+                break
+        self.settle()

@@ -1,0 +1,64 @@
+"""Let time pass in a recovery, even in a cluster that never comes to rest."""
+
+from collections.abc import Collection
+
+from seatrial.core.process import Message
+from seatrial.core.recovery import Attempt
+from seatrial.core.system import Action
+from seatrial.scenarios.kubernetes.whole.choices import StagedVerbs
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.support.text import say
+
+BASE_ROUNDS = 10
+ROUNDS_PER_POD = 6
+"""The rounds in which a cluster must settle. A pod is stopped, removed, created, bound, run and reported."""
+
+SETTLES = say("the cluster settles")
+WRITES = say("a user writes")
+
+
+class _OutOfRoundsError(Exception):
+    """The cluster does not come to rest."""
+
+
+class Settling(StagedVerbs):
+    """The verbs of a whole cluster, for one recovery."""
+
+    def __init__(self, attempt: Attempt) -> None:
+        super().__init__(attempt.script)
+        self._recovery = attempt
+        self._rounds_left = 0
+        self._is_restless = False
+        self._delayed: Collection[Message] = ()
+
+    def pause(self) -> None:
+        """Settle, as a phase of the trace."""
+        self._recovery.begin(SETTLES)
+        self.settle()
+
+    def settle(self) -> None:
+        expected = Expectations(self.script.locals)
+        pods = len(expected.pods) + sum(expected.replicas.values())
+        self._rounds_left = BASE_ROUNDS + ROUNDS_PER_POD * pods
+        try:
+            super().settle()
+        except _OutOfRoundsError:  # a goal may say what is wrong
+            self._is_restless = True
+
+    def _comes_to_rest(self, start: int) -> bool:
+        """Go on after a repeated state, until the cluster is at rest or has no rounds left."""
+        while not super()._comes_to_rest(start):
+            pass
+        return True
+
+    def _round(self) -> None:
+        if not self._rounds_left:
+            raise _OutOfRoundsError
+        self._rounds_left -= 1
+        super()._round()
+
+    def _check_length(self, start: int) -> None:
+        """The script and the rounds limit a recovery."""
+
+    def _deliveries(self) -> list[Action]:
+        return [action for action in super()._deliveries() if action.message not in self._delayed]

@@ -1,0 +1,152 @@
+"""The steps with which etcd elects a leader, commits requests or gives up on them, for scripted runs."""
+
+from collections.abc import Collection, Sequence
+
+from seatrial.core.errors import WrongUsage
+from seatrial.core.process import Event
+from seatrial.model.kubernetes.faults import FAULTS
+from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.model.kubernetes.whole.events import ApplyLog, MissLeader
+from seatrial.model.kubernetes.whole.network import Choose, Network
+from seatrial.model.kubernetes.whole.servers import Group, status_of
+from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
+from seatrial.model.kubernetes.whole.writes import chosen_endpoint, endpoints_of
+from seatrial.model.raft.events import SendAppendEntries
+from seatrial.model.raft.state import Server, term_at
+from seatrial.scenarios.kubernetes.scripting.verbs import KubernetesVerbs
+from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
+
+
+class RaftRoutine(KubernetesVerbs):
+    """Drives etcd on Raft, in place of the abstract one."""
+
+    @property
+    def _store(self) -> ReplicatedStore:
+        store: ReplicatedStore = self._local(ETCD)
+        return store
+
+    @property
+    def _network(self) -> Network:
+        network: Network = self._local(FAULTS)
+        return network
+
+    @property
+    def _group(self) -> Group:
+        return Group(self._store.hosts, self._store.founders)
+
+    @property
+    def _control_hosts(self) -> list[str]:
+        return [host_of(backend) for backend in self._local(BALANCER).apiservers]
+
+    def _known(self, names: Sequence[str], verb: str, members: Collection[str] = ()) -> Sequence[str]:
+        for name in names:
+            if members and name in self._hosts and name not in members:
+                raise WrongUsage(
+                    f"{name} is the wrong kind of host for {verb}; use one of {', '.join(members)}"
+                )
+        return super()._known(names, verb, members)
+
+    def _server(self, host: str) -> Server:
+        server: Server = self._local(self._group.server_on(host))
+        return server
+
+    def _survey(self) -> Survey:
+        group = self._group
+        servers = (self._local(group.server_on(host)) for host in group.hosts)
+        return Survey(
+            None, self._network, tuple(status_of(group, server) for server in servers if server.volatile)
+        )
+
+    def _try(self, event: Event) -> bool:
+        """Take an enabled action that has this event, and return whether there was one."""
+        return any(map(self.script.try_take, self.script.with_event(event)))
+
+    def _flush(self) -> None:
+        """Deliver the messages that can arrive, and let the others time out."""
+        self._drain()
+        if self.script.in_flight:
+            self._take_all("reset", "expire")
+
+    def _commit(self, *, everywhere: bool = False) -> None:
+        """Let every request succeed or time out.
+
+        A follower learns of a commit with the next one, unless it holds a request, or with `everywhere`.
+        """
+        self._flush()
+        for _ in range(MAX_ELECTIONS):
+            leader = self._elect()
+            if leader is None:
+                break
+            self._propose(leader, everywhere=everywhere)
+            if self._server(leader.host).leads():
+                break
+        if self._store.vacant:
+            self._take_all("retire")
+        if self._store.queued:
+            self._take_all("abandon")
+        self._flush()
+
+    def _elect(self) -> Status | None:
+        """Return the leader that has a quorum. If there is none, let the most up-to-date members campaign."""
+        survey = self._survey()
+        leader = survey.leader
+        deposed = [status for status in survey.statuses if status.leads and status != leader]
+        for status in deposed if leader is None and self._store.queued else ():
+            self._propose(status)  # it has not noticed yet
+        if deposed:
+            self._take_all("quorum")
+        if leader is not None:
+            return leader
+        hosts = sorted((status.host for status in survey.statuses), key=self._last_entry, reverse=True)
+        start = self.script.length
+        for host in hosts * MAX_ELECTIONS:  # the first attempt may only teach a member the current term
+            if self._try(Query(MissLeader(host))):
+                self._flush()
+                if leader := self._survey().leader:
+                    return leader
+        self.script.rewind(start)
+        return None
+
+    def _last_entry(self, host: str) -> tuple[int, int]:
+        log = self._server(host).durable.log
+        return term_at(log, len(log)) or 0, len(log)
+
+    def _propose(self, leader: Status, *, everywhere: bool = False) -> None:
+        """Let a leader append the waiting requests and replicate its log, and let members apply it."""
+        for action in self._at(self._group.server_on(leader.host), "propose"):
+            self.script.try_take(action)
+        peers = [peer.host for peer in self._survey().voters_near(leader) if peer.host != leader.host]
+        waiting = {proposal.member for proposal in self._store.queued}
+        informed = [peer for peer in peers if everywhere or peer in waiting]
+        start = self.script.length
+        while sum(self._send(leader.host, peer, informed) for peer in peers):
+            self._check_length(start)
+        for host in (leader.host, *informed):
+            self._try(ApplyLog(host))
+
+    def _send(self, leader: str, peer: str, informed: Collection[str]) -> bool:
+        """Send a peer AppendEntries if it lacks something, and return whether that changed anything."""
+        own = self._server(leader)
+        other = self._server(peer)
+        progress = own.progress_of(other.id)
+        if progress is None:
+            return False
+        is_current = progress.match_index == len(own.durable.log) and other.running().leader == own.id
+        is_unaware = peer in informed and other.running().commit_index < own.running().commit_index
+        if is_current and not is_unaware:
+            return False
+        sends = self.script.with_event(SendAppendEntries(other.id))
+        return any(self._attempt(action) for action in sends if own.id in dict(action.parts))
+
+    def _steer(self) -> None:
+        """Let each API server turn to a member that serves, as retries eventually do."""
+        serving = self._survey().serving
+        for host in self._control_hosts:
+            good = [member for member in endpoints_of(self._store, self._network, host) if member in serving]
+            if good and self._endpoint(host) not in good:
+                self._try(Choose(apiserver_on(host), good[0]))
+
+    def _endpoint(self, host: str) -> str | None:
+        return chosen_endpoint(self._store, self._network, host)

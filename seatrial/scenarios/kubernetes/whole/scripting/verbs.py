@@ -1,0 +1,213 @@
+"""The verbs of a whole cluster, with those of its operator."""
+
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.verbs import Script
+from seatrial.model.kubernetes.api.objects import Scale
+from seatrial.model.kubernetes.api.requests import Delete, Request, Resize, Result
+from seatrial.model.kubernetes.events import Save
+from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.whole import events
+from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
+from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
+from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.scenarios.kubernetes.whole.parameters import (
+    MAX_REPLICAS,
+    MAX_SPARE_HOSTS,
+    REVISION,
+    placement_of,
+    zones_in,
+)
+from seatrial.scenarios.kubernetes.whole.scripting.fault_verbs import FaultVerbs, Program
+from seatrial.scenarios.kubernetes.whole.scripting.request_verbs import RequestVerbs
+
+
+class WholeClusterVerbs(RequestVerbs, FaultVerbs):
+    """The verbs of ``kubernetes-stacked`` and ``kubernetes-external``."""
+
+    def __init__(self, script: Script) -> None:
+        if script.parameters["revision"] != REVISION:
+            raise WrongUsage("a story needs the current model; remove revision")
+        super().__init__(script)
+
+    # Workloads
+
+    def scale(self, name: str, replicas: int) -> None:
+        """Set the replicas of the Deployment ``"web"`` or the StatefulSet ``"db"``."""
+        known = [scale.name for scale in self._store.latest.values(Scale)]
+        if name == STATEFUL_SET and name not in known:
+            raise WrongUsage("the cluster has no StatefulSet; pass stateful_replicas=1 or more")
+        if name not in known:
+            raise unknown_name("workload", str(name), known, owner="the cluster")
+        if type(replicas) is not int or not 0 <= replicas <= MAX_REPLICAS:
+            raise WrongUsage(f"invalid replicas: {replicas!r}; use an integer from 0 to {MAX_REPLICAS}")
+        self._allow("pods", f"scale {name}", 2 * replicas)
+        self._order(Resize(name, replicas))
+
+    def delete(self, name: str, *, force: bool = False) -> None:
+        """Delete a pod, an object, or the Node of a host that is down. A Node's pods are deleted by force.
+
+        A pod is Terminating until its kubelet has stopped it. With `force`, it leaves the API at once.
+        """
+        view = self._view
+        kinds = dict.fromkeys(view.objects, "thing")
+        kinds |= {node.name: "node" for node in view.nodes} | {pod.name: "pod" for pod in view.pods}
+        if name not in list(kinds):
+            raise unknown_name("pod, Node or object", str(name), kinds, owner="the cluster")
+        if force and kinds[name] != "pod":
+            raise WrongUsage(f"only a pod can be deleted by force, and {name} is none; remove force")
+        if kinds[name] == "node" and view[name].is_up:
+            raise self.script.impossible(f"delete {name}", f"its host is up; call crash({name!r}) first")
+        has_collector = any(view[host].runs("controller-manager") for host in view.serving)
+        if view.serving and not has_collector and any(pod.node == name for pod in view.pods):
+            raise self.script.impossible(f"delete {name}", "no controller manager runs to delete its pods")
+        self._order(Delete((kinds[name], name), force=force), "forced-deletions" if force else "operations")
+        for pod in self._view.pods:
+            if pod.node == name:  # as the pod garbage collector does
+                self.delete(pod.name, force=True)
+
+    def _order(self, request: Request, parameter: str = "operations") -> None:
+        what = str(request)
+        self._require_api(what)
+        self._allow(parameter, what)
+        if self._submit(self.script.with_event(events.Order(request)), what) is Result.REFUSED:
+            raise self.script.impossible(what, "the API server refuses it")
+
+    # etcd's members
+
+    def remove_member(self, host: str) -> None:
+        """Remove an etcd member, which then exits. Raises NotPossible with etcd's error if that refuses."""
+        self._known([host], "remove_member", self._store.hosts)
+        self._change(host, f"remove the member on {host}", adds=False)
+
+    def add_member(self, host: str, *, start: bool = True, zone: str | None = None) -> None:
+        """Add a voting member with an empty disk, on a former member's host or on the next new one.
+
+        The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
+        run until ``start(host, "etcd")``. A new host is in `zone`, or else in a working one.
+
+        Raises NotPossible with etcd's error if that refuses.
+        """
+        what = f"add a member on {host}"
+        hosts = self._store.hosts
+        spares = self.script.parameters["spare-hosts"]
+        following = hosts[0].removesuffix("1") + str(len(hosts) + 1)
+        self._known([host], "add_member", [*hosts, following] if spares < MAX_SPARE_HOSTS else hosts)
+        if zone is not None and host != following:
+            raise WrongUsage(f"{host} exists, and stays in its zone; remove zone, or add {following}")
+        leader = self._require_change(host, what, adds=True)
+        if host == following:
+            self._create_host(host, leader, zone, what)
+        self._change(host, what, adds=True, joins=start)
+
+    def replace_member(self, old: str, new: str | None = None) -> None:
+        """Remove a member, and then add one: on the host `new`, or by default on the same host.
+
+        If the addition is refused, the removal is undone too.
+        """
+        self.remove_member(old)
+        self.add_member(old if new is None else new)
+
+    def start(self, host: str, program: Program) -> None:
+        """Start a program that was stopped, or a member that was added."""
+        if program == "etcd" and host in self._store.hosts and self._store.is_vacant(host):
+            self._join(host)
+        else:
+            super().start(host, program)
+
+    def _create_host(self, host: str, leader: str, zone: str | None, what: str) -> None:
+        """Give the model another spare host, on the leader's side of every cut."""
+        network = self._network
+        spares = self.script.parameters["spare-hosts"]
+        if network.zones or zone is not None:
+            zones = dict(network.zones)
+            earlier = [
+                zones[name] for name in self._store.hosts if name in zones.keys() - self._store.founders
+            ]
+            planned = dict(enumerate(zones_in(self.script.parameters["spare-zones"]))).get(spares)
+            chosen = self._zone_for(leader, zone or planned, what)
+            if chosen != planned:
+                self.script.grow("spare-zones", placement_of([*earlier, chosen]), what)
+        self._allow("spare-hosts", what, spares + 1)
+        beyond = [name for name in (*self._hosts, BALANCER) if not network.are_linked(leader, name)]
+        self._set_cuts(network.links | links_between([host], beyond))
+
+    def _zone_for(self, leader: str, wanted: str | None, what: str) -> str:
+        hosts = self._view.hosts
+        working = {
+            str(host.zone) for host in hosts if host.is_up and self._network.are_linked(leader, host.name)
+        }
+        if wanted is None:
+            taken = [host.zone for host in hosts if host.member is not None]
+            return min(sorted(working), key=taken.count)
+        self._zone(wanted)
+        if wanted not in working:
+            raise self.script.impossible(what, f"the zone {wanted} is down or cut off")
+        return wanted
+
+    def _require_change(self, host: str, what: str, *, adds: bool) -> str:
+        """Return the leader, if it would accept a change."""
+        self._commit(everywhere=True)
+        survey = self._survey()
+        if survey.leader is None:
+            raise self.script.impossible(what, f"etcd has no quorum: {self._view.etcd.health}")
+        refusal = refusal_to_add if adds else refusal_to_remove
+        if reason := refusal(self._store, survey, survey.leader, host):
+            raise self.script.impossible(what, reason)
+        return survey.leader.host
+
+    def _change(self, host: str, what: str, *, adds: bool, joins: bool = False) -> None:
+        leader = self._require_change(host, what, adds=adds)
+        self._allow("member-changes", what)
+        self.script.take_first(self.script.with_event(Query(events.ChangeMembers(leader, host, adds))), what)
+        # A second member must start before the first has a quorum again.
+        if self._survey().leader is not None:
+            self._commit(everywhere=True)
+        if joins:
+            self._join(host)
+        self._commit(everywhere=True)
+
+    def _join(self, host: str) -> None:
+        if host in self._network.dead:
+            zone = self._view[host].zone
+            neighbours = [other for other in self._view.hosts if other.zone == zone and other.name != host]
+            if zone and neighbours and not any(other.is_up for other in neighbours):
+                reason = f"the zone {zone} is down; restart the host, or add a new one"
+                raise self.script.impossible(f"start a new member on {host}", reason)
+            self._boot(host)
+        self._take_all("reset")
+        if not any(self._try(events.Join(host, source)) for source in self._store.hosts):
+            reason = "it reaches no running member that has it in its configuration"
+            raise self.script.impossible(f"start a new member on {host}", reason)
+
+    # Backups
+
+    def backup(self, host: str | None = None) -> None:
+        """Save a snapshot of a running member: by default, of one with the latest data."""
+        self._allow("restores", "back up etcd")
+        self._commit(everywhere=True)
+        members = sorted(self._store.members, key=lambda member: -member.data.revision)
+        hosts = (
+            [member.id for member in members]
+            if host is None
+            else self._known([host], "backup", self._store.hosts)
+        )
+        if not any(self._try(Save(name)) for name in hosts):
+            raise self.script.impossible("back up etcd", f"no member is running on {host or 'any host'}")
+
+    def restore(self, *, bump_revision: bool = False) -> None:
+        """Stop the control plane, restore the last backup on the members whose hosts are up, and start it.
+
+        Those members form a new cluster. Without `bump_revision`, a kubelet that is not restarted keeps
+        running the pods that the backup lacks.
+        """
+        if self._store.snapshot is None:
+            raise self.script.impossible("restore etcd", "there is no backup; call backup() first")
+        self._take_all("halt")
+        self._take_all("reset")
+        if not self._try(Query(events.RestoreBackup(bool(bump_revision)))):
+            raise self.script.impossible("restore etcd", "the hosts of all members are down")
+        kubelets = {(host, "kubelet") for host in self._hosts}
+        for action in self.script.candidates("resume"):
+            if action.unit not in kubelets:
+                self.script.try_take(action)

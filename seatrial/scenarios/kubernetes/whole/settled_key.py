@@ -1,0 +1,212 @@
+"""The keys by which a search over failures merges the states of a whole cluster.
+
+All leave out revisions, the lengths of logs, and the names and addresses of a ReplicaSet's pods. The coarse
+one also leaves out the names of hosts and zones, and who leads. With the correct rules, etcd's leader decides
+nothing unless two members are cut off from each other but share a peer. The key then includes it, and the
+search tries every leader before such a cut. ``tests/search/test_sequences.py`` compares each with no merging.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from itertools import chain, permutations
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.core.incidents import FieldKind
+from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Leadership, Node, Pod
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.control_plane.balancer import Balancer
+from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.decision import FullDisruption
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.node.proxy import Proxy
+from seatrial.model.kubernetes.spec import BALANCER, host_of, kubelet_on, proxy_on
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
+from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.raft.state import Server, term_at
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.whole.health import connected_clients, main_sides
+
+COARSE_FIELDS = {
+    "etcd": FieldKind.PART,
+    **dict.fromkeys(("hosts", "control_planes", "workers", "members", "nodes"), FieldKind.PARTS),
+    **dict.fromkeys(("pods", "sandboxes", "running"), FieldKind.PARTS),
+    **dict.fromkeys(("is_up", "has_quorum", "quorum", "is_ready", "capacity"), FieldKind.VALUE),
+    **dict.fromkeys(("phase", "is_bare", "state"), FieldKind.VALUE),
+}
+"""The fields of the view that `coarse_key` determines. The names in ``running`` can only be counted."""
+
+DETAILED_FIELDS = COARSE_FIELDS | dict.fromkeys(("node", "host", "zone", "is_leader"), FieldKind.VALUE)
+
+
+def has_bridge(members: Collection[str], links: Collection[Link]) -> bool:
+    """Return whether a member is linked to two others that are cut off from each other."""
+    return bool(links) and any(
+        frozenset((first, second)) in links
+        and frozenset((first, bridge)) not in links
+        and frozenset((second, bridge)) not in links
+        for first, second, bridge in permutations(members, 3)
+    )
+
+
+def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
+    """Return the facts about the hosts and their links, in an order that does not depend on their names."""
+    facts = _facts(store, network, states)
+    unbound = facts.pop("")
+    zone_of = dict(network.zones)
+    if len({zone_of.get(host) for host in store.hosts}) > 2:  # a cut between two zones can leave a bridge
+        servers = [local for local in states if isinstance(local, Server)]
+        is_bridged = has_bridge(store.hosts, network.links)
+        for host, server, rank in zip(store.hosts, servers, _log_ranks(servers), strict=True):
+            facts[host] += (f"log {rank}", f"leads {is_bridged and server.leads()}")
+    return unbound, _without_names(facts, zone_of, network.links, states)
+
+
+def final_key(
+    store: ReplicatedStore, network: Network, states: Sequence[Any], view: KubernetesView
+) -> Hashable:
+    """Like `coarse_key` after the last incident and its election, when links matter only by their effects."""
+    sides = main_sides(view, network)
+    if len(sides) > 1:
+        return coarse_key(store, network, states)
+    facts = _facts(store, evolve(network, links=frozenset()), states)
+    unbound = facts.pop("")
+    clients = connected_clients(view, network)
+    connected = {member.name for member in view.etcd.connected}
+    for host in view.hosts:
+        name = host.name
+        facts[name] += (
+            f"reach {name in sides[0]} {kubelet_on(name) in clients} {proxy_on(name) in clients}",
+            f"etcd {name in connected} {host.api}",
+        )
+    for name in view.serving:
+        endpoints = len(endpoints_of(store, network, name))
+        facts[name] += (f"serving {endpoints} {network.are_linked(BALANCER, name)}",)
+    return unbound, _without_names(facts, dict(network.zones), (), states)
+
+
+def _without_names(
+    facts: Mapping[str, tuple[str, ...]],
+    zone_of: Mapping[str, str],
+    links: Iterable[Link],
+    states: Sequence[Any],
+) -> Hashable:
+    """Number the hosts by their facts. Return those by zone, with the cut links and the missing routes."""
+    ordered = _by_zone(facts, zone_of)
+    numbers = {host: number for number, host in enumerate(chain(*ordered))}
+    return (
+        tuple(tuple(facts[host] for host in hosts) for hosts in ordered),
+        frozenset(frozenset(numbers.get(end, end) for end in link) for link in links),
+        tuple(sorted((numbers[source], numbers[target]) for source, target in _missing_routes(states))),
+    )
+
+
+def _missing_routes(states: Sequence[Any]) -> Iterator[tuple[str, str]]:
+    """Yield the hosts of a kube-proxy that has routes, and of a sandbox to which only others have one."""
+    proxies = [local for local in states if isinstance(local, Proxy) and local.backends]
+    for kubelet in (local for local in states if isinstance(local, Kubelet)):
+        for sandbox in kubelet.sandboxes:
+            stale = [proxy for proxy in proxies if sandbox.address not in proxy.backends]
+            if len(stale) < len(proxies):
+                yield from ((host_of(proxy.id), kubelet.node) for proxy in stale)
+
+
+def _by_zone(facts: Mapping[str, tuple[str, ...]], zone_of: Mapping[str, str]) -> list[list[str]]:
+    """Return the hosts of each zone. Both are sorted by their facts."""
+    zones: dict[str | None, list[str]] = {}
+    for host in sorted(facts, key=facts.__getitem__):
+        zones.setdefault(zone_of.get(host), []).append(host)
+    return sorted(zones.values(), key=lambda hosts: [facts[host] for host in hosts])
+
+
+def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
+    """Return the facts about each host by name, the leaders, the order of logs and terms, and the routes."""
+    servers = [local for local in states if isinstance(local, Server)]
+    return (
+        frozenset(_facts(store, network, states).items()),
+        network.links,
+        network.cut,
+        _log_ranks(servers),
+        _ranks([server.durable.current_term for server in servers]),
+        tuple(lease.holder for lease in store.latest.values(Leadership)),
+        tuple(_nodes_of(service.addresses) for service in store.latest.values(Endpoints)),
+        tuple(map(_roles, states)),
+        tuple(_missing_routes(states)),
+    )
+
+
+def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> dict[str, tuple[str, ...]]:
+    """Describe each host without naming any. The pods without a node are under the empty name."""
+    data = store.latest
+    facts: dict[str, list[str]] = defaultdict(list, {"": []})
+    pods = {
+        pod.uid: f"{pod.name if isinstance(pod, BarePod) else 'replica'} "
+        f"{pod.is_ready} {pod.deleting} {bool(pod.address)}"
+        for pod in data.values(Pod)
+    }
+    for pod in data.values(Pod):
+        facts[pod.node or ""].append(f"pod {pods[pod.uid]}")
+    for node in data.values(Node):
+        facts[node.name].append(f"node {node.capacity} {node.tainted} {node.no_execute}")
+    for member in store.members:
+        facts[member.id].append(f"member {member.is_up} {store.is_vacant(member.id)}")
+    for host in network.dead:
+        facts[host].append("dead")
+    for host in chain(*network.links):
+        facts[host].append("cut")
+    routes = {address for local in states if isinstance(local, Proxy) for address in local.backends}
+    for local in states:
+        for process, fact in _process_facts(local, pods, routes):
+            facts[host_of(process)].append(fact)
+    live = {sandbox.address for local in states if isinstance(local, Kubelet) for sandbox in local.sandboxes}
+    for proxy in (local for local in states if isinstance(local, Proxy)):
+        facts[host_of(proxy.id)].append(f"routes {len(live & proxy.backends)}")
+    if network.endpoint is Endpoint.BALANCER:
+        facts[BALANCER].append("load balancer")
+    else:
+        facts.pop(BALANCER, None)
+    return {host: tuple(sorted(own)) for host, own in facts.items()}
+
+
+def _process_facts(local: Any, pods: Mapping[int, str], routes: Collection[str]) -> Iterator[tuple[str, str]]:
+    match local:
+        case Kubelet():
+            yield local.id, f"kubelet {type(local.memory).__name__}"
+            for sandbox in local.sandboxes:
+                state = f"{sandbox.containers} {sandbox.is_ending} {sandbox.address in routes}"
+                yield local.id, f"sandbox {pods.get(sandbox.uid)} {state}"
+        case Component(memory=None):
+            yield local.id, f"stopped {local.role}"
+        case Apiserver():
+            yield local.id, f"apiserver {local.is_up}"
+        case Balancer():
+            yield from ((backend, "in the pool") for backend in local.pool)
+
+
+def _roles(local: Any) -> Hashable:
+    match local:
+        case Component() if local.memory is not None:
+            return local.leads, any(isinstance(item, FullDisruption) for item in local.memory.remembered)
+        case Server():
+            return local.leads()
+        case Proxy():
+            return _nodes_of(local.backends)
+        case Apiserver():
+            return local.cache is None
+    return None
+
+
+def _nodes_of(addresses: Iterable[str]) -> tuple[str, ...]:
+    return tuple(sorted(address.partition("/")[0] for address in addresses))
+
+
+def _log_ranks(servers: Sequence[Server]) -> tuple[int, ...]:
+    """Order the members by how up-to-date their logs are, which decides who can be elected."""
+    logs = [server.durable.log for server in servers]
+    return _ranks([(term_at(log, len(log)), len(log)) for log in logs])
+
+
+def _ranks(values: Sequence[Any]) -> tuple[int, ...]:
+    return tuple(map(sorted(set(values)).index, values))

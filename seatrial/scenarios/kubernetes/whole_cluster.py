@@ -1,0 +1,160 @@
+"""The whole cluster, with every modelled component and with etcd on Raft."""
+
+from collections.abc import Mapping, Sequence
+from functools import cache, partial
+from shlex import quote
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial._compat.kubernetes import step_words
+from seatrial.core.incidents import FailureModel
+from seatrial.core.property import Property
+from seatrial.core.recovery import Recovery
+from seatrial.core.scenario import Scenario, mutation_test
+from seatrial.core.system import Action, System
+from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.variants import combine_rules
+from seatrial.model.kubernetes.whole.layout import Layout
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.kubernetes.whole.system import whole_cluster
+from seatrial.properties.kubernetes.whole.properties import (
+    PROPERTIES,
+    requests_die_with_their_host,
+    writes_need_a_link,
+)
+from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
+from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_extras
+from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
+from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, with_first_nodes
+from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.parameters import (
+    FIRST_REVISION_PARAMETERS,
+    Placement,
+    parameters,
+    validate,
+)
+from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS, recovery_of
+
+OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
+"""The action kinds that need a mutant, or a fault at the right moment."""
+
+MUTATION_TESTS = (
+    evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),
+    evolve(mutation_test(RequestsOutliveHost, requests_die_with_their_host, {}), needs_fuzzing=True),
+)
+
+
+@frozen
+class WholeClusterScenario(ClusterScenario):
+    """A whole cluster. The parameter ``revision`` selects its model. Old files lack it, and mean 1."""
+
+    def at(self, values: Mapping[str, Any]) -> Scenario:
+        if not self.is_outdated(values):
+            return self
+        from seatrial._compat.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
+
+        return evolve(first_revision(self), recovery_steps=0)
+
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        if self.is_outdated(parameters):
+            return super().describe_scope(parameters)
+        values = self.with_defaults(parameters)
+        layout = layout_of({**values, "spare-hosts": 0})
+        extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
+        return [*scope(layout.spec, self.liveness, extras, self._events_command(values), layout.endpoint)]
+
+    def _events_command(self, values: Mapping[str, Any]) -> str:
+        """Return the command that searches the failures of the same cluster."""
+        shown = self.display_values(values)
+        defaults = self.with_defaults(self.complete({}))
+        options = [
+            f"{parameter.option} {quote(str(shown[parameter.name]))}"
+            for parameter in self.parameters
+            if parameter.name not in ClusterFailures.budgets
+            if values[parameter.name] != defaults[parameter.name]
+        ]
+        return " ".join(["seatrial check", self.name, *options, "--events 1"])
+
+    def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
+        values = super().complete(given)
+        for parameter in self.parameters:
+            if isinstance(parameter, Placement):
+                parameter.warn_if_ambiguous(given)
+        return values
+
+    def is_outdated(self, values: Mapping[str, Any]) -> bool:
+        return values.get("revision") == 1
+
+    def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        if not self.is_outdated(values):
+            return values
+        return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
+
+    def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+        return {"revision": 1, **values}
+
+    def former_description(self, action: Action) -> str | None:
+        return step_words.former_description(action)
+
+    def parameter_hint(self, name: str) -> str | None:
+        if name in {"members", "member-zones"}:
+            return "each control-plane node has one member; for separate ones, use kubernetes-external"
+        return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
+
+    def failure_model(self) -> type[FailureModel]:
+        return ClusterFailures
+
+    def settled_goals(self) -> Sequence[Property]:
+        return (*super().settled_goals(), *GOALS, ClusterFailures.interim_goal)
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))
+
+    def adopt_mutant(self, protocol: type) -> type | None:
+        return _adopt(protocol) if Kubernetes in protocol.__mro__ else None
+
+
+@cache
+def _adopt(protocol: type[Kubernetes]) -> type[WholeCluster]:
+    """Add the rules of a whole cluster to a subclass of the basic ones."""
+    return combine_rules(protocol, WholeCluster, named_after=protocol)
+
+
+def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
+    def layout(values: Mapping[str, Any]) -> Layout:
+        values = scenario.with_defaults(values)
+        return with_first_nodes(layout_of(values), values)
+
+    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+        return whole_cluster(layout(values), _adopt(protocol or WholeCluster))
+
+    declared = (*parameters(is_external=is_external), FIRST_NODES)
+    scenario: Scenario = WholeClusterScenario(
+        name=name,
+        summary=summary,
+        parameters=declared,
+        check_parameters=partial(validate, declared),
+        build=build,
+        spec=lambda values: layout(values).spec,
+        properties=PROPERTIES,
+        protocol=WholeCluster,
+        mutation_tests=MUTATION_TESTS,
+        expected="incomplete",
+        description=FullClusterDescription("db" if is_external else "cp"),
+        never=OCCASIONAL_KINDS,
+        recovery_steps=RECOVERY_STEPS,
+    )
+    return scenario
+
+
+FULL_CLUSTERS = (
+    _scenario(
+        "kubernetes-stacked", "A whole cluster with stacked etcd. Check it with --events.", is_external=False
+    ),
+    _scenario(
+        "kubernetes-external", "A whole cluster with external etcd. Check it with --events.", is_external=True
+    ),
+)

@@ -1,0 +1,147 @@
+"""The parameters of a set of features, with defaults for an exhaustive search and for random runs."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
+from seatrial.model.raft.quorum import majority
+from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.scenarios.raft.parameters import (
+    FIXED_CHANGES,
+    RAFT_PARAMETERS,
+    in_flight_of_two_rounds,
+    invalid,
+    validate_membership,
+    with_defaults,
+)
+
+NEEDED_PARAMETERS = {
+    Feature.SINGLE_CHANGE: "changes",
+    Feature.JOINT: "changes",
+    Feature.LEARNERS: "changes",
+    Feature.SNAPSHOTS: "compactions",
+    Feature.READ_INDEX: "reads",
+    Feature.SESSIONS: "retries",
+    Feature.TRANSFER: "transfers",
+}
+"""The parameter without which a feature has nothing to do."""
+
+
+def parameters_for(features: Features) -> tuple[Parameter, ...]:
+    """Return the parameters of some features. By default, one leader uses them all within its term."""
+    has_membership = bool(features & MEMBERSHIP)
+    has_no_op = issubclass(rules_for(features), NoOp)
+    # A change gives the leader entries to replicate, but a single change must follow a committed entry.
+    needs_request = not has_membership or (Feature.SINGLE_CHANGE in features and not has_no_op)
+    basic = with_defaults(
+        FIXED_CHANGES if has_membership else RAFT_PARAMETERS, terms=1, requests=int(needs_request)
+    )
+    by_name = {parameter.name: parameter for parameter in basic}
+    entries = by_name.pop("entries")
+    in_flight = by_name.pop("in-flight")
+    parameters = [*by_name.values()]
+    switch = partial(Parameter, maximum=1, wide=1)
+    if features & SERVICE:
+        reads = int(Feature.READ_INDEX in features)
+        parameters.append(
+            Parameter(
+                "reads",
+                "clients that each read once",
+                reads,
+                maximum=MAX_SIZE,
+                wide=3,
+                enables=("confirm", "follower-serves-read"),
+            )
+        )
+        parameters.append(
+            Parameter("retries", "requests that are sent again, or arrive late", 0, wide=3, is_fault=True)
+        )
+    if Feature.SNAPSHOTS in features:
+        parameters.append(
+            switch("compactions", "1 lets servers take snapshots", 1, enables=("snapshot-installed",))
+        )
+    if Feature.TRANSFER in features:
+        parameters.append(switch("transfers", "1 lets leaders hand over", _has_later_terms))
+    return (
+        *parameters,
+        switch("cold-start", "1 starts without a leader, 0 with n1 leading term 1", 0),
+        switch(
+            "early-timeouts",
+            "1 lets a timeout fire at any time, 0 only without a leader and after all deliveries",
+            lambda values: max(_has_later_terms(values), values["cold-start"]),
+        ),
+        Parameter(
+            "challengers",
+            "servers, from n2 on, that may start an election",
+            None,
+            none_means="all servers",
+            wide=None,
+        ),
+        evolve(entries, default=_enough_entries, wide=_enough_entries),
+        evolve(
+            in_flight, default=partial(_default_in_flight, features), description="maximum messages in flight"
+        ),
+    )
+
+
+def _has_later_terms(values: Mapping[str, Any]) -> int:
+    return int(values["terms"] > 1)
+
+
+def idle_features(values: Mapping[str, Any]) -> Features:
+    """Return the features that no run with these parameters can use."""
+    idle = {feature for feature, name in NEEDED_PARAMETERS.items() if values.get(name) == 0}
+    if not _has_later_terms(values):
+        idle.add(Feature.TRANSFER)
+        if not values["cold-start"]:
+            idle.add(Feature.PRE_VOTE)
+    return frozenset(idle)
+
+
+def _default_in_flight(features: Features, values: Mapping[str, Any]) -> int:
+    """Add room for a second candidate, if the first election can be contested."""
+    is_contested = values["cold-start"] and values["challengers"] != 1
+    return least_in_flight(features, values) + int(is_contested)
+
+
+def least_in_flight(features: Features, values: Mapping[str, Any]) -> int:
+    """Return the capacity that one election needs, or 1 if the bounds allow none."""
+    if not values["cold-start"] and not _has_later_terms(values):
+        return 1
+    # A leader with a lease does not answer a request for a pre-vote, which frees its place.
+    is_answered_by_all = values["cold-start"] or Feature.CHECK_QUORUM not in features or values["servers"] > 3
+    if Feature.PRE_VOTE in features and is_answered_by_all:
+        return in_flight_of_two_rounds(values)
+    return int(max(1, values["servers"] - 1))
+
+
+def validate(features: Features, values: Mapping[str, Any]) -> str | None:
+    """Return an error message if the parameter values are inconsistent."""
+    members = values.get("members", values["servers"])
+    in_flight = values["in-flight"]
+    if in_flight is not None and in_flight < (needed := least_in_flight(features, values)):
+        return invalid(
+            values,
+            "in-flight",
+            f"at least {needed}, or none for no limit, because an election needs that many",
+        )
+    if values["terms"] < 1:
+        return invalid(values, "terms", "at least 1")
+    if values["entries"] < 1 and issubclass(rules_for(features), NoOp):
+        return invalid(values, "entries", "at least 1, because a new leader appends a no-op")
+    may_elect = values["cold-start"] or values["servers"] - values["down"] >= majority(members)
+    if members <= values["servers"] and not may_elect:  # too many members have their own message
+        return invalid(values, "down", "fewer, or --cold-start 1, because the first leader needs a majority")
+    return validate_membership({**values, "members": members, "in-flight": in_flight and values["servers"]})
+
+
+def _enough_entries(values: Mapping[str, Any]) -> int:
+    """Return a log length that the other bounds never exceed. A joint change takes two entries."""
+    return int(
+        sum(values.get(name, 0) for name in ("terms", "requests", "reads", "retries"))
+        + 2 * values.get("changes", 0)
+    )

@@ -1,0 +1,146 @@
+"""Build the scenario for a set of features."""
+
+from collections.abc import Mapping, Sequence
+from functools import cache, partial
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial.core.recovery import Recovery
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+from seatrial.model.raft.combined import CombinedBounds, combined_group
+from seatrial.model.raft.features import Feature, Features, rules_for
+from seatrial.model.raft.group import servers_of, with_challengers
+from seatrial.model.raft.initial_states import replicate, start_from, with_leader
+from seatrial.model.raft.timing import Timing
+from seatrial.scenarios.raft.combined.names import ETCD_SERVER, features_of
+from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
+from seatrial.scenarios.raft.combined.properties import properties_for
+from seatrial.scenarios.raft.combined.searches import further_searches
+from seatrial.scenarios.raft.parameters import UNRESTRICTED
+from seatrial.scenarios.raft.raft_scenario import RaftScenario
+from seatrial.scenarios.raft.service.description import ServiceDescription
+from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
+from seatrial.scenarios.raft.transfer.description import TransferDescription
+from seatrial.support.text import Identifier, joined, say
+
+CENTRAL_WITNESSES = frozenset(
+    {
+        "leader-elected",
+        "entry-committed",
+        "configuration-changed",
+        "learner-has-entries",
+        "snapshot-installed",
+        "follower-serves-read",
+    }
+)
+
+RANDOM_RUNS = {
+    **UNRESTRICTED,
+    "terms": 12,
+    "requests": 5,
+    "changes": 4,
+    "reads": 5,
+    "retries": 2,
+    "batch": 2,
+    "in-flight": None,
+}
+"""The defaults of `Fuzz` and ``simulate``. With few terms, most runs would end up without a leader."""
+
+PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
+"""The defaults of ``seatrial play``, with which every kind of step exists."""
+
+BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-now"})
+"""The action kinds that servers take by themselves, without a request or a timeout."""
+
+RECOVERY_STEPS = 5_000
+"""Far more than a correct cluster needs to recover. A recovery that can do nothing more ends sooner."""
+
+RECOVERY_INTERVAL = 3
+"""The runs for each recovery check. With background work, a run is much shorter than a recovery."""
+
+
+class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescription):
+    """Shows the state and messages of every feature."""
+
+
+def _build(features: Features, values: Mapping[str, Any], protocol: type | None = None) -> System:
+    given = {name.replace("-", "_"): value for name, value in values.items()}
+    given.setdefault("members", values["servers"])
+    challengers = given.pop("challengers")
+    is_cold = given.pop("cold_start")
+    timing = Timing.ANY if given.pop("early_timeouts") else Timing.BROADCAST
+    bounds = CombinedBounds(**given, learners=Feature.LEARNERS in features, timing=timing)
+    system = with_challengers(combined_group(bounds, features, protocol), challengers)
+    kinds = tuple(evolve(kind, background=kind.name in BACKGROUND) for kind in system.kinds)
+    system = evolve(system, kinds=kinds)
+    if is_cold:
+        return system
+    leader, *peers = servers_of(bounds)
+    setup = with_leader(combined_group(bounds, features), leader)
+    settled = start_from(setup, replicate(setup, setup.initial(), leader, tuple(peers)))
+    return evolve(system, initial_locals=settled.initial_locals)
+
+
+@frozen
+class _CombinedScenario(RaftScenario):
+    """A scenario for any features. Only the central witness of each must occur, if the bounds allow it."""
+
+    def not_required(self, values: Mapping[str, Any]) -> set[str]:
+        optional = {prop.name for prop in self.properties if prop.is_witness and prop.source is None}
+        optional -= CENTRAL_WITNESSES
+        has_election = values["terms"] > 1 or values["cold-start"]
+        if not values["early-timeouts"] or not has_election:
+            optional |= {"time-out", "lease"}
+        if not values["requests"] and not values.get("reads"):
+            optional |= {"request", "reply"}
+        if not values.get("changes"):
+            optional |= {"learner-has-entries"}
+        if not (has_election or values["requests"] or values.get("changes")):  # no follower can fall behind
+            optional |= {"send-snapshot", "snapshot-installed"}
+        return super().not_required(values) | optional
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        recovery = super().recovery(values, system)
+        return recovery and evolve(recovery, interval=RECOVERY_INTERVAL)
+
+    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        features = features_of(self.name)
+        lines = [say("features: {}", _names(features))]
+        if idle := features & idle_features(parameters):
+            brief = say("not checked in the first search: {}", _names(idle))
+            lines.append(say("features that these parameters leave unused: {}", _names(idle), brief=brief))
+        return lines
+
+
+def _names(features: Features) -> str:
+    return joined(", ", [Identifier(feature.value) for feature in Feature if feature in features])
+
+
+@cache
+def combined_scenario(name: str) -> Scenario:
+    """Return the scenario that a name selects. Raises WrongUsage if it is invalid."""
+    features = features_of(name)
+    parameters = parameters_for(features)
+    names = {parameter.name for parameter in parameters}
+    return _CombinedScenario(
+        name=name,
+        summary="A group of Raft servers with a chosen set of features.",
+        parameters=parameters,
+        build=partial(_build, features),
+        properties=tuple(properties_for(features)),
+        protocol=rules_for(features),
+        check_parameters=partial(validate, features),
+        description=CombinedDescription(),
+        further_searches=further_searches,
+        random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
+        recovery_steps=RECOVERY_STEPS,
+        play_parameters={key: value for key, value in PLAY.items() if key in names},
+    )
+
+
+ETCD_SERVER_SCENARIO = evolve(
+    combined_scenario(ETCD_SERVER),
+    summary="A group has the features of an etcd server: PreVote, learners, snapshots, ReadIndex and more.",
+)

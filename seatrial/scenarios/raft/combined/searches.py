@@ -1,0 +1,49 @@
+"""The further searches of a combined scenario.
+
+Three servers with every feature and a change of leader are far too many states. So after the first search,
+in which one leader uses all features, the leader changes under each feature alone.
+"""
+
+from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.scenarios.raft.further_searches import CONTESTED
+from seatrial.support.text import say
+
+MAX_STATES = 1_000_000
+"""The sizes of these searches depend on the features, and the largest cannot be finished."""
+
+IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
+
+WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeouts"})
+"""A user who sets one of these still gets the searches of the other features."""
+
+NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
+
+SEARCHES = (
+    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2}),
+    ("terms", say("a crash during an election"), {**IDLE, "cold-start": 1, "challengers": 1, "crashes": 1}),
+    ("terms", say("a second leader"), NEW_LEADER),
+    ("changes", say("a new leader during a membership change"), {**NEW_LEADER, "changes": 1}),
+    ("compactions", say("a new leader, with snapshots"), {**NEW_LEADER, "compactions": 1}),
+    ("reads", say("a new leader during a read"), {**NEW_LEADER, "reads": 1}),
+    ("retries", say("a repeated request"), {**IDLE, "requests": 2, "retries": 1, "batch": 3}),
+    ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
+    ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
+)
+"""Each search, after the parameter that a scenario must have for it."""
+
+
+def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
+    """Return the searches for the features of a scenario."""
+    defaults = scenario.complete({})
+    searches = []
+    for needed, purpose, values in SEARCHES:
+        own = {name: value for name, value in values.items() if name in defaults}
+        if needed == "changes":
+            del own["requests"]  # the default has a request only if a change needs one
+        if needed == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
+            own["requests"] = 0  # no-ops are enough to compact
+        if needed in defaults:
+            searches.append(FurtherSearch(purpose, own, MAX_STATES, WORKLOAD - {needed}))
+    return tuple(searches)

@@ -1,0 +1,8 @@
+"""The scenarios beyond elections and replication: snapshots, clients, reads and leadership transfer."""
+
+from seatrial.scenarios.raft.combined.scenarios import ETCD_SERVER_SCENARIO
+from seatrial.scenarios.raft.service.scenarios import SERVICE_SCENARIOS
+from seatrial.scenarios.raft.snapshots.scenarios import SNAPSHOT_SCENARIOS
+from seatrial.scenarios.raft.transfer.scenarios import TRANSFER_SCENARIOS
+
+EXTENSIONS = (*SNAPSHOT_SCENARIOS, *SERVICE_SCENARIOS, *TRANSFER_SCENARIOS, ETCD_SERVER_SCENARIO)

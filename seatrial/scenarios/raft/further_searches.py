@@ -1,0 +1,83 @@
+"""The engine's further searches of the Raft scenarios. A finished term search may replace them.
+
+The defaults allow only the messages of one election in flight, so no two candidates meet in a term. Each
+search here widens one direction and narrows others. Their order decides trace ids, so it must stay.
+"""
+
+from collections.abc import Mapping
+
+from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.state import Server
+from seatrial.scenarios.raft.mutation_tests import ONE_ELECTION
+from seatrial.support.text import say
+
+CONTESTED = FurtherSearch(say("a contested election"), ONE_ELECTION)
+CONTESTED_WITH_NO_OP = FurtherSearch(CONTESTED.purpose, {**ONE_ELECTION, "entries": 1, "in-flight": 4})
+OVERLAPPING = FurtherSearch(say("elections during replication"), {"in-flight": 3})
+LATE_VOTES = FurtherSearch(say("votes from an earlier term"), {"entries": 0, "requests": 0, "in-flight": 4})
+DIFFERENT_LOGS = FurtherSearch(say("logs that differ"), {"entries": 2, "requests": 2})
+THREE_TERMS = FurtherSearch(say("three leaders in turn"), {"terms": 3, "requests": 2})
+NEW_MEMBER = FurtherSearch(say("a new member"), {"members": 2})
+CRASH = FurtherSearch(say("a crash"), {"crashes": 1})
+
+BASIC = (
+    CONTESTED,
+    FurtherSearch(say("a crash during an election"), {**ONE_ELECTION, "crashes": 1}),
+    FurtherSearch(say("an even number of servers"), {**ONE_ELECTION, "servers": 4, "in-flight": 5}),
+    LATE_VOTES,
+    DIFFERENT_LOGS,
+    FurtherSearch(say("a crash during replication"), {"requests": 1, "crashes": 1}),
+    OVERLAPPING,
+    FurtherSearch(say("four leaders in turn, as in Figure 8"), {"terms": 4}),
+)
+
+_NO_FAULTS = {"crashes": 0, "losses": 0, "duplicates": 0}
+
+BY_SCENARIO: Mapping[str, tuple[FurtherSearch, ...]] = {
+    "raft": BASIC,
+    "raft-election": (FurtherSearch(LATE_VOTES.purpose, {"terms": 2, "in-flight": 4}),),
+    "raft-faults": (
+        CONTESTED,
+        FurtherSearch(LATE_VOTES.purpose, {**LATE_VOTES.parameters, **_NO_FAULTS, "terms": 2}),
+        FurtherSearch(DIFFERENT_LOGS.purpose, {**DIFFERENT_LOGS.parameters, **_NO_FAULTS, "terms": 2}),
+        FurtherSearch(THREE_TERMS.purpose, {**THREE_TERMS.parameters, **_NO_FAULTS}),
+        FurtherSearch(say("a second leader"), {"terms": 2}),
+    ),
+    "raft-partition": (CONTESTED, LATE_VOTES, DIFFERENT_LOGS, THREE_TERMS),
+    "raft-heartbeats": (CONTESTED, DIFFERENT_LOGS),
+    "raft-no-op": (CONTESTED_WITH_NO_OP,),
+    "raft-etcd": (CONTESTED_WITH_NO_OP,),
+    "raft-check-quorum": (CONTESTED,),
+    "raft-prevote": (FurtherSearch(CONTESTED.purpose, {"terms": 1, "in-flight": 4}),),
+    "raft-single-change": (CONTESTED, NEW_MEMBER),
+    "raft-single-change-no-op": (CONTESTED_WITH_NO_OP, NEW_MEMBER),
+    "raft-joint": (CONTESTED, CRASH),
+    "raft-snapshots": (
+        CONTESTED,
+        FurtherSearch(say("entries after a snapshot"), {**_NO_FAULTS, "terms": 1, "entries": 2, "batch": 2}),
+        FurtherSearch(DIFFERENT_LOGS.purpose, {**_NO_FAULTS, "entries": 2, "requests": 3}),
+    ),
+    "raft-snapshots-unbatched": (CONTESTED,),
+    "raft-reads": (
+        FurtherSearch(say("two reads at a deposed leader"), {"reads": 2, "forwarding": 0, "severed": 1}),
+    ),
+    "raft-reads-lease": (FurtherSearch(CRASH.purpose, {"crashes": 1, "severed": 1}),),
+    "raft-clients": (
+        FurtherSearch(say("two clients"), {"clients": 2, "operations": 1, "entries": 3}),
+        FurtherSearch(say("a late copy of an old request"), {"operations": 3, "entries": 5, "terms": 1}),
+    ),
+}
+
+
+def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
+    """Return the searches of a built-in scenario, or of one that a user has derived from ``raft``."""
+    if scenario.name in BY_SCENARIO:
+        return BY_SCENARIO[scenario.name]
+    defaults = scenario.complete({})
+    if "@" in scenario.name:  # real code, which is far slower
+        return ()
+    if scenario.liveness or defaults.get("servers") != 3 or defaults.get("in-flight") != 2:
+        return ()
+    servers = [local for local in scenario.build(defaults, None).initial_locals if type(local) is Server]
+    is_before_election = bool(servers) and not any(server.durable.current_term for server in servers)
+    return (CONTESTED_WITH_NO_OP,) if is_before_election else ()

@@ -1,0 +1,224 @@
+"""Command-line parameters of the Raft scenarios, with their validators and build functions."""
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.core.process import exceeded
+from seatrial.core.system import System
+from seatrial.model.raft.group import MembershipBounds, make_bounds, membership_group, raft_group
+from seatrial.model.raft.quorum import majority, tolerated
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.membership import Membership
+
+NEEDS_ENTRIES = (
+    "entry-committed",
+    "entry-overwritten",
+    "leader-commits-its-entries",
+    "configuration-changed",
+    "change",
+    "leave",
+)
+
+STEP_PROPERTIES = (
+    "leader-append-only",
+    "one-vote-per-term",
+    "term-never-goes-back",
+    "commit-index-never-goes-back",
+    "match-index-never-goes-back",
+)
+"""Step properties that are never evaluated if the initial leader is never disturbed."""
+
+
+def _wide_in_flight(values: Mapping[str, Any]) -> int | None:
+    """Return no limit or, since a multiset network needs one, room for two messages on every link."""
+    return None if values.get("copies", 1) == 1 else 2 * values.get("servers", 3) ** 2
+
+
+RAFT_PARAMETERS = (
+    Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
+    Parameter("terms", "the highest term (terms start at 0)", 2, wide=6),
+    Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request"), wide=4),
+    Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1, wide=2),
+    Parameter("down", "servers that start crashed", 0, maximum=7),
+    Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES, wide=6),
+    Parameter("crashes", "server crashes; restarts are not limited", 0, is_fault=True),
+    Parameter("losses", "messages lost", 0, is_fault=True),
+    Parameter("duplicates", "messages that arrive twice", 0, is_fault=True),
+    Parameter("cuts", "link failures; repairs are not limited", 0, is_fault=True),
+    Parameter(
+        "in-flight",
+        "maximum messages in flight; by default servers - 1, enough for one election",
+        lambda values: max(1, values["servers"] - 1),
+        minimum=1,
+        none_means="no limit",
+        wide=_wide_in_flight,
+    ),
+    Parameter(
+        "copies",
+        "maximum copies of one message in flight; with 1 the network is a set, otherwise a multiset",
+        1,
+        minimum=1,
+        none_means="an unbounded multiset",
+    ),
+)
+
+MEMBERSHIP_PARAMETERS = (
+    *RAFT_PARAMETERS,
+    Parameter("members", "initial voters", lambda values: values["servers"], minimum=1, maximum=7),
+    Parameter(
+        "changes",
+        "configuration changes",
+        1,
+        enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "only-voters-campaign", "split-vote"),
+        wide=3,
+    ),
+    Parameter("learners", "1 allows learners, 0 forbids them", 0, maximum=1),
+)
+
+FIXED_CHANGES = tuple(parameter for parameter in MEMBERSHIP_PARAMETERS if parameter.name != "learners")
+"""Parameters for scenarios that fix the target configurations."""
+
+UNRESTRICTED = {"cold-start": 1, "early-timeouts": 1, "compactions": 1, "transfers": 1}
+"""The switches of a combined scenario that only keep a search small. Scripts and random runs set them."""
+
+Validator = Callable[[Mapping[str, Any]], str | None]
+
+Build = Callable[[Mapping[str, Any], type | None], System]
+
+
+def make_membership_bounds(parameters: Mapping[str, Any], **fixed: Any) -> MembershipBounds:
+    """Like `make_bounds`, for a cluster with membership changes."""
+    return MembershipBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
+
+
+@frozen(eq=False)
+class PlainBuilder:
+    """The build function of a group that has no setup and no further processes or actions."""
+
+    correct: type[Raft]
+    fixed: Mapping[str, Any]
+
+    def __call__(self, parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+        return raft_group(make_bounds(parameters, **self.fixed), protocol or self.correct)
+
+
+def raft_builder(correct: type[Raft], **fixed: Any) -> Build:
+    """Return a scenario's build function. It uses the `correct` protocol unless it is given a mutant."""
+    return PlainBuilder(correct, fixed)
+
+
+build_raft = raft_builder(Raft)
+
+
+def invalid(parameters: Mapping[str, Any], name: str, expected: str) -> str:
+    """Format an error that shows a parameter's value and the values to use instead."""
+    value = parameters[name]
+    return f"invalid --{name}: {'none' if value is None else value}. Use {expected}"
+
+
+def validate_raft(parameters: Mapping[str, Any]) -> str | None:
+    """Return an error message if the parameter values are inconsistent."""
+    servers, in_flight = parameters["servers"], parameters["in-flight"]
+    if parameters["down"] > servers:
+        return invalid(parameters, "down", f"at most {servers}, the number of servers")
+    if in_flight is not None and in_flight < servers - 1:
+        reason = f"because a candidate sends {servers - 1} messages at once"
+        return invalid(parameters, "in-flight", f"at least {servers - 1}, or none for no limit, {reason}")
+    if in_flight is None and parameters["copies"] != 1:
+        reason = "because a multiset network needs a capacity to be searched exhaustively"
+        return invalid(parameters, "in-flight", f"at least {max(1, servers - 1)}, or --copies 1, {reason}")
+    return None
+
+
+def membership_builder(correct: type[Membership], **fixed: Any) -> Build:
+    """Like `raft_builder`, for a cluster with membership changes."""
+
+    def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+        return membership_group(make_membership_bounds(parameters, **fixed), protocol or correct)
+
+    return build
+
+
+def validate_membership(parameters: Mapping[str, Any]) -> str | None:
+    """Like `validate_raft`, and also check the number of initial voters."""
+    members, servers = parameters["members"], parameters["servers"]
+    if members > servers:
+        return invalid(parameters, "members", f"at most {servers}, the number of servers")
+    return validate_raft(parameters)
+
+
+def in_flight_of_two_rounds(values: Mapping[str, Any]) -> int:
+    """Return the capacity needed to send RequestVote while unneeded pre-votes are still in flight."""
+    servers: int = values["servers"]
+    return max(1, servers - 1 + servers - majority(servers))
+
+
+def validate_prevote(parameters: Mapping[str, Any]) -> str | None:
+    """Like `validate_raft`, and also check that the network has capacity for PreVote."""
+    servers, in_flight = parameters["servers"], parameters["in-flight"]
+    needed = in_flight_of_two_rounds(parameters)
+    if in_flight is not None and servers - 1 <= in_flight < needed:
+        reason = f"because a candidate sends {servers - 1} messages at once while pre-votes are in flight"
+        return invalid(parameters, "in-flight", f"at least {needed}, or none for no limit, {reason}")
+    return validate_raft(parameters)
+
+
+def validate_setup(build: Build, base_validator: Validator, requests: int = 0) -> Validator:
+    """Extend a validator to check that the bounds allow the scenario's setup prefix.
+
+    `requests` is the number of client requests that the prefix makes.
+    """
+
+    def validate(parameters: Mapping[str, Any]) -> str | None:
+        error = base_validator(parameters)
+        if error is not None:
+            return error
+        max_down = tolerated(parameters["servers"])
+        if parameters["down"] > max_down:
+            reason = "because the scenario's setup needs a majority to elect a leader"
+            return invalid(parameters, "down", f"at most {max_down}, {reason}")
+        if parameters["requests"] < requests:
+            reason = "because the scenario's setup makes that many"
+            return invalid(parameters, "requests", f"at least {requests}, {reason}")
+        system = build(parameters, None)
+        too_low = (name for local in system.initial_locals for name in exceeded(system.bounds, local))
+        remedy = "a larger value, because the scenario's setup already exceeds this one"
+        return next((invalid(parameters, name, remedy) for name in too_low), None)
+
+    return validate
+
+
+Default = int | Callable[[Mapping[str, Any]], int] | None
+
+
+def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
+    """Mark elections as dependent on ``--cuts``, so that a search with no cuts does not expect any."""
+    names = (
+        "leader-replaced",
+        "leader-deposed",
+        "pre-candidate-keeps-its-term",
+        "time-out",
+        "lease",
+        *STEP_PROPERTIES,
+    )
+    return tuple(
+        evolve(parameter, enables=names) if parameter.name == "cuts" else parameter
+        for parameter in parameters
+    )
+
+
+def with_enables(parameters: tuple[Parameter, ...], **more: tuple[str, ...]) -> tuple[Parameter, ...]:
+    """Add, by parameter name, the witnesses and actions that cannot occur if that parameter is 0."""
+    return tuple(evolve(item, enables=(*item.enables, *more.get(item.name, ()))) for item in parameters)
+
+
+def with_defaults(parameters: tuple[Parameter, ...], **defaults: Default) -> tuple[Parameter, ...]:
+    """Return a copy of `parameters` with the given defaults replaced."""
+    by_name = {name.replace("_", "-"): value for name, value in defaults.items()}
+    return tuple(
+        evolve(parameter, default=by_name[parameter.name]) if parameter.name in by_name else parameter
+        for parameter in parameters
+    )

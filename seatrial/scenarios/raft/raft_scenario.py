@@ -1,0 +1,144 @@
+"""The class of the Raft scenarios."""
+
+import warnings
+from collections.abc import Mapping, Sequence
+from copy import copy
+from functools import cache
+from typing import Any
+
+from attrs import evolve, frozen
+
+from seatrial._compat.removed_leaders import with_removed_leaders
+from seatrial.core.errors import ModelWarning
+from seatrial.core.recovery import Recovery
+from seatrial.core.rule import overridden, rules_of
+from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.system import System
+from seatrial.core.transplant import transplant
+from seatrial.model.raft.features import VARIANTS, Feature
+from seatrial.model.raft.quorum import tolerated
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Server
+from seatrial.model.raft.variants.membership import Membership
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
+from seatrial.properties.raft.membership import commit_property, membership_properties
+from seatrial.properties.raft.view import RaftView, view_with_members
+
+FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
+
+_CHECK_QUORUM_RULES = frozenset({"quorum_active", "leader_after_timeout", "overrides_lease"})
+"""The rules that pre-vote or transfer have, but that matter only with check-quorum."""
+
+
+@frozen
+class RaftScenario(Scenario):
+    """A scenario whose processes are Raft servers. It takes the mutants of any variant, and can recover."""
+
+    def at(self, values: Mapping[str, Any]) -> Scenario:
+        """Tell the view and the properties the initial voters, which no server's state records."""
+        known = self._count_voters(values)
+        members = _members(values) if known is None else known
+        sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
+        listed = (*membership_properties(3), commit_property(3))
+        properties = tuple(sized[prop.name] if prop in listed else prop for prop in self.properties)
+        if known is None and commit_property(members) in properties:  # a guess could give a false alarm
+            message = (
+                f"{self.name} does not check committed-on-majority, because its initial voters are unknown; "
+                "add the parameter members, or give its System constants={'voters': N}"
+            )
+            warnings.warn(message, ModelWarning, stacklevel=1)
+            properties = tuple(prop for prop in properties if prop is not commit_property(members))
+        description = self.description
+        if description.cluster_view is RaftView and members != values.get("servers", members):
+            description = copy(description)
+            description.cluster_view = view_with_members(members)
+        return evolve(self, properties=properties, description=description)
+
+    def adopt_mutant(self, protocol: type) -> type | None:
+        if self.protocol is None or Raft not in protocol.__mro__:
+            return None
+        return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
+
+    def parameter_hint(self, name: str) -> str | None:
+        feature = {"prevote": "pre-vote", "reads": "read-index", "changes": "joint", "members": "joint"}.get(
+            name, name
+        )
+        if feature not in {item.value for item in Feature}:
+            return None
+        base = self.name if "+" in self.name else "raft"
+        if name == "members" and any(parameter.name == "servers" for parameter in self.parameters):
+            return f"use --servers for the cluster's size, or {base}+{feature} for membership changes"
+        return f"features are part of the scenario's name, as in {base}+{feature}"
+
+    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+        from seatrial.scenarios.raft.recovery import recovery_of  # noqa: PLC0415  # only random runs need it
+
+        has_own_goals = any(prop.source is None for prop in self.liveness)
+        has_servers = any(isinstance(local, Server) for local in system.initial_locals)
+        if has_own_goals or not has_servers or self.description.cuts(system.initial_locals):
+            return None  # links that are cut from the start never heal
+        members = values.get("members", system.constants.get("voters", _members(values)))
+        return recovery_of(system, self.protocol or Raft, members, forwards=values.get("forwarding") != 0)
+
+    def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
+        """Try a cluster with faults, and then one whose largest minority starts crashed."""
+        voters = _members(values)
+        sizes = {"terms": 4, "entries": 3, "requests": 3, "in-flight": None}
+        faults = ({"down": 0, "crashes": 1, "losses": 2}, {"down": tolerated(voters), "crashes": 0})
+        wanted = ({**values, **sizes, **changes} for changes in faults)
+        return [{name: each[name] for name in values} for each in wanted]
+
+    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+        from seatrial.scenarios.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it
+
+        return term_searches(self, values)
+
+    def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
+        servers = values.get("servers", 0)
+        return [{"servers": size} for size in range(3, servers)] if servers >= 5 else ()
+
+    def earlier_model(self) -> Scenario | None:
+        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
+        return with_removed_leaders(self) if has_membership else None
+
+    def _count_voters(self, values: Mapping[str, Any]) -> int | None:
+        """Return the number of initial voters, if a parameter or the built system states it."""
+        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
+        if "members" in values or not (has_membership or commit_property(3) in self.properties):
+            return _members(values)
+        return self.build(values, None).constants.get("voters")
+
+
+def _members(values: Mapping[str, Any]) -> int:
+    return int(values.get("members", values.get("servers", 3)))
+
+
+def _is_variant(cls: type) -> bool:
+    return cls is object or (
+        cls.__module__.startswith("seatrial.model.raft.") and "__mutant__" not in vars(cls)
+    )
+
+
+@cache
+def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
+    """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
+    own = [cls for cls in protocol.__mro__ if not _is_variant(cls) and cls not in target.__mro__]
+    absent = [cls for cls in protocol.__mro__ if _is_variant(cls) and cls not in target.__mro__]
+    rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
+    has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
+    for name in () if is_preset else rules:  # released presets accept these mutants
+        if name in _CHECK_QUORUM_RULES and name in rules_of(target) and not has_check_quorum:
+            raise TypeError(
+                f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
+            )
+    if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
+        return protocol
+    is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
+    if absent and (is_combination or not rules):
+        raise TypeError(
+            f"a mutant must override at least one rule, and its base classes add no feature; {FEATURE_HINT}"
+        )
+    for name in rules:
+        if name not in rules_of(target):
+            raise TypeError(f"its rule {name} belongs to a feature that is off; {FEATURE_HINT}")
+    return transplant(own, target) if own else None

@@ -1,0 +1,1 @@
+"""The scenarios and trace descriptions of Raft with snapshots."""

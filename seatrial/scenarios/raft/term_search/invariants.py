@@ -1,0 +1,148 @@
+"""Evaluate users' invariants of each server, and of logs, on the states of the search (stage 8)."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from itertools import permutations, product
+from typing import Any
+
+from attrs import asdict
+
+from seatrial.core.property import Property, Shape
+from seatrial.core.view import Items, ViewFunction
+from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, Volatile
+from seatrial.properties.raft.view import RaftView, server_view
+from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
+from seatrial.scenarios.raft.term_search.steps import Numbers, Steps
+from seatrial.scenarios.raft.term_search.symmetry import renaming
+from seatrial.scenarios.raft.term_search.watched import WatchedEntryView, WatchedRaftView, WatchedServerView
+from seatrial.support.text import Identifier, joined, say
+
+MAX_EVALUATIONS = 20_000
+"""The most calls of one invariant. Logs of one entry among five servers need about a tenth."""
+
+LogState = tuple[Log, frozenset[int]]
+"""A server's log, and the commit indexes that it may have."""
+
+
+class NotCoveredError(Exception):
+    """The search cannot decide a property. The argument is the doubt."""
+
+    def __init__(self, prop: Property, reason: str) -> None:
+        super().__init__(say("it does not cover the property {}, because {}", Identifier(prop.name), reason))
+
+
+class Invariant:
+    """A function of the cluster, tried with every name and value that the search has renamed away."""
+
+    def __init__(self, prop: Property, steps: Steps) -> None:
+        if not isinstance(prop.check, ViewFunction) or prop.check.view is not RaftView:
+            raise NotCoveredError(prop, say("it is not a function of the cluster's view"))
+        if prop.shape is not Shape.ALL:
+            raise NotCoveredError(prop, say("it compares two states"))
+        self.prop = prop
+        self._steps = steps
+        self._is_local = is_about_each_server(prop.check.function)
+        example = RaftView.of((), [RaftView.project(server) for server in steps.initial]).servers[0]
+        self._members = {name: getattr(example, name) for name in ("voters", "outgoing", "learners")}
+        self._evaluations = 0
+        self._fails_in = cache(self._try_states)
+        self._fails_for = cache(self._try_names)
+        self._log_state = cache(self._find_log_state)
+        self._fails_with = cache(self._try_logs)
+        self._fields = cache(self._list_fields)
+        self._outcome = cache(self._try_values)
+
+    def may_fail(self, row: Sequence[Numbers]) -> bool:
+        """Return whether it fails for some choice of a local state from each set."""
+        if self._is_local:
+            return any(map(self._fails_in, row))
+        return self._fails_with(tuple(sorted(map(self._log_state, row))))
+
+    def _try_states(self, states: Numbers) -> bool:
+        for local in states:
+            server = self._steps.numbers.of[local]
+            volatile = server.volatile and Volatile(server.volatile.role, server.volatile.commit_index)
+            if self._fails_for(Server(server.id, server.durable, volatile)):
+                return True
+        return False
+
+    def _try_names(self, server: Server) -> bool:
+        servers = self._steps.servers
+        used = [name for name in servers if name in {server.id, server.durable.voted_for}]
+        renamings = (
+            renaming(dict(zip(used, names, strict=True))) for names in permutations(servers, len(used))
+        )
+        return any(self._outcome((rename(server),))[0] for rename in renamings)
+
+    def _find_log_state(self, states: Numbers) -> int:
+        servers = [self._steps.numbers.of[local] for local in states]
+        indexes = {server.volatile.commit_index if server.volatile else 0 for server in servers}
+        if self._steps.exploration.values["crashes"]:  # it may be down since an earlier term
+            indexes.add(0)
+        return self._steps.numbers[servers[0].durable.log, frozenset(indexes)]
+
+    def _try_logs(self, row: tuple[int, ...]) -> bool:
+        for order in dict.fromkeys(permutations(row)):
+            states: list[LogState] = [self._steps.numbers.of[number] for number in order]
+            choices = [
+                [Server(name, Durable(log=log), Volatile(Role.FOLLOWER, index)) for index in indexes]
+                for name, (log, indexes) in zip(self._steps.servers, states, strict=True)
+            ]
+            for servers in product(*choices):
+                fails, read = self._outcome(servers)
+                if others := sorted(read - {"value", "commit_index"}):
+                    error = NotCoveredError(
+                        self.prop,
+                        say(
+                            "it reads {}, and is more than one plain loop or all() over cluster.servers",
+                            joined(", ", map(Identifier, others)),
+                        ),
+                    )
+                    if not fails:
+                        raise error
+                    # Only the message of the failure may have read them, so let a run try to confirm it.
+                    self._steps.exploration.add_doubt(error.args[0])
+                if fails:
+                    return True
+                if "commit_index" not in read:
+                    break
+        return False
+
+    def _try_values(self, servers: tuple[Server, ...]) -> tuple[bool, set[str]]:
+        """Return whether it fails for some client values, and the fields that it has read."""
+        read: set[str] = set()
+        for renamed in self._with_any_values(servers):
+            self._evaluations += 1
+            if self._evaluations > MAX_EVALUATIONS:
+                raise NotCoveredError(self.prop, say("it would have to be tried on too many combinations"))
+            stored = {entry for server in renamed for entry in server.durable.log}
+            entries = {
+                entry: WatchedEntryView(entry.term, str.__str__(str(entry.value)), read, entry)
+                for entry in stored
+            }
+            view = WatchedRaftView(
+                Items([self._view(server, entries, read) for server in renamed]), read=read
+            )
+            if not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view):
+                return True, read
+            if "value" not in read:
+                break
+        return False, read
+
+    def _with_any_values(self, servers: tuple[Server, ...]) -> Iterator[tuple[Server, ...]]:
+        yield servers
+        stored = {entry.value for server in servers for entry in server.durable.log}
+        used = [value for value in self._steps.values if value in stored]
+        for values in permutations(self._steps.values, len(used)):
+            yield renaming(dict(zip(used, values, strict=True)))(servers)
+
+    def _view(
+        self, server: Server, entries: Mapping[Entry, WatchedEntryView], read: set[str]
+    ) -> WatchedServerView:
+        log = Items([entries[entry] for entry in server.durable.log])
+        return WatchedServerView(**self._fields(server), log=log, read=read)
+
+    def _list_fields(self, server: Server) -> dict[str, Any]:
+        """Return the fields of a server's view, except its log."""
+        fields = asdict(server_view(server), recurse=False, filter=lambda field, _: field.name != "log")
+        return fields | self._members

@@ -1,0 +1,337 @@
+"""A node is all that one server may be and know, between two changes of its visible part."""
+
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from functools import cache
+from itertools import count
+from typing import Any, NamedTuple
+
+from seatrial.core.process import Message, Receive, replace
+from seatrial.model.raft.events import Crash, SendAppendEntries, SendHeartbeat
+from seatrial.model.raft.messages import AppendEntriesResponse
+from seatrial.model.raft.state import Committed, History, Log, Progress, Role, Server, ServerId, Volatile
+from seatrial.scenarios.raft.term_search import assumptions
+from seatrial.scenarios.raft.term_search.steps import NOTHING, Numbering, Numbers, Step, Steps
+from seatrial.scenarios.raft.term_search.symmetry import Renaming, renaming
+
+Order = tuple[int, ...]
+"""A permutation: for each position, the earlier position of its server."""
+
+Mail = tuple[tuple[int, Numbers], ...]
+"""Messages, by the position of their receiver."""
+
+
+class Visible(NamedTuple):
+    """The part of a local state whose changes the search interleaves. Any other step is *silent*."""
+
+    term: int
+    log: Log
+    elections: int
+    vote: ServerId | None
+
+
+def visible_part(server: Server, *, is_contested: bool) -> Visible:
+    """With one candidate in a term, votes do not exclude each other, so they need not be visible."""
+    durable = server.durable
+    term = durable.current_term
+    vote = durable.voted_for if is_contested else None
+    return Visible(term, durable.log, server.history.elected.count(term), vote)
+
+
+class Node(NamedTuple):
+    """Local states with one visible part, the messages that were sent to the server, and its facts."""
+
+    states: Numbers
+    inbox: Numbers
+    facts: Numbers
+
+
+class Effect(NamedTuple):
+    """The union of some steps."""
+
+    states: Numbers = NOTHING
+    sends: Numbers = NOTHING
+    facts: Numbers = NOTHING
+    findings: frozenset[str] = NOTHING
+
+
+class Move(NamedTuple):
+    """A change to another node."""
+
+    node: int
+    mail: Mail
+    findings: frozenset[str]
+
+
+class Image(NamedTuple):
+    """What some events do to a set of local states.
+
+    `visible` has an effect for each new visible part, and for whether a crash leads there.
+    """
+
+    silent: Effect
+    visible: dict[tuple[int, bool], Effect]
+    pruned: list[Step]
+
+
+class UnboundedError(Exception):
+    """Silent steps lead to ever more local states."""
+
+
+class Nodes:
+    """The operations on nodes, which take and return their numbers, and are memoized."""
+
+    def __init__(self, steps: Steps, visible: Callable[[Server], Visible]) -> None:
+        self._steps = steps
+        self._numbers = steps.numbers
+        self._values = steps.numbers.of
+        self._nodes = Numbering()
+        self._crash = self._numbers[Crash()]
+        self._visible = cache(lambda local: self._numbers[visible(self._values[local])])
+        self._renamed = cache(self._rename_value)
+        self._renamed_set = cache(self._rename_set)
+        self._renaming = cache(self._make_renaming)
+        self._image = cache(self._compute_image)
+        self._joint_image = cache(self._compute_joint_image)
+        self._commits = cache(self._compute_commits)
+        self._closed: dict[int, Move] = {}
+        self._facts_of = cache(self._select_facts)
+        self._spontaneous = cache(self._list_spontaneous)
+        self._by_peer = cache(self._group_by_peer)
+        self._peer_of = cache(self._find_peer)
+        self._mail = cache(self._address)
+        self._payloads = cache(self._list_payloads)
+        self.post = cache(self._post)
+        self.moves = cache(self._moves)
+        self.request = cache(self._request)
+        self.begin_term = cache(self._begin_term)
+        self.rename = cache(self._rename)
+        self.rank = cache(self._rank)
+        self.summary = cache(self._summary)
+
+    def initial(self, server: Server) -> int:
+        return self._nodes[Node(frozenset({self._numbers[server]}), NOTHING, NOTHING)]
+
+    def states(self, node: int) -> Numbers:
+        states: Numbers = self._nodes.of[node].states
+        return states
+
+    def example(self, node: int) -> Server:
+        """Return one of a node's local states."""
+        server: Server = self._values[min(self._nodes.of[node].states)]
+        return server
+
+    # Within a term
+
+    def _post(self, node: int, messages: Numbers) -> int:
+        states, inbox, facts = self._nodes.of[node]
+        return self._nodes[Node(states, inbox | messages, facts)]
+
+    def close(self, number: int) -> Move:
+        """Take all silent steps, until they add nothing."""
+        if number in self._closed:
+            return self._closed[number]
+        node = self._nodes.of[number]
+        for rounds in count():
+            images = self._images(node)
+            commits = self._commits(node.states, self._facts_of(node.facts, Progress))
+            effect = _union([commits, *[image.silent for image in images]])
+            if effect.states <= node.states and effect.facts <= node.facts:
+                break
+            node = Node(node.states | effect.states, node.inbox, node.facts | effect.facts)
+            if len(node.states) > assumptions.MAX_LOCAL_STATES or rounds > assumptions.MAX_ROUNDS:
+                raise UnboundedError
+        for local in node.states:
+            self._steps.check_dropped_messages(local)
+        findings = effect.findings.union(*(self._failures(node, image) for image in images if image.pruned))
+        closed = Move(self._nodes[node], self._mail(effect.sends), findings)
+        self._closed[number] = closed
+        self._closed[closed.node] = closed
+        return closed
+
+    def _compute_commits(self, states: Numbers, progress: Numbers) -> Effect:
+        return _effect([step for local in states for step in self._steps.commits(local, progress)])
+
+    def _moves(self, number: int) -> list[tuple[Move, bool]]:
+        """Return the visible steps that stay in the term, and whether each is a crash."""
+        node = self._nodes.of[number]
+        term = self.example(number).durable.current_term
+        effects: dict[tuple[int, bool], list[Effect]] = {}
+        for image in self._images(node):
+            for (part, is_crash), effect in image.visible.items():
+                if self._values[part].term == term:
+                    effects.setdefault((part, is_crash), []).append(effect)
+        return [(self._move(node, _union(group)), is_crash) for (_, is_crash), group in effects.items()]
+
+    def _request(self, number: int, index: int) -> list[Move]:
+        """Return the steps for a client's request. Even a silent one counts towards the budget."""
+        node = self._nodes.of[number]
+        image = self._image(node.states, self._steps.requests[index], None)
+        moves = [
+            self._move(node, effect) for effect in (image.silent, *image.visible.values()) if effect.states
+        ]
+        failures = self._failures(node, image)
+        return [*moves, Move(number, (), failures)] if failures else moves
+
+    def _failures(self, node: Node, image: Image) -> frozenset[str]:
+        """A step that exceeds a bound still fails if its deferred commit raises an exception."""
+        findings = set[str]()
+        for step in image.pruned:
+            for commit in self._steps.commits(step.after, self._facts_of(node.facts | step.facts, Progress)):
+                findings |= commit.findings
+        return frozenset(findings)
+
+    def _images(self, node: Node) -> list[Image]:
+        """Try each possible event. Grouping them by peer lets similar nodes share the results."""
+        progress = self._by_peer(self._facts_of(node.facts, Progress))
+        return [
+            self._joint_image(node.states, events, progress.get(peer, NOTHING))
+            for source in (node.inbox, self._spontaneous(node.states))
+            for peer, events in self._by_peer(source).items()
+        ]
+
+    def _list_spontaneous(self, states: Numbers) -> Numbers:
+        return NOTHING.union(*map(self._steps.spontaneous, states))
+
+    def _group_by_peer(self, items: Numbers) -> dict[str | None, Numbers]:
+        groups: dict[str | None, list[int]] = {}
+        for item in items:
+            groups.setdefault(self._peer_of(item), []).append(item)
+        return {peer: frozenset(group) for peer, group in groups.items()}
+
+    def _find_peer(self, item: int) -> str | None:
+        """Return the peer whose indexes a fact records, or an event needs."""
+        match self._values[item]:
+            case Progress(peer) | SendAppendEntries(peer) | SendHeartbeat(peer):
+                return peer
+            case Receive(Message(source, _, AppendEntriesResponse())):
+                return source
+        return None
+
+    def _compute_joint_image(self, states: Numbers, events: Numbers, progress: Numbers) -> Image:
+        """Try some events, each with every `Progress` of the peer that they concern."""
+        images = [self._image(states, event, record) for event in events for record in progress or (None,)]
+        visible: dict[tuple[int, bool], list[Effect]] = {}
+        for image in images:
+            for key, effect in image.visible.items():
+                visible.setdefault(key, []).append(effect)
+        return Image(
+            _union([image.silent for image in images]),
+            {key: _union(effects) for key, effects in visible.items()},
+            [step for image in images for step in image.pruned],
+        )
+
+    def _compute_image(self, states: Numbers, event: int, progress: int | None) -> Image:
+        steps = [self._steps.react(local, event, progress) for local in states]
+        return self._image_of(states, steps, is_crash=event == self._crash)
+
+    def _image_of(self, states: Numbers, steps: Iterable[Step | None], *, is_crash: bool = False) -> Image:
+        by_part: dict[int, list[Step]] = {}
+        pruned = []
+        for step in filter(None, steps):
+            if step.is_pruned:
+                pruned.append(step)
+            else:
+                by_part.setdefault(self._visible(step.after), []).append(step)
+        silent = _effect(by_part.pop(self._visible(min(states)), ()))
+        return Image(silent, {(part, is_crash): _effect(group) for part, group in by_part.items()}, pruned)
+
+    def _move(self, node: Node, effect: Effect) -> Move:
+        facts = node.facts | effect.facts
+        if not any(self._values[local].leads() for local in effect.states):
+            facts = self._facts_of(facts, Committed)
+        return Move(
+            self._nodes[Node(effect.states, node.inbox, facts)], self._mail(effect.sends), effect.findings
+        )
+
+    def _address(self, sends: Numbers) -> Mail:
+        by_position: dict[int, list[int]] = {}
+        for event in sends:
+            position = self._steps.servers.index(self._values[event].message.destination)
+            by_position.setdefault(position, []).append(event)
+        return tuple((position, frozenset(events)) for position, events in sorted(by_position.items()))
+
+    def _select_facts(self, facts: Numbers, kind: type) -> Numbers:
+        return frozenset([fact for fact in facts if type(self._values[fact]) is kind])
+
+    # Between terms
+
+    def _begin_term(self, number: int) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
+        """Return the ways to adopt the next term, and the ways to begin it as a candidate."""
+        states, inbox, facts = self._nodes.of[number]
+        servers = [self._values[local] for local in states]
+        if all(server.volatile is None for server in servers):  # it began crashed, and cannot restart
+            return (Move(self._nodes[Node(states, NOTHING, facts)], (), NOTHING),), ()
+        term = servers[0].durable.current_term
+        messages = (*inbox, *self._steps.receptions(servers[0].id, assumptions.refusals(term)))
+        kept = (
+            event for event in messages if isinstance(self._values[event].message.payload, self._steps.kept)
+        )
+        # The properties ask only whether a commit was in an earlier term, and compare elections of one term.
+        commits = [
+            self._numbers[replace(self._values[fact], term=0)] for fact in self._facts_of(facts, Committed)
+        ]
+        states = frozenset([self._numbers[replace(server, history=History())] for server in servers])
+        node = Node(states, frozenset(kept), self._facts_of(facts, Progress).union(commits))
+
+        def advancing(image: Image) -> tuple[Move, ...]:
+            effects = (item for (part, _), item in image.visible.items() if self._values[part].term > term)
+            return tuple(self._move(node, effect) for effect in effects)
+
+        adoptions = self._image_of(states, map(self._steps.adopt, states))
+        events = self._by_peer(self._spontaneous(states))[None]
+        return advancing(adoptions), advancing(self._joint_image(states, events, NOTHING))
+
+    # Symmetry and properties
+
+    def _rename_value(self, value: int, order: Order) -> int:
+        return self._numbers[self._renaming(order)(self._values[value])]
+
+    def _make_renaming(self, order: Order) -> Renaming:
+        servers = self._steps.servers
+        return renaming({servers[old]: new for old, new in zip(order, servers, strict=True)})
+
+    def _rename_set(self, values: Numbers, order: Order) -> Numbers:
+        return frozenset([self._renamed(value, order) for value in values])
+
+    def _rename(self, node: int, order: Order) -> int:
+        return self._nodes[Node(*[self._renamed_set(part, order) for part in self._nodes.of[node]])]
+
+    def _list_payloads(self, inbox: Numbers) -> list[int]:
+        return sorted(self._numbers[self._values[event].message.payload] for event in inbox)
+
+    def _rank(self, number: int) -> tuple[Any, int | None]:
+        """Return a sort key without names, and the position of the server that has the node's vote."""
+        node = self._nodes.of[number]
+        server = self.example(number)
+        part: Visible = self._values[self._visible(min(node.states))]
+        payloads = self._payloads(node.inbox)
+        is_candidate = any(self._values[local].durable.voted_for == server.id for local in node.states)
+        details: Hashable = (part.log, len(node.states), self._facts_of(node.facts, Committed), *payloads)
+        key = (-part.elections, not is_candidate, self._numbers[part.log], self._numbers[details])
+        return key, self._steps.servers.index(part.vote) if part.vote in self._steps.servers else None
+
+    def _summary(self, number: int) -> int:
+        """Return a local state that violates an invariant if any of the node's does."""
+        node = self._nodes.of[number]
+        server = self.example(number)
+        commits = [self._values[fact] for fact in sorted(self._facts_of(node.facts, Committed))]
+        commits.sort(key=lambda commit: commit.index)
+        leads = any(self._values[local].leads() for local in node.states)
+        durable = replace(server.durable, voted_for=self._values[self._visible(min(node.states))].vote)
+        history = History(server.history.elected, tuple(commits))
+        return self._numbers[
+            Server(server.id, durable, Volatile(Role.LEADER if leads else Role.FOLLOWER), history)
+        ]
+
+
+def _effect(steps: Sequence[Step]) -> Effect:
+    return Effect(
+        frozenset([step.after for step in steps]),
+        NOTHING.union(*[step.sends for step in steps]),
+        NOTHING.union(*[step.facts for step in steps]),
+        NOTHING.union(*[step.findings for step in steps]),
+    )
+
+
+def _union(effects: Iterable[Effect]) -> Effect:
+    return Effect(*[NOTHING.union(*sets) for sets in zip(*effects, strict=True)])

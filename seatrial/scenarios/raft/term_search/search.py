@@ -1,0 +1,275 @@
+"""The breadth-first search over rows of nodes, one term after the other."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, partial
+from itertools import product
+from typing import NamedTuple
+
+from seatrial.core.guard import no_failure
+from seatrial.core.property import Property, Shape, properties_in
+from seatrial.core.reduction import Exploration, RandomSource, Suspicion
+from seatrial.core.system import Action
+from seatrial.model.raft.state import Server, ServerId
+from seatrial.properties.raft import pre_vote, reachability, safety, steps
+from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
+from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
+from seatrial.scenarios.raft.term_search.nodes import Move, Nodes, Order, UnboundedError, visible_part
+from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
+from seatrial.scenarios.raft.term_search.steps import StaleMessageError, Steps
+from seatrial.scenarios.raft.term_search.symmetry import renaming
+from seatrial.support.text import Identifier, say
+
+COVERED_PROPERTIES = (*properties_in(safety, steps), *pre_vote.PRE_VOTE_SAFETY, no_failure)
+WITNESSES = (*properties_in(reachability), pre_vote.leader_deposed)
+
+Row = tuple[int, ...]
+"""A node for each server."""
+
+
+class State(NamedTuple):
+    """A row, the number of the next request, and the visible crashes so far."""
+
+    row: Row
+    requests: int = 0
+    crashes: int = 0
+
+
+class Path(NamedTuple):
+    """A state, reached when some servers of the `parent` moved to the `targets`, and were then renamed."""
+
+    state: State
+    parent: "Path | None" = None
+    targets: Sequence[int] = ()
+    orders: Sequence[Order] = ()
+    depth: int = 0
+
+
+def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspicion | None]:
+    """Search with any number of candidates in a term or, unless `is_contested`, with one."""
+    for prop in exploration.properties:
+        if _is_witness(prop) and not prop.is_witness:  # it was selected, and cannot be ruled out
+            exploration.add_doubt(say("it found no run that reaches {}", Identifier(prop.name)))
+    values = exploration.values
+    counts_requests = values["requests"] <= values["terms"] * values["entries"]
+    kept: tuple[type, ...] = ()
+    while True:
+        exploration.unlimited = () if counts_requests else ("requests",)
+        try:
+            search = Search(
+                Steps(exploration, kept), is_contested=is_contested, counts_requests=counts_requests
+            )
+            yield from search.run()
+        except StaleMessageError as error:
+            kept += error.args
+            continue
+        except ExtraRequestError:
+            counts_requests = True
+            continue
+        except NotCoveredError as error:
+            exploration.add_doubt(error.args[0])
+        except UnboundedError:
+            exploration.add_doubt(UNBOUNDED)
+        return
+
+
+def _is_witness(prop: Property) -> bool:
+    return any(prop.check is witness.check for witness in WITNESSES)
+
+
+def _is_built_in(prop: Property) -> bool:
+    return _is_witness(prop) or any(prop is covered for covered in COVERED_PROPERTIES)
+
+
+class ExtraRequestError(Exception):
+    """Servers accept more requests in one term than a log holds."""
+
+
+class Search:
+    """One search. `paths` has the states of the current term, in the order in which they were found.
+
+    Unless it `counts_requests`, each term has values of its own, so that overwritten entries leave no trace.
+    """
+
+    def __init__(self, server_steps: Steps, *, is_contested: bool, counts_requests: bool) -> None:
+        self._steps = server_steps
+        self._exploration = server_steps.exploration
+        self._is_contested = is_contested
+        self._counts_requests = counts_requests
+        self._last_request = self._exploration.values["requests"] if counts_requests else 0
+        self._visible = partial(visible_part, is_contested=is_contested)
+        self._nodes = Nodes(server_steps, self._visible)
+        self._identity = tuple(range(len(server_steps.servers)))
+        properties = self._exploration.properties
+        self._added = [Invariant(prop, server_steps) for prop in properties if not _is_built_in(prop)]
+        self._of_summaries = [  # a step shows whether a term begins with a candidate
+            prop
+            for prop in filter(_is_built_in, properties)
+            if prop.of is Server and prop is not pre_vote.term_begins_with_a_candidate
+        ]
+        self._invariants = cache(self._evaluate_all)
+        self._pair = cache(self._evaluate_pair)
+        self._seen: set[State] = set()
+        self._tried: set[State] = set()
+        self.paths: list[Path] = []
+
+    def run(self) -> Iterator[Suspicion | None]:
+        exploration = self._exploration
+        exploration.states = 0
+        exploration.transitions = 0
+        root = Path(State(tuple(map(self._nodes.initial, self._steps.initial))), depth=-1)
+        yield self._visit(root, root.state, {}, ())
+        for term in range(exploration.values["terms"] + 1):
+            if term:
+                yield from self._begin_term()
+            for index, path in enumerate(self.paths):
+                exploration.frontier = len(self.paths) - index
+                yield from self._expand(path)
+            self._steps.check_pre_votes()
+
+    def summaries(self, state: State) -> list[Server]:
+        """Return what the invariants see of a state."""
+        return [self._steps.numbers.of[self._nodes.summary(node)] for node in state.row]
+
+    def _begin_term(self) -> Iterator[Suspicion | None]:
+        """From every state of the last term, let some servers time out, and the others adopt their term."""
+        first_request = self._last_request
+        if not self._counts_requests:
+            self._last_request += self._exploration.values["entries"]
+        starts: dict[object, tuple[Path, State]] = {}
+        for path in self.paths:
+            row, requests, crashes = path.state
+            requests = requests if self._counts_requests else first_request
+            key = (tuple(map(self._nodes.begin_term, row)), requests, crashes)
+            starts.setdefault(key, (path, State(row, requests, crashes)))
+        self._seen = set()
+        self._tried = set()
+        self.paths = []
+        for path, start in starts.values():
+            ways = [self._nodes.begin_term(node) for node in start.row]
+            for times_out in product((False, True), repeat=len(ways)):
+                if not any(times_out) or (sum(times_out) > 1 and not self._is_contested):
+                    continue
+                options = [
+                    timeouts if is_candidate else adoptions
+                    for (adoptions, timeouts), is_candidate in zip(ways, times_out, strict=True)
+                ]
+                for moves in product(*options):
+                    targets = [
+                        move.node for move, is_candidate in zip(moves, times_out, strict=True) if is_candidate
+                    ]
+                    yield self._visit(path, start, dict(enumerate(moves)), targets)
+
+    def _expand(self, path: Path) -> Iterator[Suspicion | None]:
+        state = path.state
+        limits = self._exploration.values
+        for position, node in enumerate(state.row):
+            for move, is_crash in self._nodes.moves(node):
+                if not is_crash or state.crashes < limits["crashes"]:
+                    spent = state._replace(crashes=state.crashes + 1) if is_crash else state
+                    yield self._visit(path, spent, {position: move}, [move.node])
+            if state.requests < self._last_request:
+                for move in self._nodes.request(node, state.requests):
+                    spent = state._replace(requests=state.requests + 1)
+                    yield self._visit(path, spent, {position: move}, [move.node])
+            elif not self._counts_requests and self._nodes.request(node, state.requests):
+                raise ExtraRequestError
+        if 0 < state.requests == limits["requests"]:
+            self._exploration.bounds_reached.add("requests")
+
+    def _visit(
+        self, parent: Path, spent: State, moves: dict[int, Move], targets: Sequence[int]
+    ) -> Suspicion | None:
+        """Take some moves and then all silent steps, and add the resulting state if it is new."""
+        self._exploration.transitions += 1
+        nodes = list(spent.row)
+        findings = set[str]()
+        for position, move in moves.items():
+            nodes[position] = move.node
+            findings |= move.findings
+        for move in moves.values():
+            self._send(nodes, move)
+        # Renaming before the silent steps lets them be computed for fewer names.
+        row, first_order = self._canonical(nodes)
+        path = Path(
+            State(row, spent.requests, spent.crashes), parent, targets, [first_order], parent.depth + 1
+        )
+        is_new = False
+        if path.state not in self._tried:
+            self._tried.add(path.state)
+            nodes = self._closed(row)
+            row, second_order = self._canonical(nodes)
+            state = State(row, spent.requests, spent.crashes)
+            is_new = state not in self._seen
+            if is_new:
+                self._seen.add(state)
+                self.paths.append(Path(state, parent, targets, [first_order, second_order], path.depth))
+                self._exploration.states += 1
+                self._exploration.depth = max(self._exploration.depth, path.depth)
+                findings.update(*(self._nodes.close(node).findings for node in nodes))
+                findings |= self._invariants(tuple(map(self._nodes.summary, row)))
+                for invariant in self._added:
+                    if invariant.may_fail([self._nodes.states(node) for node in row]):
+                        findings.add(invariant.prop.name)
+        return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings or is_new else None
+
+    def _send(self, nodes: list[int], move: Move) -> None:
+        for position, messages in move.mail:
+            nodes[position] = self._nodes.post(nodes[position], messages)
+
+    def _closed(self, row: Row) -> list[int]:
+        nodes = list(row)
+        before = None
+        while nodes != before:
+            before = nodes.copy()
+            for position in self._identity:
+                move = self._nodes.close(nodes[position])
+                nodes[position] = move.node
+                self._send(nodes, move)
+        return nodes
+
+    def _canonical(self, nodes: Sequence[int]) -> tuple[Row, Order]:
+        """Sort the servers. Any order is sound; a better one only merges more states."""
+        ranks = [self._nodes.rank(node) for node in nodes]
+        keys = [(key,) if vote is None else (key, ranks[vote][0], vote) for key, vote in ranks]
+        order = tuple(sorted(self._identity, key=keys.__getitem__))
+        if order == self._identity:
+            return tuple(nodes), order
+        return tuple([self._nodes.rename(nodes[position], order) for position in order]), order
+
+    def _evaluate_all(self, summaries: tuple[int, ...]) -> set[str]:
+        servers = tuple(self._steps.numbers.of[summary] for summary in summaries)
+        pairs = (self._pair(*pair) for pair in product(summaries, repeat=2))
+        return self._shown(Shape.ALL, servers).union(*pairs)
+
+    def _evaluate_pair(self, first: int, second: int) -> set[str]:
+        values = self._steps.numbers.of
+        shown = self._shown(Shape.PAIR, values[first], values[second])
+        return shown | self._shown(Shape.ONE, values[first]) if first == second else shown
+
+    def _shown(self, shape: Shape, *arguments: object) -> set[str]:
+        return {prop.name for prop in self._of_summaries if prop.shape is shape and prop.check(*arguments)}
+
+    def _attempt(self, path: Path, random: RandomSource) -> list[Action]:
+        names = list(self._steps.servers)
+        if self._added and random.random() < 0.5:  # such an invariant may be about one server's name
+            running = [server.id for server in self._steps.initial if server.volatile]
+            names = [*random.sample(running, len(running)), *(name for name in names if name not in running)]
+        return guided_run(self._exploration.system, list(self._waypoints(path, names)), self._visible, random)
+
+    def _waypoints(self, last: Path, original: Sequence[ServerId]) -> Iterable[Waypoint]:
+        """Yield the visible changes along a path, with the `original` names of the servers at its start."""
+        paths = [last]
+        while paths[-1].parent is not None:
+            paths.append(paths[-1].parent)
+        servers = self._steps.servers
+        values: dict[str, str] = {}
+        for path in reversed(paths):
+            for index, node in enumerate(path.targets):
+                server = self._nodes.example(node)
+                for entry in server.durable.log:  # the plain model numbers its requests without gaps
+                    if entry.value in self._steps.values and entry.value not in values:
+                        values[entry.value] = self._steps.values[len(values)]
+                server = renaming({**dict(zip(servers, original, strict=True)), **values})(server)
+                yield Waypoint(server.id, self._visible(server), allows_steps_before=index == 0)
+            for order in path.orders:
+                original = [original[position] for position in order]

@@ -1,0 +1,318 @@
+"""The steps of one server, computed by the model's own handlers and memoized by number.
+
+A local state here lacks a leader's `Progress` and the history of `Committed` entries. Those are *facts*,
+which only accumulate, as messages do.
+"""
+
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from functools import cache, partial
+from itertools import product
+from typing import Any, NamedTuple, Self, cast
+
+from seatrial.core.guard import no_failure
+from seatrial.core.process import Event, Message, Outcome, Receive, exceeded, replace
+from seatrial.core.property import Shape
+from seatrial.core.reduction import Exploration
+from seatrial.model.raft import handlers
+from seatrial.model.raft.elections import adopt_newer_term
+from seatrial.model.raft.events import ClientRequest, QuorumTimeout, SendAppendEntries, SendHeartbeat
+from seatrial.model.raft.messages import Payload, PreVoteResponse, RequestPreVote, RequestVoteResponse
+from seatrial.model.raft.replication import advance_commit
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Durable, History, Progress, Role, Server, ServerId, Value, Volatile
+from seatrial.properties.raft.pre_vote import quorum_check_needs_majority, term_begins_with_a_candidate
+from seatrial.scenarios.raft.term_search import assumptions
+from seatrial.scenarios.raft.term_search.symmetry import changed_methods, checking_symmetry
+from seatrial.support.text import say
+
+Numbers = frozenset[int]
+"""Numbers hash quickly, and a set of them has the same order in every process, so trace ids are stable."""
+
+NOTHING: frozenset[Any] = frozenset()
+
+LEADER_EVENTS = (SendAppendEntries, SendHeartbeat, QuorumTimeout)
+"""The handlers disable these for any other server."""
+
+TALLY_RULES = frozenset(
+    {
+        "counts_vote",
+        "counts_pre_vote",
+        "is_first_response",
+        "record_vote",
+        "initial_votes",
+        "vote_result",
+        "vote_quorum",
+    }
+)
+"""The rules that read a candidate's tallies, or decide what they count."""
+
+
+class Numbering(dict[Hashable, int]):
+    """Numbers values as they are looked up. `of` has the value of each number."""
+
+    def __init__(self) -> None:
+        self.of: list[Any] = []
+
+    def __missing__(self, value: Hashable) -> int:
+        self[value] = len(self.of)
+        self.of.append(value)
+        return self[value]
+
+
+class Step(NamedTuple):
+    """The next local state, the `Receive` events of the messages sent, and the properties that it shows."""
+
+    after: int
+    sends: Numbers = NOTHING
+    facts: Numbers = NOTHING
+    findings: frozenset[str] = NOTHING
+    is_pruned: bool = False
+
+
+class StaleMessageError(Exception):
+    """Messages of an older term have an effect. The argument is their type."""
+
+
+class _DeferredCommit:
+    """Rules with which a leader's commit index stays, since `Steps.commits` advances it separately."""
+
+    def __init__(self, rules: Raft) -> None:
+        self._rules = rules
+
+    def __getattr__(self, name: str) -> Any:
+        rule = getattr(self._rules, name)
+        setattr(self, name, rule)
+        return rule
+
+    def with_active_configuration(self, *_: object) -> Self:
+        return self
+
+    def leader_commit_index(self, _durable: Durable, commit_index: int, *_: object) -> int:
+        return commit_index
+
+
+class Steps:
+    """Computes steps, and records the assumptions that they break as doubts of the exploration."""
+
+    def __init__(self, exploration: Exploration, kept: tuple[type, ...]) -> None:
+        self.exploration = exploration
+        self.kept = kept
+        """The types of the messages that stay in flight after their term."""
+        self.numbers = Numbering()
+        self.initial = [local for local in exploration.system.initial_locals if isinstance(local, Server)]
+        self.servers = tuple(server.id for server in self.initial)
+        self.values = [Value(f"v{index + 1}") for index in range(exploration.values["requests"])]
+        self.requests = [self.numbers[ClientRequest(value)] for value in self.values]
+        plain = exploration.protocol(self.servers, exploration.values["batch"])
+        self._changed = frozenset(changed_methods(plain))
+        self._rules = checking_symmetry(exploration, plain, self.servers, self.values)
+        self._deferred = cast("Raft", _DeferredCommit(self._rules))
+        self._properties = [prop for prop in exploration.properties if prop.shape is Shape.STEP]
+        self._payloads: dict[Payload, None] = {}
+        self._pre_votes: dict[Payload, None] = {}
+        self._receivers: dict[Hashable, Server] = {}
+        self._checked: set[Hashable] = set()
+        self.react = cache(self._react)
+        self.adopt = cache(self._adopt)
+        self.commits = cache(self._commits)
+        self.check_dropped_messages = cache(self._check_dropped_messages)
+        self.spontaneous = cache(self._list_spontaneous)
+        self._events = cache(self._list_events)
+        if self._changed & {"with_active_configuration", "must_step_down", "campaign_role"}:  # A1
+            exploration.add_doubt(say("the protocol changes the membership or the kind of election"))
+        if not assumptions.is_plain_group(exploration.system):
+            exploration.add_doubt(say("the scenario has a setup, or actions of its own"))
+        if not assumptions.adopts_newer_terms(self._rules, exploration.values["terms"]):
+            exploration.add_doubt(assumptions.TERM_ORDER)
+
+    def receptions(self, server: ServerId, payloads: Sequence[Payload]) -> list[int]:
+        """Return the events in which a server receives some payloads, from each of its peers."""
+        peers = [peer for peer in self.servers if peer != server]
+        return [self.numbers[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
+
+    def _list_spontaneous(self, local: int) -> Numbers:
+        """Return the events that depend on no other server, without those that certainly do nothing."""
+        server = self.numbers.of[local]
+        volatile = server.volatile and Volatile(server.volatile.role, leader=server.volatile.leader)
+        return self._events(Server(server.id, Durable(server.durable.current_term), volatile))
+
+    def _list_events(self, server: Server) -> Numbers:
+        kinds = (kind for kind in self.exploration.system.kinds if kind.name in assumptions.SPONTANEOUS_KINDS)
+        parts = (part for kind in kinds for action in kind.static for part in action.parts)
+        own = (event for process, event in parts if process == server.id)
+        events = [
+            self.numbers[event] for event in own if server.leads() or not isinstance(event, LEADER_EVENTS)
+        ]
+        if server.volatile is None:
+            return frozenset(events)
+        term = server.durable.current_term
+        is_counted = partial(assumptions.has_effect, self._rules, server)
+        self.note_payloads(assumptions.refusals(term))
+        payloads = list(filter(is_counted, assumptions.refusals(term)))
+        if self._rules.campaign_role() is Role.PRE_CANDIDATE:
+            responses = list(assumptions.pre_vote_responses(term))
+            if not all(assumptions.may_adopt_before(self._rules, response) for response in responses):
+                self.exploration.add_doubt(assumptions.MISREAD)
+            # Once a response counts, the handler reads only whether it is a grant.
+            payloads += {
+                response.vote_granted: response for response in filter(is_counted, responses)
+            }.values()
+        return frozenset([*events, *self.receptions(server.id, payloads)])
+
+    def _react(self, local: int, event: int, progress: int | None) -> Step | None:
+        """Handle an event. A leader gets the indexes of the one peer that the event concerns."""
+        values = self.numbers.of
+        before = values[local]
+        if progress is not None and before.leads():
+            before = _with_progress(before, [values[progress]])
+        elif isinstance(values[event], Receive) and not self._changed & TALLY_RULES:
+            before = self._about_to_decide(before, values[event].message)
+        handle = partial(handlers.react, self._deferred, before, values[event])
+        return self._take(local, before, values[event], handle)
+
+    def _about_to_decide(self, server: Server, message: Message) -> Server:
+        """Let one refusal or pre-vote end a round. Under the built-in rules, the others need no states."""
+        volatile = server.volatile
+        others = frozenset(self.servers) - {message.source}
+        match message.payload, volatile:
+            case PreVoteResponse(vote_granted=True), Volatile(Role.PRE_CANDIDATE):
+                return replace(server, volatile=replace(volatile, votes_granted=others))
+            case (PreVoteResponse(vote_granted=False), Volatile(Role.PRE_CANDIDATE)) | (
+                RequestVoteResponse(vote_granted=False),
+                Volatile(Role.CANDIDATE),
+            ):
+                return replace(server, volatile=replace(volatile, votes_refused=others))
+        return server
+
+    def _adopt(self, local: int) -> Step | None:
+        """Adopt the next term, without a message."""
+        before = self.numbers.of[local]
+        if before.volatile is None:
+            return None
+        term = before.durable.current_term + 1
+        if term < self.exploration.values["terms"] and not assumptions.may_skip_term(self._rules, before):
+            self.exploration.add_doubt(assumptions.TERM_ORDER)
+        outcome = Outcome(adopt_newer_term(self._rules, before, term))  # an exception here ends the search
+        return self._take(local, before, None, lambda: outcome)
+
+    def _commits(self, local: int, progress: Numbers) -> list[Step]:
+        """Advance the commit index, with every combination of the indexes that a leader has had."""
+        server = self.numbers.of[local]
+        volatile = server.volatile
+        if volatile is None or not (server.leads() or self._rules.accepts_requests(volatile.role)):
+            return []
+        reads_next_index = bool(self._changed & {"leader_commit_index", "replicas"})
+        by_peer: dict[str, dict[Hashable, Progress]] = {}
+        for number in progress if server.leads() else ():
+            record = self.numbers.of[number]
+            by_peer.setdefault(record.peer, {})[number if reads_next_index else record.match_index] = record
+        decide = partial(self._rules.leader_commit_index, server.durable, volatile.commit_index, server.id)
+        combinations = map(frozenset, product(*(records.values() for records in by_peer.values())))
+        try:
+            by_result = {decide(combination): combination for combination in combinations}
+        except Exception:  # noqa: BLE001  # whatever a model raises is a counterexample
+            return [Step(local, findings=frozenset({no_failure.name}))]
+        leaders = (_with_progress(server, combination) for combination in by_result.values())
+        steps = (self._take(local, leader, None, partial(self._commit, leader)) for leader in leaders)
+        return [step for step in steps if step is not None]
+
+    def _commit(self, leader: Server) -> Outcome:
+        return Outcome(advance_commit(self._rules, leader))
+
+    def _take(
+        self, local: int, before: Server, event: Event, handle: Callable[[], Outcome | None]
+    ) -> Step | None:
+        try:
+            outcome = handle()
+        except Exception:  # noqa: BLE001  # whatever a model raises is a counterexample
+            return Step(local, findings=frozenset({no_failure.name}))
+        if outcome is None:
+            return None
+        after = outcome.local
+        if after is before:
+            return self._with_sends(Step(local), before, outcome)
+        stripped, facts = self._split(after)
+        entries = self.exploration.values["entries"]
+        broken = next(assumptions.broken_by_step(self._rules, before, event, outcome, entries), None)
+        if broken is not None:
+            self.exploration.add_doubt(broken)
+        if bounds := exceeded(self.exploration.system.bounds, after):
+            self.exploration.bounds_reached.update(bounds)
+            return Step(stripped, facts=facts, is_pruned=True)
+        findings = self._findings(before, event, after)
+        if broken is not None:
+            return Step(local, findings=findings)
+        return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
+
+    def _findings(self, before: Server, event: Event, after: Server) -> frozenset[str]:
+        """Return the properties that one server's step shows."""
+        shown = [prop for prop in self._properties if prop.check(before, after)]
+        if quorum_check_needs_majority.check(after):
+            shown.append(quorum_check_needs_majority)
+        is_later = after.durable.current_term > before.durable.current_term
+        is_candidate = event is not None if is_later else before.durable.voted_for == before.id
+        if is_candidate and after.durable.voted_for != after.id:
+            shown.append(term_begins_with_a_candidate)
+        return frozenset([prop.name for prop in shown if prop in self.exploration.properties])
+
+    def _with_sends(self, step: Step, sender: Server, outcome: Outcome) -> Step:
+        events = []
+        for message in outcome.sends:
+            if message.destination == sender.id or message.destination not in self.servers:  # A5
+                self.exploration.add_doubt(say("a server sends a message to itself or to no server"))
+            elif isinstance(message.payload, RequestPreVote):
+                self._pre_votes[message.payload] = None
+                if message.payload.term > sender.durable.current_term + 1:  # A10
+                    self.exploration.add_doubt(assumptions.PRE_VOTE)
+            elif message.payload not in assumptions.refusals(sender.durable.current_term):
+                self.note_payloads([cast("Payload", message.payload)])
+                events.append(self.numbers[Receive(message)])
+        return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
+
+    def _split(self, server: Server) -> tuple[int, Numbers]:
+        """Return a state without its facts, and those."""
+        facts: list[Any] = list(server.history.committed)
+        if facts or server.history.false_quorum_:
+            server = replace(server, history=History(server.history.elected))
+        if server.volatile is not None and server.volatile.progress:
+            facts += sorted(server.volatile.progress, key=lambda record: record.peer)
+            server = _with_progress(server, ())
+        return self.numbers[server], frozenset([self.numbers[fact] for fact in facts])
+
+    def note_payloads(self, payloads: Iterable[Payload]) -> None:
+        """Record that some payloads can be in flight."""
+        for payload in payloads:
+            if payload not in self._payloads:
+                self._payloads[payload] = None
+                if not assumptions.may_adopt_before(self._rules, payload):
+                    self.exploration.add_doubt(assumptions.MISREAD)
+
+    def _check_dropped_messages(self, local: int) -> None:
+        """Raise StaleMessageError if a message that was dropped after its term would affect a state."""
+        server = self.numbers.of[local]
+        volatile = server.volatile
+        if volatile is None:
+            return
+        # The handlers read only this of the receiver, and treat all names alike (A2).
+        names = [server.id, server.durable.voted_for, volatile.leader, volatile.silent_leader_]
+        pattern = [names.index(name) if name in self.servers else str(name) for name in names]
+        read = (replace(server.durable, voted_for=None), volatile.role, *pattern)
+        if read in self._receivers:
+            return
+        self._receivers[read] = server
+        for payload in self._payloads:
+            is_dropped = payload.term < server.durable.current_term and not isinstance(payload, self.kept)
+            if is_dropped and assumptions.has_effect(self._rules, server, payload):
+                raise StaleMessageError(type(payload))
+
+    def check_pre_votes(self) -> None:
+        """A10: try each request for a pre-vote on each state so far, since the two may be of any terms."""
+        for server, request in product(self._receivers.values(), self._pre_votes):
+            if (server, request) not in self._checked:
+                self._checked.add((server, request))
+                if assumptions.has_effect(self._rules, server, request):
+                    self.exploration.add_doubt(assumptions.PRE_VOTE)
+
+
+def _with_progress(server: Server, progress: Iterable[Progress]) -> Server:
+    return replace(server, volatile=replace(server.running(), progress=frozenset(progress)))

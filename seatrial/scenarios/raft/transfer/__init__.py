@@ -1,0 +1,1 @@
+"""Raft with leadership transfer. The scenarios use PreVote and CheckQuorum, which a transfer must bypass."""
