@@ -1,9 +1,8 @@
 """Evaluate users' invariants of each server, and of logs, on the states of the search (stage 8)."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache
 from itertools import permutations, product
-from typing import Any
+from typing import Any, NewType
 
 from attrs import asdict
 
@@ -11,8 +10,13 @@ from seatrial.core.property import Property, Shape
 from seatrial.core.view import Items, ViewFunction
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, Volatile
 from seatrial.properties.raft.view import RaftView, server_view
+from seatrial.scenarios.raft.term_search.numbering import (
+    Locals,
+    Numbering,
+    memoized,
+)
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
-from seatrial.scenarios.raft.term_search.steps import Numbers, Steps
+from seatrial.scenarios.raft.term_search.steps import Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming
 from seatrial.scenarios.raft.term_search.watched import WatchedEntryView, WatchedRaftView, WatchedServerView
 from seatrial.support.text import Identifier, joined, say
@@ -22,6 +26,8 @@ MAX_EVALUATIONS = 20_000
 
 LogState = tuple[Log, frozenset[int]]
 """A server's log, and the commit indexes that it may have."""
+
+LogStateId = NewType("LogStateId", int)
 
 
 class NotCoveredError(Exception):
@@ -41,26 +47,27 @@ class Invariant:
             raise NotCoveredError(prop, say("it compares two states"))
         self.prop = prop
         self._steps = steps
+        self._log_states: Numbering[LogState, LogStateId] = steps.numbers
         self._is_local = is_about_each_server(prop.check.function)
         example = RaftView.of((), [RaftView.project(server) for server in steps.initial]).servers[0]
         self._members = {name: getattr(example, name) for name in ("voters", "outgoing", "learners")}
         self._evaluations = 0
-        self._fails_in = cache(self._try_states)
-        self._fails_for = cache(self._try_names)
-        self._log_state = cache(self._find_log_state)
-        self._fails_with = cache(self._try_logs)
-        self._fields = cache(self._list_fields)
-        self._outcome = cache(self._try_values)
+        self._fails_in = memoized(self._try_states)
+        self._fails_for = memoized(self._try_names)
+        self._log_state = memoized(self._find_log_state)
+        self._fails_with = memoized(self._try_logs)
+        self._fields = memoized(self._list_fields)
+        self._outcome = memoized(self._try_values)
 
-    def may_fail(self, row: Sequence[Numbers]) -> bool:
+    def may_fail(self, row: Sequence[Locals]) -> bool:
         """Return whether it fails for some choice of a local state from each set."""
         if self._is_local:
             return any(map(self._fails_in, row))
         return self._fails_with(tuple(sorted(map(self._log_state, row))))
 
-    def _try_states(self, states: Numbers) -> bool:
+    def _try_states(self, states: Locals) -> bool:
         for local in states:
-            server = self._steps.numbers.of[local]
+            server = self._steps.locals.of[local]
             volatile = server.volatile and Volatile(server.volatile.role, server.volatile.commit_index)
             if self._fails_for(Server(server.id, server.durable, volatile)):
                 return True
@@ -74,16 +81,16 @@ class Invariant:
         )
         return any(self._outcome((rename(server),))[0] for rename in renamings)
 
-    def _find_log_state(self, states: Numbers) -> int:
-        servers = [self._steps.numbers.of[local] for local in states]
+    def _find_log_state(self, states: Locals) -> LogStateId:
+        servers = [self._steps.locals.of[local] for local in states]
         indexes = {server.volatile.commit_index if server.volatile else 0 for server in servers}
         if self._steps.exploration.values["crashes"]:  # it may be down since an earlier term
             indexes.add(0)
-        return self._steps.numbers[servers[0].durable.log, frozenset(indexes)]
+        return self._log_states[servers[0].durable.log, frozenset(indexes)]
 
-    def _try_logs(self, row: tuple[int, ...]) -> bool:
+    def _try_logs(self, row: tuple[LogStateId, ...]) -> bool:
         for order in dict.fromkeys(permutations(row)):
-            states: list[LogState] = [self._steps.numbers.of[number] for number in order]
+            states = [self._log_states.of[number] for number in order]
             choices = [
                 [Server(name, Durable(log=log), Volatile(Role.FOLLOWER, index)) for index in indexes]
                 for name, (log, indexes) in zip(self._steps.servers, states, strict=True)

@@ -1,22 +1,34 @@
 """A node is all that one server may be and know, between two changes of its visible part."""
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from functools import cache
 from itertools import count
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from seatrial.core.process import Message, Receive, replace
 from seatrial.model.raft.events import Crash, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.model.raft.state import Committed, History, Log, Progress, Role, Server, ServerId, Volatile
 from seatrial.scenarios.raft.term_search import assumptions
-from seatrial.scenarios.raft.term_search.steps import NOTHING, Numbering, Numbers, Step, Steps
+from seatrial.scenarios.raft.term_search.numbering import (
+    EventId,
+    Events,
+    FactId,
+    Facts,
+    LocalId,
+    Locals,
+    N,
+    NodeId,
+    Numbering,
+    PartId,
+    memoized,
+)
+from seatrial.scenarios.raft.term_search.steps import NOTHING, Step, Steps
 from seatrial.scenarios.raft.term_search.symmetry import Renaming, renaming
 
 Order = tuple[int, ...]
 """A permutation: for each position, the earlier position of its server."""
 
-Mail = tuple[tuple[int, Numbers], ...]
+Mail = tuple[tuple[int, Events], ...]
 """Messages, by the position of their receiver."""
 
 
@@ -40,24 +52,24 @@ def visible_part(server: Server, *, is_contested: bool) -> Visible:
 class Node(NamedTuple):
     """Local states with one visible part, the messages that were sent to the server, and its facts."""
 
-    states: Numbers
-    inbox: Numbers
-    facts: Numbers
+    states: Locals
+    inbox: Events
+    facts: Facts
 
 
 class Effect(NamedTuple):
     """The union of some steps."""
 
-    states: Numbers = NOTHING
-    sends: Numbers = NOTHING
-    facts: Numbers = NOTHING
+    states: Locals = NOTHING
+    sends: Events = NOTHING
+    facts: Facts = NOTHING
     findings: frozenset[str] = NOTHING
 
 
 class Move(NamedTuple):
     """A change to another node."""
 
-    node: int
+    node: NodeId
     mail: Mail
     findings: frozenset[str]
 
@@ -69,7 +81,7 @@ class Image(NamedTuple):
     """
 
     silent: Effect
-    visible: dict[tuple[int, bool], Effect]
+    visible: dict[tuple[PartId, bool], Effect]
     pruned: list[Step]
 
 
@@ -83,50 +95,53 @@ class Nodes:
     def __init__(self, steps: Steps, visible: Callable[[Server], Visible]) -> None:
         self._steps = steps
         self._numbers = steps.numbers
-        self._values = steps.numbers.of
-        self._nodes = Numbering()
-        self._crash = self._numbers[Crash()]
-        self._visible = cache(lambda local: self._numbers[visible(self._values[local])])
-        self._renamed = cache(self._rename_value)
-        self._renamed_set = cache(self._rename_set)
-        self._renaming = cache(self._make_renaming)
-        self._image = cache(self._compute_image)
-        self._joint_image = cache(self._compute_joint_image)
-        self._commits = cache(self._compute_commits)
-        self._closed: dict[int, Move] = {}
-        self._facts_of = cache(self._select_facts)
-        self._spontaneous = cache(self._list_spontaneous)
-        self._by_peer = cache(self._group_by_peer)
-        self._peer_of = cache(self._find_peer)
-        self._mail = cache(self._address)
-        self._payloads = cache(self._list_payloads)
-        self.post = cache(self._post)
-        self.moves = cache(self._moves)
-        self.request = cache(self._request)
-        self.begin_term = cache(self._begin_term)
-        self.rename = cache(self._rename)
-        self.rank = cache(self._rank)
-        self.summary = cache(self._summary)
+        self._locals = steps.locals
+        self._events = steps.events
+        self._facts = steps.facts
+        self._parts: Numbering[Visible, PartId] = steps.numbers
+        self._nodes = Numbering[Node, NodeId]()
+        self._crash = self._events[Crash()]
+        self._visible: Callable[[LocalId], PartId] = memoized(
+            lambda local: self._parts[visible(self._locals.of[local])]
+        )
+        self._renamed = memoized(self._rename_value)
+        self._renamed_set = memoized(self._rename_set)
+        self._renaming = memoized(self._make_renaming)
+        self._image = memoized(self._compute_image)
+        self._joint_image = memoized(self._compute_joint_image)
+        self._commits = memoized(self._compute_commits)
+        self._closed: dict[NodeId, Move] = {}
+        self._facts_of = memoized(self._select_facts)
+        self._spontaneous = memoized(self._list_spontaneous)
+        self._by_peer = memoized(self._group_by_peer)
+        self._peer_of = memoized(self._find_peer)
+        self._mail = memoized(self._address)
+        self._payloads = memoized(self._list_payloads)
+        self.post = memoized(self._post)
+        self.moves = memoized(self._moves)
+        self.request = memoized(self._request)
+        self.begin_term = memoized(self._begin_term)
+        self.rename = memoized(self._rename)
+        self.rank = memoized(self._rank)
+        self.summary = memoized(self._summary)
 
-    def initial(self, server: Server) -> int:
-        return self._nodes[Node(frozenset({self._numbers[server]}), NOTHING, NOTHING)]
+    def initial(self, server: Server) -> NodeId:
+        return self._nodes[Node(frozenset({self._locals[server]}), NOTHING, NOTHING)]
 
-    def states(self, node: int) -> Numbers:
-        states: Numbers = self._nodes.of[node].states
-        return states
+    def states(self, node: NodeId) -> Locals:
+        return self._nodes.of[node].states
 
-    def example(self, node: int) -> Server:
+    def example(self, node: NodeId) -> Server:
         """Return one of a node's local states."""
-        server: Server = self._values[min(self._nodes.of[node].states)]
-        return server
+        return self._locals.of[min(self._nodes.of[node].states)]
 
     # Within a term
 
-    def _post(self, node: int, messages: Numbers) -> int:
+    def _post(self, node: NodeId, messages: Events) -> NodeId:
         states, inbox, facts = self._nodes.of[node]
         return self._nodes[Node(states, inbox | messages, facts)]
 
-    def close(self, number: int) -> Move:
+    def close(self, number: NodeId) -> Move:
         """Take all silent steps, until they add nothing."""
         if number in self._closed:
             return self._closed[number]
@@ -148,21 +163,21 @@ class Nodes:
         self._closed[closed.node] = closed
         return closed
 
-    def _compute_commits(self, states: Numbers, progress: Numbers) -> Effect:
+    def _compute_commits(self, states: Locals, progress: Facts) -> Effect:
         return _effect([step for local in states for step in self._steps.commits(local, progress)])
 
-    def _moves(self, number: int) -> list[tuple[Move, bool]]:
+    def _moves(self, number: NodeId) -> list[tuple[Move, bool]]:
         """Return the visible steps that stay in the term, and whether each is a crash."""
         node = self._nodes.of[number]
         term = self.example(number).durable.current_term
-        effects: dict[tuple[int, bool], list[Effect]] = {}
+        effects: dict[tuple[PartId, bool], list[Effect]] = {}
         for image in self._images(node):
             for (part, is_crash), effect in image.visible.items():
-                if self._values[part].term == term:
+                if self._parts.of[part].term == term:
                     effects.setdefault((part, is_crash), []).append(effect)
         return [(self._move(node, _union(group)), is_crash) for (_, is_crash), group in effects.items()]
 
-    def _request(self, number: int, index: int) -> list[Move]:
+    def _request(self, number: NodeId, index: int) -> list[Move]:
         """Return the steps for a client's request. Even a silent one counts towards the budget."""
         node = self._nodes.of[number]
         image = self._image(node.states, self._steps.requests[index], None)
@@ -189,28 +204,28 @@ class Nodes:
             for peer, events in self._by_peer(source).items()
         ]
 
-    def _list_spontaneous(self, states: Numbers) -> Numbers:
+    def _list_spontaneous(self, states: Locals) -> Events:
         return NOTHING.union(*map(self._steps.spontaneous, states))
 
-    def _group_by_peer(self, items: Numbers) -> dict[str | None, Numbers]:
-        groups: dict[str | None, list[int]] = {}
+    def _group_by_peer(self, items: frozenset[N]) -> dict[str | None, frozenset[N]]:
+        groups: dict[str | None, list[N]] = {}
         for item in items:
             groups.setdefault(self._peer_of(item), []).append(item)
         return {peer: frozenset(group) for peer, group in groups.items()}
 
     def _find_peer(self, item: int) -> str | None:
         """Return the peer whose indexes a fact records, or an event needs."""
-        match self._values[item]:
+        match self._numbers.of[item]:
             case Progress(peer) | SendAppendEntries(peer) | SendHeartbeat(peer):
                 return peer
             case Receive(Message(source, _, AppendEntriesResponse())):
                 return source
         return None
 
-    def _compute_joint_image(self, states: Numbers, events: Numbers, progress: Numbers) -> Image:
+    def _compute_joint_image(self, states: Locals, events: Events, progress: Facts) -> Image:
         """Try some events, each with every `Progress` of the peer that they concern."""
         images = [self._image(states, event, record) for event in events for record in progress or (None,)]
-        visible: dict[tuple[int, bool], list[Effect]] = {}
+        visible: dict[tuple[PartId, bool], list[Effect]] = {}
         for image in images:
             for key, effect in image.visible.items():
                 visible.setdefault(key, []).append(effect)
@@ -220,12 +235,12 @@ class Nodes:
             [step for image in images for step in image.pruned],
         )
 
-    def _compute_image(self, states: Numbers, event: int, progress: int | None) -> Image:
+    def _compute_image(self, states: Locals, event: EventId, progress: FactId | None) -> Image:
         steps = [self._steps.react(local, event, progress) for local in states]
         return self._image_of(states, steps, is_crash=event == self._crash)
 
-    def _image_of(self, states: Numbers, steps: Iterable[Step | None], *, is_crash: bool = False) -> Image:
-        by_part: dict[int, list[Step]] = {}
+    def _image_of(self, states: Locals, steps: Iterable[Step | None], *, is_crash: bool = False) -> Image:
+        by_part: dict[PartId, list[Step]] = {}
         pruned = []
         for step in filter(None, steps):
             if step.is_pruned:
@@ -237,44 +252,46 @@ class Nodes:
 
     def _move(self, node: Node, effect: Effect) -> Move:
         facts = node.facts | effect.facts
-        if not any(self._values[local].leads() for local in effect.states):
+        if not any(self._locals.of[local].leads() for local in effect.states):
             facts = self._facts_of(facts, Committed)
         return Move(
             self._nodes[Node(effect.states, node.inbox, facts)], self._mail(effect.sends), effect.findings
         )
 
-    def _address(self, sends: Numbers) -> Mail:
-        by_position: dict[int, list[int]] = {}
+    def _address(self, sends: Events) -> Mail:
+        by_position: dict[int, list[EventId]] = {}
         for event in sends:
-            position = self._steps.servers.index(self._values[event].message.destination)
+            position = self._steps.servers.index(self._events.of[event].message.destination)
             by_position.setdefault(position, []).append(event)
         return tuple((position, frozenset(events)) for position, events in sorted(by_position.items()))
 
-    def _select_facts(self, facts: Numbers, kind: type) -> Numbers:
-        return frozenset([fact for fact in facts if type(self._values[fact]) is kind])
+    def _select_facts(self, facts: Facts, kind: type) -> Facts:
+        return frozenset([fact for fact in facts if type(self._facts.of[fact]) is kind])
 
     # Between terms
 
-    def _begin_term(self, number: int) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
+    def _begin_term(self, number: NodeId) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
         """Return the ways to adopt the next term, and the ways to begin it as a candidate."""
         states, inbox, facts = self._nodes.of[number]
-        servers = [self._values[local] for local in states]
+        servers = [self._locals.of[local] for local in states]
         if all(server.volatile is None for server in servers):  # it began crashed, and cannot restart
             return (Move(self._nodes[Node(states, NOTHING, facts)], (), NOTHING),), ()
         term = servers[0].durable.current_term
         messages = (*inbox, *self._steps.receptions(servers[0].id, assumptions.refusals(term)))
         kept = (
-            event for event in messages if isinstance(self._values[event].message.payload, self._steps.kept)
+            event
+            for event in messages
+            if isinstance(self._events.of[event].message.payload, self._steps.kept)
         )
         # The properties ask only whether a commit was in an earlier term, and compare elections of one term.
         commits = [
-            self._numbers[replace(self._values[fact], term=0)] for fact in self._facts_of(facts, Committed)
+            self._facts[replace(self._facts.of[fact], term=0)] for fact in self._facts_of(facts, Committed)
         ]
-        states = frozenset([self._numbers[replace(server, history=History())] for server in servers])
+        states = frozenset([self._locals[replace(server, history=History())] for server in servers])
         node = Node(states, frozenset(kept), self._facts_of(facts, Progress).union(commits))
 
         def advancing(image: Image) -> tuple[Move, ...]:
-            effects = (item for (part, _), item in image.visible.items() if self._values[part].term > term)
+            effects = (item for (part, _), item in image.visible.items() if self._parts.of[part].term > term)
             return tuple(self._move(node, effect) for effect in effects)
 
         adoptions = self._image_of(states, map(self._steps.adopt, states))
@@ -283,43 +300,45 @@ class Nodes:
 
     # Symmetry and properties
 
-    def _rename_value(self, value: int, order: Order) -> int:
-        return self._numbers[self._renaming(order)(self._values[value])]
+    def _rename_value(self, value: N, order: Order) -> N:
+        return cast("N", self._numbers[self._renaming(order)(self._numbers.of[value])])
 
     def _make_renaming(self, order: Order) -> Renaming:
         servers = self._steps.servers
         return renaming({servers[old]: new for old, new in zip(order, servers, strict=True)})
 
-    def _rename_set(self, values: Numbers, order: Order) -> Numbers:
+    def _rename_set(self, values: frozenset[N], order: Order) -> frozenset[N]:
         return frozenset([self._renamed(value, order) for value in values])
 
-    def _rename(self, node: int, order: Order) -> int:
-        return self._nodes[Node(*[self._renamed_set(part, order) for part in self._nodes.of[node]])]
+    def _rename(self, node: NodeId, order: Order) -> NodeId:
+        states, inbox, facts = self._nodes.of[node]
+        rename = self._renamed_set
+        return self._nodes[Node(rename(states, order), rename(inbox, order), rename(facts, order))]
 
-    def _list_payloads(self, inbox: Numbers) -> list[int]:
-        return sorted(self._numbers[self._values[event].message.payload] for event in inbox)
+    def _list_payloads(self, inbox: Events) -> list[int]:
+        return sorted(self._numbers[self._events.of[event].message.payload] for event in inbox)
 
-    def _rank(self, number: int) -> tuple[Any, int | None]:
+    def _rank(self, number: NodeId) -> tuple[Any, int | None]:
         """Return a sort key without names, and the position of the server that has the node's vote."""
         node = self._nodes.of[number]
         server = self.example(number)
-        part: Visible = self._values[self._visible(min(node.states))]
+        part = self._parts.of[self._visible(min(node.states))]
         payloads = self._payloads(node.inbox)
-        is_candidate = any(self._values[local].durable.voted_for == server.id for local in node.states)
+        is_candidate = any(self._locals.of[local].durable.voted_for == server.id for local in node.states)
         details: Hashable = (part.log, len(node.states), self._facts_of(node.facts, Committed), *payloads)
         key = (-part.elections, not is_candidate, self._numbers[part.log], self._numbers[details])
         return key, self._steps.servers.index(part.vote) if part.vote in self._steps.servers else None
 
-    def _summary(self, number: int) -> int:
+    def _summary(self, number: NodeId) -> LocalId:
         """Return a local state that violates an invariant if any of the node's does."""
         node = self._nodes.of[number]
         server = self.example(number)
-        commits = [self._values[fact] for fact in sorted(self._facts_of(node.facts, Committed))]
+        commits = [self._numbers.of[fact] for fact in sorted(self._facts_of(node.facts, Committed))]
         commits.sort(key=lambda commit: commit.index)
-        leads = any(self._values[local].leads() for local in node.states)
-        durable = replace(server.durable, voted_for=self._values[self._visible(min(node.states))].vote)
+        leads = any(self._locals.of[local].leads() for local in node.states)
+        durable = replace(server.durable, voted_for=self._parts.of[self._visible(min(node.states))].vote)
         history = History(server.history.elected, tuple(commits))
-        return self._numbers[
+        return self._locals[
             Server(server.id, durable, Volatile(Role.LEADER if leads else Role.FOLLOWER), history)
         ]
 

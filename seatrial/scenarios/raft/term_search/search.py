@@ -1,7 +1,7 @@
 """The breadth-first search over rows of nodes, one term after the other."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cache, partial
+from functools import partial
 from itertools import product
 from typing import NamedTuple
 
@@ -14,6 +14,11 @@ from seatrial.properties.raft import pre_vote, reachability, safety, steps
 from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
 from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
 from seatrial.scenarios.raft.term_search.nodes import Move, Nodes, Order, UnboundedError, visible_part
+from seatrial.scenarios.raft.term_search.numbering import (
+    LocalId,
+    NodeId,
+    memoized,
+)
 from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.scenarios.raft.term_search.steps import StaleMessageError, Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming
@@ -22,7 +27,7 @@ from seatrial.support.text import Identifier, say
 COVERED_PROPERTIES = (*properties_in(safety, steps), *pre_vote.PRE_VOTE_SAFETY, no_failure)
 WITNESSES = (*properties_in(reachability), pre_vote.leader_deposed)
 
-Row = tuple[int, ...]
+Row = tuple[NodeId, ...]
 """A node for each server."""
 
 
@@ -39,7 +44,7 @@ class Path(NamedTuple):
 
     state: State
     parent: "Path | None" = None
-    targets: Sequence[int] = ()
+    targets: Sequence[NodeId] = ()
     orders: Sequence[Order] = ()
     depth: int = 0
 
@@ -106,8 +111,8 @@ class Search:
             for prop in filter(_is_built_in, properties)
             if prop.of is Server and prop is not pre_vote.term_begins_with_a_candidate
         ]
-        self._invariants = cache(self._evaluate_all)
-        self._pair = cache(self._evaluate_pair)
+        self._invariants = memoized(self._evaluate_all)
+        self._pair = memoized(self._evaluate_pair)
         self._seen: set[State] = set()
         self._tried: set[State] = set()
         self.paths: list[Path] = []
@@ -128,7 +133,7 @@ class Search:
 
     def summaries(self, state: State) -> list[Server]:
         """Return what the invariants see of a state."""
-        return [self._steps.numbers.of[self._nodes.summary(node)] for node in state.row]
+        return [self._steps.locals.of[self._nodes.summary(node)] for node in state.row]
 
     def _begin_term(self) -> Iterator[Suspicion | None]:
         """From every state of the last term, let some servers time out, and the others adopt their term."""
@@ -177,7 +182,7 @@ class Search:
             self._exploration.bounds_reached.add("requests")
 
     def _visit(
-        self, parent: Path, spent: State, moves: dict[int, Move], targets: Sequence[int]
+        self, parent: Path, spent: State, moves: dict[int, Move], targets: Sequence[NodeId]
     ) -> Suspicion | None:
         """Take some moves and then all silent steps, and add the resulting state if it is new."""
         self._exploration.transitions += 1
@@ -212,11 +217,11 @@ class Search:
                         findings.add(invariant.prop.name)
         return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings or is_new else None
 
-    def _send(self, nodes: list[int], move: Move) -> None:
+    def _send(self, nodes: list[NodeId], move: Move) -> None:
         for position, messages in move.mail:
             nodes[position] = self._nodes.post(nodes[position], messages)
 
-    def _closed(self, row: Row) -> list[int]:
+    def _closed(self, row: Row) -> list[NodeId]:
         nodes = list(row)
         before = None
         while nodes != before:
@@ -227,7 +232,7 @@ class Search:
                 self._send(nodes, move)
         return nodes
 
-    def _canonical(self, nodes: Sequence[int]) -> tuple[Row, Order]:
+    def _canonical(self, nodes: Sequence[NodeId]) -> tuple[Row, Order]:
         """Sort the servers. Any order is sound; a better one only merges more states."""
         ranks = [self._nodes.rank(node) for node in nodes]
         keys = [(key,) if vote is None else (key, ranks[vote][0], vote) for key, vote in ranks]
@@ -236,13 +241,13 @@ class Search:
             return tuple(nodes), order
         return tuple([self._nodes.rename(nodes[position], order) for position in order]), order
 
-    def _evaluate_all(self, summaries: tuple[int, ...]) -> set[str]:
-        servers = tuple(self._steps.numbers.of[summary] for summary in summaries)
+    def _evaluate_all(self, summaries: tuple[LocalId, ...]) -> set[str]:
+        servers = tuple(self._steps.locals.of[summary] for summary in summaries)
         pairs = (self._pair(*pair) for pair in product(summaries, repeat=2))
         return self._shown(Shape.ALL, servers).union(*pairs)
 
-    def _evaluate_pair(self, first: int, second: int) -> set[str]:
-        values = self._steps.numbers.of
+    def _evaluate_pair(self, first: LocalId, second: LocalId) -> set[str]:
+        values = self._steps.locals.of
         shown = self._shown(Shape.PAIR, values[first], values[second])
         return shown | self._shown(Shape.ONE, values[first]) if first == second else shown
 

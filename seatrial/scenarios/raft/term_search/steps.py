@@ -5,8 +5,9 @@ which only accumulate, as messages do.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from functools import cache, partial
+from functools import partial
 from itertools import product
+from operator import attrgetter
 from typing import Any, NamedTuple, Self, cast
 
 from seatrial.core.guard import no_failure
@@ -19,14 +20,30 @@ from seatrial.model.raft.events import ClientRequest, QuorumTimeout, SendAppendE
 from seatrial.model.raft.messages import Payload, PreVoteResponse, RequestPreVote, RequestVoteResponse
 from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable, History, Progress, Role, Server, ServerId, Value, Volatile
+from seatrial.model.raft.state import (
+    Committed,
+    Durable,
+    History,
+    Progress,
+    Role,
+    Server,
+    ServerId,
+    Value,
+    Volatile,
+)
 from seatrial.properties.raft.pre_vote import quorum_check_needs_majority, term_begins_with_a_candidate
 from seatrial.scenarios.raft.term_search import assumptions
+from seatrial.scenarios.raft.term_search.numbering import (
+    EventId,
+    Events,
+    FactId,
+    Facts,
+    LocalId,
+    Numbering,
+    memoized,
+)
 from seatrial.scenarios.raft.term_search.symmetry import changed_methods, checking_symmetry
 from seatrial.support.text import say
-
-Numbers = frozenset[int]
-"""Numbers hash quickly, and a set of them has the same order in every process, so trace ids are stable."""
 
 NOTHING: frozenset[Any] = frozenset()
 
@@ -47,24 +64,12 @@ TALLY_RULES = frozenset(
 """The rules that read a candidate's tallies, or decide what they count."""
 
 
-class Numbering(dict[Hashable, int]):
-    """Numbers values as they are looked up. `of` has the value of each number."""
-
-    def __init__(self) -> None:
-        self.of: list[Any] = []
-
-    def __missing__(self, value: Hashable) -> int:
-        self[value] = len(self.of)
-        self.of.append(value)
-        return self[value]
-
-
 class Step(NamedTuple):
     """The next local state, the `Receive` events of the messages sent, and the properties that it shows."""
 
-    after: int
-    sends: Numbers = NOTHING
-    facts: Numbers = NOTHING
+    after: LocalId
+    sends: Events = NOTHING
+    facts: Facts = NOTHING
     findings: frozenset[str] = NOTHING
     is_pruned: bool = False
 
@@ -98,11 +103,15 @@ class Steps:
         self.exploration = exploration
         self.kept = kept
         """The types of the messages that stay in flight after their term."""
-        self.numbers = Numbering()
+        self.numbers = Numbering[Any, Any]()
+        """One numbering for all kinds of value. The next three attributes are the same, with types."""
+        self.locals: Numbering[Server, LocalId] = self.numbers
+        self.events: Numbering[Event, EventId] = self.numbers
+        self.facts: Numbering[Progress | Committed, FactId] = self.numbers
         self.initial = [local for local in exploration.system.initial_locals if isinstance(local, Server)]
         self.servers = tuple(server.id for server in self.initial)
         self.values = [Value(f"v{index + 1}") for index in range(exploration.values["requests"])]
-        self.requests = [self.numbers[ClientRequest(value)] for value in self.values]
+        self.requests = [self.events[ClientRequest(value)] for value in self.values]
         plain = exploration.protocol(self.servers, exploration.values["batch"])
         self._changed = frozenset(changed_methods(plain))
         self._rules = checking_symmetry(exploration, plain, self.servers, self.values)
@@ -112,12 +121,12 @@ class Steps:
         self._pre_votes: dict[Payload, None] = {}
         self._receivers: dict[Hashable, Server] = {}
         self._checked: set[Hashable] = set()
-        self.react = cache(self._react)
-        self.adopt = cache(self._adopt)
-        self.commits = cache(self._commits)
-        self.check_dropped_messages = cache(self._check_dropped_messages)
-        self.spontaneous = cache(self._list_spontaneous)
-        self._events = cache(self._list_events)
+        self.react = memoized(self._react)
+        self.adopt = memoized(self._adopt)
+        self.commits = memoized(self._commits)
+        self.check_dropped_messages = memoized(self._check_dropped_messages)
+        self.spontaneous = memoized(self._list_spontaneous)
+        self._own_events = memoized(self._list_events)
         if self._changed & {"with_active_configuration", "must_step_down", "campaign_role"}:  # A1
             exploration.add_doubt(say("the protocol changes the membership or the kind of election"))
         if not assumptions.is_plain_group(exploration.system):
@@ -125,23 +134,23 @@ class Steps:
         if not assumptions.adopts_newer_terms(self._rules, exploration.values["terms"]):
             exploration.add_doubt(assumptions.TERM_ORDER)
 
-    def receptions(self, server: ServerId, payloads: Sequence[Payload]) -> list[int]:
+    def receptions(self, server: ServerId, payloads: Sequence[Payload]) -> list[EventId]:
         """Return the events in which a server receives some payloads, from each of its peers."""
         peers = [peer for peer in self.servers if peer != server]
-        return [self.numbers[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
+        return [self.events[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
 
-    def _list_spontaneous(self, local: int) -> Numbers:
+    def _list_spontaneous(self, local: LocalId) -> Events:
         """Return the events that depend on no other server, without those that certainly do nothing."""
-        server = self.numbers.of[local]
+        server = self.locals.of[local]
         volatile = server.volatile and Volatile(server.volatile.role, leader=server.volatile.leader)
-        return self._events(Server(server.id, Durable(server.durable.current_term), volatile))
+        return self._own_events(Server(server.id, Durable(server.durable.current_term), volatile))
 
-    def _list_events(self, server: Server) -> Numbers:
+    def _list_events(self, server: Server) -> Events:
         kinds = (kind for kind in self.exploration.system.kinds if kind.name in assumptions.SPONTANEOUS_KINDS)
         parts = (part for kind in kinds for action in kind.static for part in action.parts)
         own = (event for process, event in parts if process == server.id)
         events = [
-            self.numbers[event] for event in own if server.leads() or not isinstance(event, LEADER_EVENTS)
+            self.events[event] for event in own if server.leads() or not isinstance(event, LEADER_EVENTS)
         ]
         if server.volatile is None:
             return frozenset(events)
@@ -159,16 +168,19 @@ class Steps:
             }.values()
         return frozenset([*events, *self.receptions(server.id, payloads)])
 
-    def _react(self, local: int, event: int, progress: int | None) -> Step | None:
+    def _react(self, local: LocalId, event: EventId, progress: FactId | None) -> Step | None:
         """Handle an event. A leader gets the indexes of the one peer that the event concerns."""
-        values = self.numbers.of
-        before = values[local]
+        before = self.locals.of[local]
+        handled = self.events.of[event]
         if progress is not None and before.leads():
-            before = _with_progress(before, [values[progress]])
-        elif isinstance(values[event], Receive) and not self._changed & TALLY_RULES:
-            before = self._about_to_decide(before, values[event].message)
-        handle = partial(handlers.react, self._deferred, before, values[event])
-        return self._take(local, before, values[event], handle)
+            before = _with_progress(before, [self._progress(progress)])
+        elif isinstance(handled, Receive) and not self._changed & TALLY_RULES:
+            before = self._about_to_decide(before, handled.message)
+        handle = partial(handlers.react, self._deferred, before, handled)
+        return self._take(local, before, handled, handle)
+
+    def _progress(self, fact: FactId) -> Progress:
+        return cast("Progress", self.facts.of[fact])
 
     def _about_to_decide(self, server: Server, message: Message) -> Server:
         """Let one refusal or pre-vote end a round. Under the built-in rules, the others need no states."""
@@ -184,9 +196,9 @@ class Steps:
                 return replace(server, volatile=replace(volatile, votes_refused=others))
         return server
 
-    def _adopt(self, local: int) -> Step | None:
+    def _adopt(self, local: LocalId) -> Step | None:
         """Adopt the next term, without a message."""
-        before = self.numbers.of[local]
+        before = self.locals.of[local]
         if before.volatile is None:
             return None
         term = before.durable.current_term + 1
@@ -195,16 +207,16 @@ class Steps:
         outcome = Outcome(adopt_newer_term(self._rules, before, term))  # an exception here ends the search
         return self._take(local, before, None, lambda: outcome)
 
-    def _commits(self, local: int, progress: Numbers) -> list[Step]:
+    def _commits(self, local: LocalId, progress: Facts) -> list[Step]:
         """Advance the commit index, with every combination of the indexes that a leader has had."""
-        server = self.numbers.of[local]
+        server = self.locals.of[local]
         volatile = server.volatile
         if volatile is None or not (server.leads() or self._rules.accepts_requests(volatile.role)):
             return []
         reads_next_index = bool(self._changed & {"leader_commit_index", "replicas"})
         by_peer: dict[str, dict[Hashable, Progress]] = {}
         for number in progress if server.leads() else ():
-            record = self.numbers.of[number]
+            record = self._progress(number)
             by_peer.setdefault(record.peer, {})[number if reads_next_index else record.match_index] = record
         decide = partial(self._rules.leader_commit_index, server.durable, volatile.commit_index, server.id)
         combinations = map(frozenset, product(*(records.values() for records in by_peer.values())))
@@ -220,7 +232,7 @@ class Steps:
         return Outcome(advance_commit(self._rules, leader))
 
     def _take(
-        self, local: int, before: Server, event: Event, handle: Callable[[], Outcome | None]
+        self, local: LocalId, before: Server, event: Event, handle: Callable[[], Outcome | None]
     ) -> Step | None:
         try:
             outcome = handle()
@@ -266,18 +278,18 @@ class Steps:
                     self.exploration.add_doubt(assumptions.PRE_VOTE)
             elif message.payload not in assumptions.refusals(sender.durable.current_term):
                 self.note_payloads([cast("Payload", message.payload)])
-                events.append(self.numbers[Receive(message)])
+                events.append(self.events[Receive(message)])
         return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
 
-    def _split(self, server: Server) -> tuple[int, Numbers]:
+    def _split(self, server: Server) -> tuple[LocalId, Facts]:
         """Return a state without its facts, and those."""
-        facts: list[Any] = list(server.history.committed)
+        facts: list[Progress | Committed] = list(server.history.committed)
         if facts or server.history.false_quorum_:
             server = replace(server, history=History(server.history.elected))
         if server.volatile is not None and server.volatile.progress:
-            facts += sorted(server.volatile.progress, key=lambda record: record.peer)
+            facts += sorted(server.volatile.progress, key=attrgetter("peer"))
             server = _with_progress(server, ())
-        return self.numbers[server], frozenset([self.numbers[fact] for fact in facts])
+        return self.locals[server], frozenset([self.facts[fact] for fact in facts])
 
     def note_payloads(self, payloads: Iterable[Payload]) -> None:
         """Record that some payloads can be in flight."""
@@ -287,9 +299,9 @@ class Steps:
                 if not assumptions.may_adopt_before(self._rules, payload):
                     self.exploration.add_doubt(assumptions.MISREAD)
 
-    def _check_dropped_messages(self, local: int) -> None:
+    def _check_dropped_messages(self, local: LocalId) -> None:
         """Raise StaleMessageError if a message that was dropped after its term would affect a state."""
-        server = self.numbers.of[local]
+        server = self.locals.of[local]
         volatile = server.volatile
         if volatile is None:
             return
