@@ -12,10 +12,10 @@ from time import process_time
 
 from hypothesis import seed, settings
 
-from seatrial.aio.coverage import Coverage
 from seatrial.aio.fuzz import define, search
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.shrink import shrink
+from seatrial.aio.reporting.coverage import Coverage
+from seatrial.aio.reporting.shrink import shrink
 
 sys.path.append(str(Path(__file__).parents[1] / "tests" / "support"))
 

@@ -27,11 +27,11 @@ from attrs import asdict, evolve
 from hypothesis import settings
 
 from seatrial.aio.definition import Definition
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Fault, Plan
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
 from seatrial.examples.replicated_store.test_store import TestStore
 
 ROOT = Path(__file__).parents[1]

@@ -31,7 +31,7 @@ from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import rules_of
 from seatrial.model.raft.rules import Raft
-from seatrial.properties.raft.term_search.plan import CONTESTED, UNCONTESTED
+from seatrial.scenarios.raft.term_search.plan import CONTESTED, UNCONTESTED
 
 FINDINGS = Path(__file__).with_suffix(".json")
 HALVES = ("tuning", "held-out")

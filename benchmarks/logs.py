@@ -8,7 +8,7 @@ import subprocess
 import sys
 from random import Random
 
-from seatrial.article.logs.question import Log, format_logs, holds, rank
+from seatrial.teaching.logs.question import Log, format_logs, holds, rank
 
 MAX_SECONDS = 5
 SERVERS = 7

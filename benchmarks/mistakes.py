@@ -40,7 +40,7 @@ from seatrial.model.raft.state import (
     last_index,
     term_at,
 )
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 
 
 class StandsInTheSameTerm(Raft):

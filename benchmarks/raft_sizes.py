@@ -17,7 +17,7 @@ from comparison.spaces import ONGARO, Space
 
 from seatrial.checker.check import check
 from seatrial.checker.further import options_for
-from seatrial.properties.raft.term_search.plan import CONTESTED
+from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
 DEFAULT_SECONDS = 300
 BY_TERMS = "--by-terms"

@@ -30,7 +30,7 @@ from hypothesis.stateful import invariant
 from seatrial import Fuzz
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.model.raft.rules import Raft
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
 BASELINE = "5a2424da"

@@ -12,7 +12,7 @@ from attrs import evolve
 from seatrial import Cluster, NotPossible
 from seatrial.checker.trace.file import canonical
 
-LESSONS = "seatrial.properties.kubernetes.lessons"
+LESSONS = "seatrial.scenarios.kubernetes.lessons"
 
 STORIES = {}
 """The stories by the names of their traces. A story's docstring is the title of its trace."""

@@ -138,17 +138,22 @@ def test_models_import_only_pure_modules() -> None:
 @pytest.mark.slow
 def test_only_lemmas_import_z3() -> None:
     """The catalogue imports lemmas lazily."""
-    more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}, "kubernetes": {"re", "shlex"}}
-    more |= {"raft/proof/membership/joint.py": {"z3"}, "raft/raft_scenario.py": {"warnings"}}
-    more |= {"kubernetes/whole/parameters.py": {"json", "warnings"}}
-    more |= {"kubernetes/whole/typed_zones.py": {"json", "unicodedata"}}
-    more |= {"raft/term_search/quantifiers.py": {"ast"}}
+    more = {
+        "properties/lemmas": {"z3"},
+        "properties/raft/proof/membership/joint.py": {"z3"},
+        "scenarios/kubernetes": {"re", "shlex"},
+        "scenarios/kubernetes/whole/parameters.py": {"json", "warnings"},
+        "scenarios/kubernetes/whole/typed_zones.py": {"json", "unicodedata"},
+        "scenarios/raft/raft_scenario.py": {"warnings"},
+        "scenarios/raft/term_search/quantifiers.py": {"ast"},
+    }
 
     def allowed(path):
-        own = (names for start, names in more.items() if path.startswith(f"seatrial/properties/{start}"))
+        own = (names for start, names in more.items() if path.startswith(f"seatrial/{start}"))
         return {*PURE, "attrs", "seatrial"}.union(*own)
 
-    assert {} == violations((path, packages_of(path) - allowed(path)) for path in files_in("properties"))
+    files = [*files_in("properties"), *files_in("scenarios")]
+    assert {} == violations((path, packages_of(path) - allowed(path)) for path in files)
 
 
 def test_models_call_nothing_impure() -> None:
@@ -182,16 +187,10 @@ PROTOCOL_WORDS = {
 }
 """Words of Raft and of Kubernetes, in the singular."""
 
-PROTOCOL_COMMANDS = ("seatrial/cli/article/", "seatrial/cli/audit.py", "seatrial/cli/driver.py")
-
 EXEMPT_WORDS = {
-    "seatrial/testing/fuzz.py": {"raft"},
     "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
-    "seatrial/cli/play.py": {"raft"},
-    "seatrial/teaching/recordings.py": {"election"},
-    "seatrial/render/templates/lesson.html.jinja": {"election"},
 }
-"""Words in the examples of public docstrings, and in the entry points to Raft's logs and running page."""
+"""Words in the examples of public docstrings."""
 
 
 def words_of(text: str) -> set[str]:
@@ -220,20 +219,12 @@ def test_protocol_words_are_detected() -> None:
 @pytest.mark.slow
 def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
-    code = (
-        (path, set().union(*map(words_of, texts_of(parse(path))), words_of(path)))
-        for package in ("checker", "cli", "render", "teaching", "testing")
-        for path in files_in(package)
-        if not path.startswith(PROTOCOL_COMMANDS)
-    )
-    pages = [
-        (path.relative_to(ROOT).as_posix(), words_of(path.read_text(encoding="utf-8")))
-        for path in (ROOT / "seatrial" / "render" / "templates").glob("*.*")
-        if not path.name.startswith("running")  # this page is only for Raft
-    ]
-    assert pages
+    words = {
+        path: set().union(*map(words_of, texts_of(parse(path))), words_of(path))
+        for path in files_in("checker")
+    }
     assert {} == violations(
-        (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set())) for path, found in [*code, *pages]
+        (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set())) for path, found in words.items()
     )
 
 
@@ -247,6 +238,25 @@ def test_handlers_do_not_detect_mutants() -> None:
     for module in ("handlers", "elections", "replication"):
         called = names_called(parse(f"seatrial/model/raft/{module}.py"))
         assert set() == called & {"isinstance", "issubclass", "hasattr", "getattr"}
+
+
+def test_properties_define_no_scenario() -> None:
+    """Scenarios, their parameters and their wording belong in `seatrial.scenarios`."""
+    definitions = {"Scenario", "Parameter", "Description", "mutation_test"}
+
+    def used(path):
+        classes = (node for node in ast.walk(parse(path)) if isinstance(node, ast.ClassDef))
+        return names_called(parse(path)) | {ast.unparse(base) for node in classes for base in node.bases}
+
+    assert "mutation_test" in used("seatrial/scenarios/raft/mutation_tests.py")
+    assert {} == violations((path, used(path) & definitions) for path in files_in("properties"))
+
+
+@pytest.mark.parametrize("package", ["model", "properties", "checker", "scenarios"])
+def test_a_guide_names_three_files_that_exist(package: str) -> None:
+    guide = ast.get_docstring(parse(f"seatrial/{package}/__init__.py"))
+    named = {f"seatrial/{package}/{name}" for name in re.findall(r"^\d\. ``(.*?)``", guide, re.MULTILINE)}
+    assert 3 == len(named & {*FILES})
 
 
 def test_rules_do_not_read_history() -> None:

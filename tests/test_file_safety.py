@@ -28,7 +28,7 @@ CHECKPOINT = "reserved names, in a directory that was empty when the checkpoint 
 REVIEWED = {
     "aio/isolation/sandbox.py": (TEMPORARY, "rmtree unlink"),
     "aio/kernel/storage.py": (TEMPORARY, "os.open rename write_bytes"),
-    "aio/worker.py": (TEMPORARY, "write_bytes write_bytes write_bytes"),
+    "aio/reporting/worker.py": (TEMPORARY, "write_bytes write_bytes write_bytes"),
     "checker/jit/loader.py": ("named by a hash, in a directory named by a hash", "FileLock write_atomically"),
     "checker/proof/hints.py": ("a maintainer's command for generated files", "unlink write_text"),
     "checker/scripting/cluster.py": ("the file that the caller of `save` named", "write_file"),

@@ -9,7 +9,7 @@ from attrs import frozen
 from conformance.ha.durations import REPLICAS, ZONES, Measurement
 from conformance.ha.hosts import CONTROL_PLANES, WORKERS
 from seatrial import check
-from seatrial.properties.kubernetes.whole.timers import POD_START_ALLOWANCE
+from seatrial.scenarios.kubernetes.whole.timers import POD_START_ALLOWANCE
 
 EVENTS = {"leader": "cp1 dies", "worker": "w1 dies", "zone": "the zone a is lost"}
 """The model's name for each loss."""

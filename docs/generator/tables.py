@@ -28,11 +28,11 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership, 
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
-from seatrial.properties.catalogue import SCENARIOS_OF
-from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
-from seatrial.properties.raft.extensions import EXTENSIONS
-from seatrial.properties.raft.scenarios import RAFT_SCENARIOS
 from seatrial.registry.catalogue import find_scenario, lemmas
+from seatrial.scenarios.catalogue import SCENARIOS_OF
+from seatrial.scenarios.kubernetes.scenarios import SCENARIOS as KUBERNETES
+from seatrial.scenarios.raft.extensions import EXTENSIONS
+from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS
 
 ROOT = Path(__file__).parents[2]
 

@@ -18,12 +18,12 @@ from hypothesis.stateful import invariant
 from simulated import booting, on_one_host, passing, run, texts
 
 from seatrial import Rejected, WrongUsage, after_recovery, operation
+from seatrial.aio.checking.outcome import CAUGHT
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.assertions import MONITORING
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.outcome import CAUGHT
 from seatrial.aio.plan import Call, Plan
-from seatrial.aio.run import run_plan
 
 READ = Call(1, "read", "n1", {})
 

@@ -10,12 +10,12 @@ import pytest
 from simulated import booting, on_one_host, passing, texts
 
 from seatrial import operation
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Fault, Plan
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
-from seatrial.aio.shrink import shrink
+from seatrial.aio.reporting.shrink import shrink
 from seatrial.core.errors import WrongUsage
 
 

@@ -11,7 +11,7 @@ from hypothesis.database import InMemoryExampleDatabase
 
 from seatrial import CheckFailed, FuzzAsyncio, operation
 from seatrial.aio import fuzz
-from seatrial.aio.planner import draw_plan
+from seatrial.aio.execution.planner import draw_plan
 from seatrial.support.shrinking import SHOW_STATUS
 
 

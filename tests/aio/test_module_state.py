@@ -8,7 +8,7 @@ from prerequisites import required_module
 from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
-from seatrial.aio import cells
+from seatrial.aio.restoring import cells
 from seatrial.testing.time_budget import TIME_BUDGET
 
 IMPORTS = "import asyncio, collections, functools, itertools, time\n"
@@ -592,7 +592,7 @@ def test_a_test_in_another_file_reads_exact_values(load, tmp_path):
 
 @pytest.mark.slow
 def test_a_time_budget_leaves_no_time_to_repeat_all_runs(load, monkeypatch):
-    monkeypatch.setattr("seatrial.aio.stale_results.run_plan", lambda *_: pytest.fail("repeated"))
+    monkeypatch.setattr("seatrial.aio.sharing.stale_results.run_plan", lambda *_: pytest.fail("repeated"))
     module = load(NUMBERING, CALLING + "def test_later(): return program.IDS")
     token = TIME_BUDGET.set(1e-9)
     try:

@@ -12,11 +12,11 @@ import pytest
 from simulated import booting, fuzzed, passing, texts
 
 from seatrial import CheckFailed, operation
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Fault, Plan
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
 

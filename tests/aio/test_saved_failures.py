@@ -17,9 +17,9 @@ from hypothesis import settings
 from simulated import booting, fuzzed
 
 from seatrial import CheckFailed, operation
-from seatrial.aio import saved as saved_module
 from seatrial.aio.plan import Fault
-from seatrial.aio.saved import structure_failure
+from seatrial.aio.reporting import saved as saved_module
+from seatrial.aio.reporting.saved import structure_failure
 
 FIXTURE = Path(__file__).with_name("failure_1.json")
 """A failure of `PROGRAM`, in format 1."""

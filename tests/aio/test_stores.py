@@ -9,11 +9,11 @@ import sqlite3
 import pytest
 
 from seatrial import FuzzAsyncio, after_recovery, client_operation
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import ALL_FAULTS
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
 
 pytestmark = [
     pytest.mark.slow,

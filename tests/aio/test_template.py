@@ -9,12 +9,12 @@ from hypothesis import settings
 from planted_bugs import BUGS, planted_test, sources
 
 from seatrial import CheckFailed
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Fault, Plan
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
-from seatrial.aio.shrink import shrink
+from seatrial.aio.reporting.shrink import shrink
 from seatrial.testing.time_budget import TIME_BUDGET
 
 

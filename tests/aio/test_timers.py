@@ -8,10 +8,10 @@ import pytest
 from attrs import evolve
 from simulated import booting
 
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.run import run_plan
 
 
 async def time_out(seconds):

@@ -14,10 +14,10 @@ from hypothesis.stateful import invariant, precondition, rule
 from simulated import booting, passing, run, texts
 
 from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, Rejected, WrongUsage, after_recovery, operation
+from seatrial.aio.execution.planner import draw_plan
 from seatrial.aio.fuzz import define
+from seatrial.aio.liveness.watchdog import STALLED
 from seatrial.aio.plan import FAULTS, Call, Fault
-from seatrial.aio.planner import draw_plan
-from seatrial.aio.watchdog import STALLED
 from seatrial.testing import time_budget
 
 FEW = settings(max_examples=5, derandomize=True, database=None)
@@ -261,7 +261,7 @@ def test_vacuous(name):
 
 
 def test_undecided_histories_are_no_pass(monkeypatch):
-    monkeypatch.setattr("seatrial.aio.operations.MAX_STATES", 1)
+    monkeypatch.setattr("seatrial.aio.checking.operations.MAX_STATES", 1)
     with pytest.raises(CheckFailed, match="5 of 5 histories were too hard to check"):
         fuzz(variant(specification=Register))
 

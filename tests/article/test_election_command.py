@@ -11,9 +11,9 @@ from page_languages import FUNCTION_WORDS, HAN
 from rich.cells import cell_len
 
 from seatrial.article.studies import elections
-from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import run_study
 from seatrial.core.errors import WrongUsage
+from seatrial.teaching.timing.clock import MS
 
 TRIALS = 100
 

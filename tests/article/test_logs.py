@@ -9,10 +9,10 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import Cluster, NotPossible
-from seatrial.article.logs import histories
-from seatrial.article.logs.answers import Answers
-from seatrial.article.logs.question import make_question, parse_logs
 from seatrial.core.errors import WrongUsage
+from seatrial.teaching.logs import histories
+from seatrial.teaching.logs.answers import Answers
+from seatrial.teaching.logs.question import make_question, parse_logs
 
 Capture = pytest.CaptureFixture[str]
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from seatrial.article.logs.question import parse_logs
 from seatrial.core.errors import WrongUsage
+from seatrial.teaching.logs.question import parse_logs
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,8 @@ from seatrial.article.render.charts import CLAIM_CHARTS, election_chart, practic
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.plot import BOTTOM, COLOURS, LEFT, RIGHT, TOP, draw
 from seatrial.article.studies import elections
-from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import StudyResult, run_study
+from seatrial.teaching.timing.clock import MS
 
 SVG = "{http://www.w3.org/2000/svg}"
 

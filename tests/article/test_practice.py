@@ -10,7 +10,7 @@ from console import assert_usage_error, run_in_process
 from seatrial.article.studies import practice
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.quorum import majority
-from seatrial.properties.kubernetes import topology
+from seatrial.scenarios.kubernetes import topology
 
 PROBABILITIES = [Fraction(9, 10), Fraction(99, 100), Fraction(1, 3)]
 

@@ -5,12 +5,12 @@ import runpy
 import pytest
 from click.testing import CliRunner
 
-from seatrial.article.running.page import RunningPage
-from seatrial.article.running.timeline import Setup
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.cli import play
 from seatrial.core.errors import WrongUsage
+from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.timeline import Setup
 
 
 class Player:

@@ -18,12 +18,12 @@ from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claim_page
 from seatrial.article.render.report import claim_json, correction_json
 from seatrial.properties.kubernetes import traffic
-from seatrial.properties.kubernetes.scenarios import PROXY
-from seatrial.properties.raft.liveness_scenarios import PROGRESS
 from seatrial.properties.raft.reachability import entry_committed
 from seatrial.properties.raft.safety import election_safety
-from seatrial.properties.raft.scenarios import CHANGE, RAFT
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.kubernetes.scenarios import PROXY
+from seatrial.scenarios.raft.liveness_scenarios import PROGRESS
+from seatrial.scenarios.raft.scenarios import CHANGE, RAFT
 
 LINES = [line for question in QUESTIONS for line in (*question.short, *question.more)]
 LABELS = {"en": "Quoted, not computed", "zh-TW": "引述，未經計算"}

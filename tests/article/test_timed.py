@@ -5,12 +5,13 @@ from typing import Any
 
 import pytest
 
-from seatrial.article.studies import elections, raft_time
-from seatrial.article.studies.clock import MS, Experiment, Scheduler, TimedTrace, trial_random
+from seatrial.article.studies import elections
 from seatrial.model.raft.mutants.votes import NoLogCheckInVote
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
 from seatrial.registry.catalogue import scenarios
+from seatrial.teaching.timing import raft_time
+from seatrial.teaching.timing.clock import MS, Experiment, Scheduler, TimedTrace, trial_random
 
 RAFT_MUTANTS = sorted(
     {

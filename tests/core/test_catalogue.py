@@ -16,9 +16,9 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.parameter import NameSet, Parameter
 from seatrial.core.rule import overridden
 from seatrial.core.scenario import Scenario
-from seatrial.properties.raft.scenarios import RAFT
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_lemma, find_mutant, find_property, find_scenario, find_table
+from seatrial.scenarios.raft.scenarios import RAFT
 
 
 def scenario_with(
@@ -331,7 +331,7 @@ def test_catalogue_loads_without_entry_points(monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: ())
     modules = catalogue._modules.__wrapped__
     assert [module.__name__ for module in modules(catalogue.CATALOGUE_GROUP)] == [
-        "seatrial.properties.catalogue",
+        "seatrial.scenarios.catalogue",
         "seatrial.real.catalogue",
     ]
     assert [module.__name__ for module in modules(catalogue.PLUGIN_GROUP)] == [
@@ -343,13 +343,13 @@ def test_catalogue_loads_without_entry_points(monkeypatch: pytest.MonkeyPatch) -
 def test_plugin_entry_points_are_loaded_once(monkeypatch: pytest.MonkeyPatch) -> None:
     other = ModuleType("other_catalogue")
     monkeypatch.setitem(sys.modules, "other_catalogue", other)
-    module_names = ("seatrial.properties.catalogue", "other_catalogue", "seatrial.properties.catalogue")
+    module_names = ("seatrial.scenarios.catalogue", "other_catalogue", "seatrial.scenarios.catalogue")
     entry_points = tuple(
         EntryPoint(str(number), name, "seatrial.catalogue") for number, name in enumerate(module_names)
     )
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: entry_points)
     first, _, second = catalogue._modules.__wrapped__("seatrial.catalogue")
-    assert (first.__name__, second) == ("seatrial.properties.catalogue", other)
+    assert (first.__name__, second) == ("seatrial.scenarios.catalogue", other)
 
 
 # Error messages for unknown names

@@ -7,11 +7,11 @@ from random import Random
 import pytest
 
 from seatrial import Cluster, WrongUsage
-from seatrial.article.logs.question import parse_logs
 from seatrial.checker.reproduction import options_of
 from seatrial.core.errors import ModelWarning
-from seatrial.properties.kubernetes.whole.parameters import zones_in
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.kubernetes.whole.parameters import zones_in
+from seatrial.teaching.logs.question import parse_logs
 
 ZONES = [
     "a",

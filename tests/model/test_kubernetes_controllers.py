@@ -26,8 +26,8 @@ from seatrial.model.kubernetes.spec import Spec, Worker
 from seatrial.model.kubernetes.store.effects import DONE, StoreWrite, effect_of
 from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.properties.kubernetes import pods
-from seatrial.properties.kubernetes.clusters import W1, W2, W3, Values, address, budgets, lease
-from seatrial.properties.kubernetes.parameters import scenario
+from seatrial.scenarios.kubernetes.clusters import W1, W2, W3, Values, address, budgets, lease
+from seatrial.scenarios.kubernetes.parameters import scenario
 
 RULES = Kubernetes()
 NO_SCHEDULE, NO_EXECUTE = TaintEffect.NO_SCHEDULE, TaintEffect.NO_EXECUTE

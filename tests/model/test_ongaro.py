@@ -22,7 +22,7 @@ from seatrial.model.raft.messages import (
     RequestVote,
     RequestVoteResponse,
 )
-from seatrial.properties.ongaro.scenario import ONGARO
+from seatrial.scenarios.ongaro.scenario import ONGARO
 
 Bounds = tuple[int, int, int, int, int, int, int]
 """Servers, terms, entries, values, in_flight, copies, restarts."""

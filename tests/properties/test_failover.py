@@ -6,7 +6,7 @@ from seatrial import Cluster
 from seatrial.checker.check import check
 from seatrial.model.kubernetes.mutants.store import WriteOnOneDisk
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.properties.kubernetes.failover import FAILOVER
+from seatrial.scenarios.kubernetes.failover import FAILOVER
 
 
 class LeaseNeverExpires(Kubernetes):

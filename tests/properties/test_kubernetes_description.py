@@ -28,9 +28,9 @@ from seatrial.model.kubernetes.api.requests import (
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.events import Admit, Elect, Probe, Show, Transact, TurnAway
 from seatrial.model.kubernetes.store.state import ETCD, Store, Tail, store_of
-from seatrial.properties.kubernetes.display.disabled import disabled_reason
-from seatrial.properties.kubernetes.parameters import MUTANTS
 from seatrial.render.text.trace import render_trace
+from seatrial.scenarios.kubernetes.display.disabled import disabled_reason
+from seatrial.scenarios.kubernetes.parameters import MUTANTS
 
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 

@@ -29,7 +29,7 @@ from seatrial.properties.ongaro.safety import (
     log_matching,
     state_machine_safety,
 )
-from seatrial.properties.ongaro.scenario import ONGARO
+from seatrial.scenarios.ongaro.scenario import ONGARO
 
 N1, N2, N3 = THREE = tuple(ServerId(f"n{number}") for number in (1, 2, 3))
 V1, V2 = Value("v1"), Value("v2")

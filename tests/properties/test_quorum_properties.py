@@ -14,11 +14,11 @@ from seatrial.model.raft.state import Configuration
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft import safety
-from seatrial.properties.raft.combined.properties import properties_for
-from seatrial.properties.raft.parameters import make_membership_bounds, membership_builder, validate_raft
-from seatrial.properties.raft.raft_scenario import RaftScenario
-from seatrial.properties.raft.scenarios import CHANGE
 from seatrial.registry.catalogue import scenarios
+from seatrial.scenarios.raft.combined.properties import properties_for
+from seatrial.scenarios.raft.parameters import make_membership_bounds, membership_builder, validate_raft
+from seatrial.scenarios.raft.raft_scenario import RaftScenario
+from seatrial.scenarios.raft.scenarios import CHANGE
 
 
 class OneCopyIsEnough(Raft):

@@ -11,7 +11,7 @@ from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.scenario import Scenario
-from seatrial.properties.raft.liveness_scenarios import LIVENESS_SCENARIOS
+from seatrial.scenarios.raft.liveness_scenarios import LIVENESS_SCENARIOS
 
 
 @pytest.mark.parametrize("scenario", LIVENESS_SCENARIOS, ids=lambda scenario: scenario.name)

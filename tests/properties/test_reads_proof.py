@@ -17,10 +17,10 @@ from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.properties.raft.proof.reads import READS_ARE_FRESH as PROOF
 from seatrial.properties.raft.proof.reads import invariant, steps
 from seatrial.properties.raft.proof.reads.refinement import build
-from seatrial.properties.raft.service.scenarios import READS
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render.formats import render_in_format
 from seatrial.render.text.induction import analysis_json, render_analysis
+from seatrial.scenarios.raft.service.scenarios import READS
 
 HEARTBEATS = "a quorum confirmed term {t} after the read began"
 OWN_TERM = "the entry at {i} is of term {t}"

@@ -25,11 +25,11 @@ from seatrial.model.raft.mutants import (
     transfer,
     votes,
 )
-from seatrial.properties.kubernetes.parameters import MUTANTS as KUBERNETES_MUTANTS
-from seatrial.properties.raft.operations import PARTITIONED, REPLACED
-from seatrial.properties.raft.parameters import build_raft, validate_prevote, with_defaults
-from seatrial.properties.raft.scenarios import RAFT, RAFT_SCENARIOS
 from seatrial.registry.catalogue import scenarios
+from seatrial.scenarios.kubernetes.parameters import MUTANTS as KUBERNETES_MUTANTS
+from seatrial.scenarios.raft.operations import PARTITIONED, REPLACED
+from seatrial.scenarios.raft.parameters import build_raft, validate_prevote, with_defaults
+from seatrial.scenarios.raft.scenarios import RAFT, RAFT_SCENARIOS
 
 MUTANTS = mutants_in(votes, logs, commitment, disks, leases, membership)
 MUTATION_TESTS = {

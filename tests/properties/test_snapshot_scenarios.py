@@ -12,8 +12,8 @@ from seatrial.core.scenario import Box
 from seatrial.model.raft.snapshots.rules import EtcdSnapshots, JointSnapshots, Snapshots
 from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Log
-from seatrial.properties.raft.snapshots.description import SNAPSHOT_DESCRIPTION
-from seatrial.properties.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_SNAPSHOTS, SNAPSHOTS
+from seatrial.scenarios.raft.snapshots.description import SNAPSHOT_DESCRIPTION
+from seatrial.scenarios.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_SNAPSHOTS, SNAPSHOTS
 
 NO_FAULTS = {"crashes": 0, "duplicates": 0}
 

@@ -20,8 +20,10 @@ from seatrial.core.lemma import lemmas_in
 from seatrial.model.kubernetes.topology import Kind, Topology, external, stacked
 from seatrial.model.raft.quorum import majority
 from seatrial.properties.kubernetes.reachability import pod_runs
-from seatrial.properties.kubernetes.scenarios import TOPOLOGY
-from seatrial.properties.kubernetes.topology import (
+from seatrial.properties.lemmas import topology as topology_lemmas
+from seatrial.registry.catalogue import find_table
+from seatrial.scenarios.kubernetes.scenarios import TOPOLOGY
+from seatrial.scenarios.kubernetes.topology import (
     TOPOLOGIES,
     availability,
     failure_classes,
@@ -29,8 +31,6 @@ from seatrial.properties.kubernetes.topology import (
     parameters_of,
     survived,
 )
-from seatrial.properties.lemmas import topology as topology_lemmas
-from seatrial.registry.catalogue import find_table
 
 SEARCHED = [
     pytest.param(topology, id=str(topology), marks=[pytest.mark.deep] * (len(topology.hosts) > 3))

@@ -22,8 +22,8 @@ from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import find_trace
 from seatrial.cli import screen
 from seatrial.core.errors import WrongUsage
-from seatrial.properties.kubernetes.display.picture import ClusterPicture
-from seatrial.properties.kubernetes.whole.display.picture import WholeClusterPicture
+from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
+from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
 from seatrial.teaching.course import find_course, load_course, load_courses, quiz_answer
 from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 from seatrial.teaching.lesson import quiz_choices

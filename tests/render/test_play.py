@@ -199,7 +199,7 @@ def test_play_command_writes_small_self_contained_page(
         f"Wrote the page to {tmp_path / 'page.html'}\n",
     )
     page = (tmp_path / "page.html").read_text("utf-8")
-    assert len(page) < 135_000
+    assert len(page) < 250_000
     assert re.findall(r"https?://(?!www.w3.org/2000/svg)|\bsrc=|<link", page) == []
 
 

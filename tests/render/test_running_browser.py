@@ -8,12 +8,12 @@ from prerequisites import required_module
 from test_browser import Tab, run_saved_test
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
 
-from seatrial.article.running.page import RunningPage
-from seatrial.article.running.timeline import Setup
 from seatrial.checker.case import make_case
 from seatrial.cli.play import make_server
 from seatrial.teaching.play import LivePage
 from seatrial.teaching.recordings import recording_html
+from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.timeline import Setup
 from seatrial.teaching.story_page import LiveStory
 
 pytestmark = pytest.mark.slow

@@ -8,9 +8,9 @@ import pytest
 from seatrial import Cluster, replay
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.runs import states_of
-from seatrial.properties.kubernetes.display.links import separated
-from seatrial.properties.kubernetes.full_cluster import FULL_CLUSTERS
 from seatrial.render.language import localize
+from seatrial.scenarios.kubernetes.display.links import separated
+from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 
 
 def events(cluster, language="en"):

@@ -7,12 +7,12 @@ import pytest
 
 from seatrial.checker.case import make_case
 from seatrial.core.console import Call
-from seatrial.properties.kubernetes.display.scope import modelled
-from seatrial.properties.kubernetes.full_cluster import FULL_CLUSTERS
-from seatrial.properties.kubernetes.whole.display.console import WholeClusterConsole
-from seatrial.properties.kubernetes.whole.layout import layout_of
 from seatrial.render.pictures.strip import picture_svg
 from seatrial.render.pictures.zones import ZoneGrid
+from seatrial.scenarios.kubernetes.display.scope import modelled
+from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
+from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 from seatrial.teaching.story import Story
 
 STACKED = FULL_CLUSTERS[0]

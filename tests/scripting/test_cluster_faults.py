@@ -7,9 +7,9 @@ from seatrial.checker.case import make_case
 from seatrial.core.console import Call
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.properties.kubernetes.whole.display.console import WholeClusterConsole
-from seatrial.properties.kubernetes.whole.failure_model import ClusterFailures
-from seatrial.properties.kubernetes.whole.faults import (
+from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
+from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
+from seatrial.scenarios.kubernetes.whole.faults import (
     FAULTS,
     HEAL,
     RANDOM_FAULTS,
@@ -18,7 +18,7 @@ from seatrial.properties.kubernetes.whole.faults import (
     incidents_in,
     possible_verbs,
 )
-from seatrial.properties.kubernetes.whole.settled_key import coarse_key, detailed_key
+from seatrial.scenarios.kubernetes.whole.settled_key import coarse_key, detailed_key
 
 EVERYTHING = {"control_planes": 4, "workers": 2, "zones": 3, "api_endpoint": "balancer"}
 """A cluster in which every fault has a target."""

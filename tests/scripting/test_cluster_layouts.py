@@ -4,8 +4,8 @@ import pytest
 
 from seatrial import Cluster, WrongUsage, replay
 from seatrial.checker.trace.file import serialize
-from seatrial.properties.kubernetes.full_cluster import FULL_CLUSTERS
-from seatrial.properties.kubernetes.whole.parameters import MAX_WORKERS, MAX_ZONE_BYTES
+from seatrial.scenarios.kubernetes.whole.parameters import MAX_WORKERS, MAX_ZONE_BYTES
+from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 
 STACKED, EXTERNAL = FULL_CLUSTERS
 NAMED = {"control_plane_zones": "dc1,dc2,witness", "worker_zones": "dc1,dc2,dc1"}

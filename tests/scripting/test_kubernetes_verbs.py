@@ -17,9 +17,9 @@ from seatrial import Cluster, NotPossible, WrongUsage, replay
 from seatrial.checker.case import make_case
 from seatrial.model.kubernetes.mutants.node import KeepOldBackends
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.properties.kubernetes.scenarios import SCENARIOS
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render import TRACE_FORMATS
+from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 STORIES = runpy.run_path(str(EXAMPLES / "test_kubernetes_stories.py"))

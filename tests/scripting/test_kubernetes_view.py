@@ -8,8 +8,8 @@ import pytest
 
 from seatrial import Cluster, check
 from seatrial.checker.case import make_case
-from seatrial.properties.kubernetes.scenarios import SCENARIOS
 from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 
 CONTROL_PLANES = ("cp1", "cp2", "cp3")
 

@@ -13,10 +13,10 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.kubernetes.whole.rules import WholeCluster
-from seatrial.properties.kubernetes.whole.recovery.convergence import nodes_converge
-from seatrial.properties.kubernetes.whole.recovery.expectations import Expectations
-from seatrial.properties.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 from seatrial.render.text.simulation import render_simulation
+from seatrial.scenarios.kubernetes.whole.recovery.convergence import nodes_converge
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 from seatrial.testing.pytest_plugin import summary
 
 STACKED = "kubernetes-stacked"

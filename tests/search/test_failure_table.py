@@ -20,9 +20,9 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import proxy_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.properties.kubernetes.whole import timers
-from seatrial.properties.kubernetes.whole.settled_key import COARSE_FIELDS, coarse_key
 from seatrial.render.text.further import cut_short_warning
+from seatrial.scenarios.kubernetes.whole import timers
+from seatrial.scenarios.kubernetes.whole.settled_key import COARSE_FIELDS, coarse_key
 
 STACKED = "kubernetes-stacked"
 EXTERNAL = "kubernetes-external"

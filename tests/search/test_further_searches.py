@@ -16,10 +16,10 @@ from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
-from seatrial.properties.kubernetes.display.scope import OMITTED_PARTS
-from seatrial.properties.raft.further_searches import CONTESTED
-from seatrial.properties.raft.scenarios import RAFT
 from seatrial.registry.catalogue import find_scenario, scenarios
+from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
+from seatrial.scenarios.raft.further_searches import CONTESTED
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.clock import clock
 from seatrial.testing import assertion
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.properties.kubernetes.scenarios import (
+from seatrial.scenarios.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,
     ON_RAFT,
@@ -22,7 +22,7 @@ from seatrial.properties.kubernetes.scenarios import (
     STATEFUL_SILENT,
     WRITES,
 )
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
 

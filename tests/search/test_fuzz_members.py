@@ -13,8 +13,8 @@ from seatrial import CheckFailed, Fuzz, WrongUsage, linearizable
 from seatrial.core import Scenario, Shape, always
 from seatrial.examples.lease_lock import lease_lock, no_stale_write
 from seatrial.model.raft.state import Server
-from seatrial.properties.raft.scenarios import RAFT
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.scenarios import RAFT
 
 QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
 TOKEN = Scenario("token", "Two pass a token.", (), lambda *_: passing(), (one_token, in_flight))

@@ -15,8 +15,8 @@ from seatrial import CheckFailed, Cluster, Fuzz, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing import steering
 from seatrial.model.raft.state import Entry
-from seatrial.properties.raft.term_search.nodes import Visible, visible_part
-from seatrial.properties.raft.term_search.runs import Waypoint, guided_run
+from seatrial.scenarios.raft.term_search.nodes import Visible, visible_part
+from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.pytest_plugin import summary

@@ -8,8 +8,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.further import Request, Run, next_search, run_searches
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Limits, Result, Verdict
-from seatrial.properties.raft.term_search import grid
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.term_search import grid
 
 SIZES = ("servers", "terms", "entries", "crashes")
 

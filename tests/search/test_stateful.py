@@ -32,7 +32,7 @@ from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.mutants.votes import VoteTwice
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
 from seatrial.testing.pytest_plugin import summary
 from seatrial.testing.time_budget import TIME_BUDGET

@@ -18,8 +18,8 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.mutants.votes import QuorumHalf
 from seatrial.properties.lemmas import tolerance
-from seatrial.properties.raft.parameters import build_raft
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.parameters import build_raft
+from seatrial.scenarios.raft.scenarios import RAFT
 
 TABLE = tolerance.table(RAFT)
 

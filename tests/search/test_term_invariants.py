@@ -11,8 +11,8 @@ from seatrial import check
 from seatrial.checker import reduced
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import options_for
-from seatrial.properties.raft.term_search.plan import CONTESTED
-from seatrial.properties.raft.term_search.quantifiers import is_about_each_server
+from seatrial.scenarios.raft.term_search.plan import CONTESTED
+from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
 
 
 def commits_are_in_the_log(cluster):
@@ -291,7 +291,7 @@ def test_another_form_is_never_a_pass(function):
 
 
 def test_too_many_combinations_are_never_a_pass(monkeypatch):
-    monkeypatch.setattr("seatrial.properties.raft.term_search.invariants.MAX_EVALUATIONS", 5)
+    monkeypatch.setattr("seatrial.scenarios.raft.term_search.invariants.MAX_EVALUATIONS", 5)
     assert "too many combinations" in by_terms(committed_prefixes_agree, terms=1).result.doubt
 
 

@@ -17,11 +17,11 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Entry, Role, Value, Volatile
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.properties.raft.parameters import raft_builder
-from seatrial.properties.raft.scenarios import RAFT
-from seatrial.properties.raft.term_search.assumptions import is_plain_group
-from seatrial.properties.raft.term_search.plan import CONTESTED
 from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.parameters import raft_builder
+from seatrial.scenarios.raft.scenarios import RAFT
+from seatrial.scenarios.raft.term_search.assumptions import is_plain_group
+from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
 
 @pytest.fixture(autouse=True)

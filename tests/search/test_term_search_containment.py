@@ -23,14 +23,14 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Role, Server, Volatile
 from seatrial.model.raft.variants.etcd import EtcdCheckQuorum, EtcdPreVote
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.properties.raft.mutation_tests import (
+from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.mutation_tests import (
     CHECK_QUORUM_TESTS,
     HEARTBEAT_TESTS,
     PREVOTE_TESTS,
     RAFT_TESTS,
 )
-from seatrial.properties.raft.term_search import assumptions, search, steps, symmetry
-from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.term_search import assumptions, search, steps, symmetry
 
 with patch.object(sys, "path", [str(Path(__file__).parents[2] / "benchmarks"), *sys.path]):
     MISTAKES = [

@@ -3,10 +3,10 @@
 from hypothesis import settings as Settings  # noqa: N812
 
 from seatrial import FuzzAsyncio
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Plan
-from seatrial.aio.run import run_plan
 
 
 def run(cls, *steps, seed=1):

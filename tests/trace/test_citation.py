@@ -337,7 +337,7 @@ def test_a_title_has_no_module_path(run):
 @pytest.mark.slow
 def test_a_users_model_is_not_credited_to_us(run, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    source = "from attrs import evolve\nfrom seatrial.properties.raft.scenarios import RAFT\n"
+    source = "from attrs import evolve\nfrom seatrial.scenarios.raft.scenarios import RAFT\n"
     source += "my_raft = evolve(RAFT, name='my-raft')\n"
     Path("cited_model.py").write_text(source, encoding="utf-8")
     run("check", "cited_model:my_raft", "--mutant", "vote-twice", "-o", "t.json")

@@ -21,12 +21,12 @@ from seatrial.cli.replay import show
 from seatrial.core.errors import WrongUsage
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.scenario import Description
-from seatrial.properties.kubernetes.scenarios import SCENARIOS, TOPOLOGY
-from seatrial.properties.raft.scenarios import RAFT
 from seatrial.render.summary import summary_text
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.text.report import render_report
 from seatrial.render.text.trace import render_trace
+from seatrial.scenarios.kubernetes.scenarios import SCENARIOS, TOPOLOGY
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.text import Identifier
 
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
@@ -254,7 +254,7 @@ def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):
     (tmp_path / "chatty.py").write_text(
         "from attrs import evolve\n"
         "from seatrial.core.parameter import Parameter\n"
-        "from seatrial.properties.kubernetes.scenarios import TOPOLOGY\n"
+        "from seatrial.scenarios.kubernetes.scenarios import TOPOLOGY\n"
         "scenario = evolve(TOPOLOGY, parameters=(*TOPOLOGY.parameters, Parameter('verbose', 'a level', 0)))\n"
     )
     monkeypatch.syspath_prepend(tmp_path)

@@ -10,7 +10,7 @@ from seatrial import CheckFailed, Cluster, check, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.model.kubernetes.whole.rules import WholeCluster
-from seatrial.properties.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
+from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 
 STACKED = "kubernetes-stacked"
 

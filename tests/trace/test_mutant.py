@@ -18,7 +18,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import guarded
 from seatrial.core.process import Event, Message, Outcome, ProcessId
 from seatrial.core.rule import mutant_of, rule
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
 
 Run = Callable[..., CliResult]

@@ -4,7 +4,7 @@ import pytest
 from attrs import evolve, field, frozen
 
 from seatrial.checker.trace.step import FieldChange, changes, steps_of
-from seatrial.properties.raft.scenarios import RAFT
+from seatrial.scenarios.raft.scenarios import RAFT
 
 
 @frozen

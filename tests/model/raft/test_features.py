@@ -15,8 +15,8 @@ from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.properties.raft.combined.names import PRESETS, features_of
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
+from seatrial.scenarios.raft.combined.names import PRESETS, features_of
 
 EVERYTHING = "raft-etcd-server+joint+sessions"
 
