@@ -14,12 +14,11 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, settings
 
-from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.checker.search import budget
 from seatrial.checker.search.verdict import Limits
 from seatrial.support import clock, platform
 
-pytest_plugins = ["tiers"]
+pytest_plugins = ["tiers", "fuzz_first"]
 
 # Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
@@ -100,8 +99,10 @@ def brief_shortening(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="session")
-def court() -> ClaimEvaluator:
+def court():
     """Return a claim evaluator that caches its results for all tests."""
+    from seatrial.article.evaluation import ClaimEvaluator  # noqa: PLC0415  # the first tests do not need it
+
     return ClaimEvaluator()
 
 

@@ -26,20 +26,25 @@ def test_sweep(n): pass
 QUICK, SLOW, DEEP = {"quick", "sweep[1]"}, {"slow", "sweep[2]"}, {"sweep[3]"}
 
 
-def collect(directory, suite, *arguments):
-    """Collect a suite with this project's configuration."""
-    (directory / "tests").mkdir()
-    (directory / "tests" / "test_it.py").write_text(suite, encoding="utf-8")
+def run_suite(directory, files, *arguments):
+    """Run pytest on some files with this project's configuration."""
+    for name, text in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text, encoding="utf-8")
     (directory / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
     options = ["-o", f"pythonpath={(ROOT / 'tests' / 'support').as_posix()}", "--disable-plugin-autoload"]
     return subprocess.run(
-        [sys.executable, "-m", "pytest", *options, "-p", "tiers", "--collect-only", "-q", *arguments],
+        [sys.executable, "-m", "pytest", *options, "-p", "tiers", "-q", *arguments],
         cwd=directory,
         env=os.environ | {"PYTEST_ADDOPTS": ""},
         capture_output=True,
         text=True,
         check=False,
     )
+
+
+def collect(directory, suite, *arguments):
+    return run_suite(directory, {"tests/test_it.py": suite}, "--collect-only", *arguments)
 
 
 @pytest.mark.slow_except("no arguments", "file")
@@ -67,6 +72,40 @@ def test_an_id_that_matches_no_case_is_an_error(tmp_path):
     result = collect(tmp_path, SUITE.replace('"1"', '"one"'))
     assert pytest.ExitCode.USAGE_ERROR == result.returncode
     assert "tests/test_it.py::test_sweep[one]" in result.stderr
+
+
+STAGES = {
+    "tests/conftest.py": "import pytest\n@pytest.fixture\ndef shared(): return 1",
+    "tests/fuzz/test_first.py": """
+import sys
+def test_runs_before_the_others_are_imported(shared): assert "test_it" not in sys.modules
+def test_fails(): assert False
+""",
+    "tests/other/conftest.py": "import pytest\n@pytest.fixture\ndef own(shared): return shared",
+    "tests/other/test_it.py": SUITE + "def test_fixtures(own): pass",
+}
+
+
+@pytest.mark.slow_except("plain")
+@pytest.mark.parametrize(
+    ("arguments", "outcome"),
+    [
+        pytest.param([], "1 failed, 4 passed, 3 deselected in", id="plain"),
+        (["-x"], "1 failed, 1 passed in"),
+        (["tests"], "2 failed, 3 passed, 3 deselected in"),
+        (["-k", "test"], "2 failed, 3 passed, 3 deselected in"),
+    ],
+)
+def test_plain_pytest_fuzzes_before_it_collects_the_rest(arguments, outcome, tmp_path):
+    result = run_suite(tmp_path, STAGES, "-p", "fuzz_first", *arguments)
+    assert (pytest.ExitCode.TESTS_FAILED, True) == (result.returncode, outcome in result.stdout), result.stdout
+
+
+@pytest.mark.slow
+def test_an_error_in_the_second_collection_fails_the_run(tmp_path):
+    files = {"tests/fuzz/test_first.py": "def test_passes(): pass", "tests/test_it.py": "import missing"}
+    result = run_suite(tmp_path, files, "-p", "fuzz_first")
+    assert (pytest.ExitCode.TESTS_FAILED, True) == (result.returncode, "1 passed, 1 error" in result.stdout)
 
 
 def test_the_state_count_decides_the_tier():
