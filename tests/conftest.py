@@ -8,11 +8,13 @@ import gc
 import os
 import signal
 from collections.abc import Iterator
+from importlib.util import find_spec
 from math import inf
 from typing import Any
 
 import pytest
 from hypothesis import HealthCheck, settings
+from prerequisites import missing
 
 from seatrial.checker.search import budget
 from seatrial.checker.search.verdict import Limits
@@ -57,7 +59,9 @@ def pytest_sessionfinish() -> None:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Any:
-    """Install the scheduler."""
+    """Install the scheduler, unless ``--dist`` asks for another."""
+    if config.getoption("dist") == "worksteal":
+        return None
     from scheduling import FileScheduling  # noqa: PLC0415  # needs pytest-xdist
 
     return FileScheduling(config, log)
@@ -104,6 +108,12 @@ def court():
     from seatrial.article.evaluation import ClaimEvaluator  # noqa: PLC0415  # the first tests do not need it
 
     return ClaimEvaluator()
+
+
+@pytest.fixture
+def ray_installed() -> None:
+    if find_spec("ray") is None:
+        missing("Ray is not installed: pip install -c constraints.txt -e '.[cluster]'")
 
 
 @pytest.fixture

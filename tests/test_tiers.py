@@ -4,9 +4,10 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
-from tiers import QUICK_STATES, SLOW_STATES, marks_for
+from tiers import QUICK_STATES, SAMPLE_PERIOD, SLOW_STATES, marks_for, outside_sample
 
 ROOT = Path(__file__).parents[1]
 
@@ -98,7 +99,9 @@ def test_fails(): assert False
 )
 def test_plain_pytest_fuzzes_before_it_collects_the_rest(arguments, outcome, tmp_path):
     result = run_suite(tmp_path, STAGES, "-p", "fuzz_first", *arguments)
-    assert (pytest.ExitCode.TESTS_FAILED, True) == (result.returncode, outcome in result.stdout), result.stdout
+    assert (pytest.ExitCode.TESTS_FAILED, True) == (result.returncode, outcome in result.stdout), (
+        result.stdout
+    )
 
 
 @pytest.mark.slow
@@ -106,6 +109,19 @@ def test_an_error_in_the_second_collection_fails_the_run(tmp_path):
     files = {"tests/fuzz/test_first.py": "def test_passes(): pass", "tests/test_it.py": "import missing"}
     result = run_suite(tmp_path, files, "-p", "fuzz_first")
     assert (pytest.ExitCode.TESTS_FAILED, True) == (result.returncode, "1 passed, 1 error" in result.stdout)
+
+
+def test_consecutive_samples_cover_each_case_once():
+    def case(test, *, is_sampled):
+        return Mock(parent=None, originalname=test, get_closest_marker=lambda _: is_sampled)
+
+    whole = [case("whole", is_sampled=False) for _ in range(9)]
+    sampled = [case(test, is_sampled=True) for test in "ab" for _ in range(2 * SAMPLE_PERIOD)]
+    items = [*whole, *sampled]
+    samples = [{*items} - outside_sample(items, 100 + turn) for turn in range(SAMPLE_PERIOD)]
+    assert all({*whole} < sample and len(sample) == 9 + 4 for sample in samples)
+    assert {*items} == set().union(*samples)
+    assert set() == outside_sample(items, None)
 
 
 def test_the_state_count_decides_the_tier():

@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from prerequisites import missing, required_module
 
 pytestmark = pytest.mark.deep
 
@@ -41,7 +42,9 @@ def find_python(uv, versions):
         found = run(uv, "python", "find", "--no-python-downloads", version)
         if found.returncode == 0:
             return found.stdout.strip()
-    pytest.skip(f"Python {versions[0]} is missing: put it on PATH, or run: uv python install {versions[0]}")
+    return missing(
+        f"Python {versions[0]} is missing: put it on PATH, or run: uv python install {versions[0]}"
+    )
 
 
 @pytest.mark.parametrize(
@@ -53,7 +56,7 @@ def find_python(uv, versions):
     ],
 )
 def test_versions(versions, resolution, tmp_path):
-    uv = pytest.importorskip("uv", reason="uv is not installed: pip install '.[deep]'").find_uv_bin()
+    uv = required_module("uv", "pip install '.[deep]'").find_uv_bin()
     project, venv = tmp_path / "project", tmp_path / "venv"
     run(uv, "venv", "--python", find_python(uv, versions), venv).check_returncode()
     generated = shutil.ignore_patterns(".*", "build", "target", "__pycache__", "*.egg-info")
@@ -63,12 +66,11 @@ def test_versions(versions, resolution, tmp_path):
         uv, "pip", "install", "--python", venv, "--resolution", resolution, "-e", ".[test]", cwd=project
     )
     if installed.returncode and "Failed to fetch" in installed.stderr:
-        pytest.skip("the package index cannot be reached")
+        missing("the package index cannot be reached")
     assert installed.returncode == 0, installed.stderr
 
-    inherited = {
-        name: value for name, value in os.environ.items() if not name.startswith(("PYTEST", "PYTHON"))
-    }
+    own = ("PYTEST", "PYTHON", "SEATRIAL_REQUIRE_TOOLS")  # the copy has only the test extra
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(own)}
     tested = run(
         *(
             find_python(uv, [venv]),

@@ -31,32 +31,38 @@ jobs:
   all:
     name: Linters, quick and slow tests
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     container:
       image: python:3.11-trixie # .ci/run installs Debian's packages
       options: --init # reap the processes that tests leave without a parent
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
-        id: newest
         with:
-          python-version: "3.15"
-          update-environment: false
-      - run: ln -s "${{ steps.newest.outputs.python-path }}" /usr/local/bin/python3.15
+          fetch-depth: 0 # some tests run earlier releases
+      - run: git config --global --add safe.directory "$PWD"
+      # It installs the other Pythons, because setup-python has no builds for Debian.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: .ci/run
 
   deep:
-    name: Deep tests, with the oldest and newest dependencies
+    name: Deep tests (${{ matrix.job }})
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 75 # an hour, and the installation
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [fuzz, random, terms, engines, search, proofs, oracle, programs, versions, rest]
+    container:
+      image: python:3.11-trixie
+      options: --init --shm-size=2g # Ray keeps its objects in shared memory
+    env:
+      SAMPLE: ${{ github.run_number }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          # The last one is the default.
-          python-version: |
-            3.15
-            3.13
-            3.11
-      - run: make deep
+          init-shell: none
+      - run: .ci/deep ${{ matrix.job }}

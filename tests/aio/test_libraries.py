@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from console import ROOT
+from prerequisites import missing
 
 pytestmark = pytest.mark.deep
 
@@ -15,7 +16,7 @@ HARNESSES = Path(__file__).with_name("libraries")
 
 def python(directory, *arguments):
     if not (PYTHON.parents[1] / "ready").exists():
-        pytest.skip("the libraries need Python 3.13: run make libraries")
+        missing("the libraries need Python 3.13: run make libraries")
     return subprocess.run(
         [PYTHON, "-m", *arguments], cwd=directory, capture_output=True, encoding="utf-8", check=False
     )

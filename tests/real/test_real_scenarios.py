@@ -8,6 +8,7 @@ import hypothesis
 import pytest
 from console import run_in_process
 from drivers import etcd_driver_command
+from prerequisites import missing, required_module
 
 from seatrial import Fuzz
 from seatrial.checker.case import make_case
@@ -332,9 +333,9 @@ def test_library_panic(tmp_path: Path) -> None:
 @pytest.mark.deep
 def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """PySyncObj#166, using the example adapter: a follower adopts a lower commit index."""
-    version = pytest.importorskip("pysyncobj").version.VERSION
+    version = required_module("pysyncobj").version.VERSION
     if version != "0.3.11":
-        pytest.skip(f"PySyncObj {version} does not have this bug: install 0.3.11")
+        missing(f"PySyncObj {version} does not have this bug: install 0.3.11")
     monkeypatch.syspath_prepend(TOY.parent)
     trace = check("synced:synced", {"in-flight": 3}).trace
     assert trace is not None

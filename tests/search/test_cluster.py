@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from functools import partial
-from importlib.util import find_spec
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -168,9 +167,7 @@ def test_stops_soon_after_the_state_limit() -> None:
 
 
 @pytest.mark.deep
-@pytest.mark.skipif(
-    find_spec("ray") is None, reason="Ray is not installed: pip install -c constraints.txt -e '.[cluster]'"
-)
+@pytest.mark.usefixtures("ray_installed")
 def test_ray_cluster_survives_a_killed_actor() -> None:
     """Ray stays on loopback, because it is started as for ``--cluster local:3``."""
     rebuild = partial(build_by_name, "raft", {}, "vote-twice", "election-safety")
@@ -192,6 +189,7 @@ def test_ray_cluster_survives_a_killed_actor() -> None:
 
 
 @pytest.mark.deep
+@pytest.mark.sampled
 @pytest.mark.parametrize(
     ("name", "mutant", "killed_by"), [pytest.param(*param.values, id=param.id) for param in SEARCHES]
 )

@@ -76,6 +76,7 @@ def test_matches_in_memory_search_after_two_kills(
 
 
 @pytest.mark.deep
+@pytest.mark.sampled
 @pytest.mark.parametrize("memory", [AMPLE_MEMORY, MINIMAL_MEMORY])
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), [*manifest.searches()])
 def test_agrees_with_the_manifest(

@@ -5,7 +5,6 @@ Each sweep records the calls of a search without faults, and then repeats the se
 
 import gc
 import os
-from importlib.util import find_spec
 from itertools import count
 from pathlib import Path
 
@@ -299,9 +298,7 @@ class SabotagedRay(ray_transport.RayTransport):
 
 
 @pytest.mark.deep
-@pytest.mark.skipif(
-    find_spec("ray") is None, reason="Ray is not installed: pip install -c constraints.txt -e '.[cluster]'"
-)
+@pytest.mark.usefixtures("ray_installed")
 def test_faults_in_real_ray(monkeypatch, caplog):
     """Ray stays on loopback, because it is started as for ``--cluster local:2``."""
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[1] / "support"), prepend=os.pathsep)

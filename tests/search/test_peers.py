@@ -5,6 +5,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from prerequisites import missing
 
 from seatrial.checker.check import check
 
@@ -36,7 +37,7 @@ def assert_same_counts(space: Space, command: list[str]) -> None:
 def test_tlc_counts_match(space: Space, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     jar = tools.find_tlc()
     if jar is None:
-        pytest.skip("TLC is not installed; see benchmarks/peers.py")
+        missing("TLC is not installed: run make peers")
     monkeypatch.setattr(tools, "BUILD", tmp_path)
     monkeypatch.chdir(ROOT)  # a model's path is relative
     assert_same_counts(space, tools.tlc(space, jar))
@@ -47,7 +48,7 @@ def test_tlc_counts_match(space: Space, tmp_path: Path, monkeypatch: pytest.Monk
 def test_stateright_counts_match(space: Space) -> None:
     command = tools.stateright(space)
     if not Path(command[0]).exists():
-        pytest.skip("the Stateright models are not built; run benchmarks/peers.py")
+        missing("the Stateright models are not built: run make peers")
     assert_same_counts(space, command)
 
 

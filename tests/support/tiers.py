@@ -1,6 +1,7 @@
 """A pytest plugin for the test tiers: quick (unmarked), `slow` and `deep`. See ``tests/README.md``."""
 
 from collections.abc import Sequence
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,13 @@ QUICK_STATES = 1_000
 
 SLOW_STATES = 500_000
 """The most states that the compiled engine may visit in CI."""
+
+SAMPLE_PERIOD = 7
+"""A sample has every seventh case. The number is prime, so that no second parameter stays fixed."""
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--sample", type=int, help="run one rotating sample of the cases of `sampled` tests")
 
 
 def marks_for(
@@ -44,6 +52,19 @@ def stale_ids(items: Sequence[pytest.Item]) -> list[str]:
     return sorted(listed - collected)
 
 
+def outside_sample(items: Sequence[pytest.Item], sample: int | None) -> set[pytest.Item]:
+    """Return the cases of `sampled` tests that a sample omits. Consecutive samples cover them all."""
+    if sample is None:
+        return set()
+    cases = (item for item in items if item.get_closest_marker("sampled"))
+    return {
+        item
+        for _, group in groupby(cases, key=lambda item: (item.parent, item.originalname))
+        for index, item in enumerate(group)
+        if (index - sample) % SAMPLE_PERIOD
+    }
+
+
 def is_selected(item: pytest.Item, config: pytest.Config) -> bool:
     """Return whether the command line asks for the tier of this test.
 
@@ -74,6 +95,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         raise pytest.UsageError(f"slow_except names cases that do not exist: {', '.join(stale)}")
     mark_sweeps(items)
     deselected = {item for item in items if not is_selected(item, config)}
+    deselected |= outside_sample(items, config.getoption("sample"))
     config.hook.pytest_deselected(items=[item for item in items if item in deselected])
     items[:] = [item for item in items if item not in deselected]
 

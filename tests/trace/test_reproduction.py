@@ -140,6 +140,7 @@ def test_some_evidence(run, identifier):
 
 
 @pytest.mark.deep
+@pytest.mark.sampled
 @pytest.mark.parametrize("identifier", shipped("*/**/*.json", "*.jsonl"))
 @pytest.mark.usefixtures("brief_shortening")
 def test_every_built_in_trace(run, identifier):
