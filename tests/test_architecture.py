@@ -259,6 +259,18 @@ def test_a_guide_names_three_files_that_exist(package: str) -> None:
     assert 3 == len(named & {*FILES})
 
 
+def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
+    """It names a few modules, and follows their imports. Only the folders of `teaching` may know Raft."""
+    settings = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["importlinter"]
+    contract = next(item for item in settings["contracts"] if item["name"] == "The tools know no protocol")
+    modules = {f"seatrial.teaching.{path.stem}" for path in (ROOT / "seatrial/teaching").glob("[a-z]*.py")}
+    reached = sorted(modules & {*contract["source_modules"]})
+    for module in reached:
+        imported = {name.rpartition(".")[0] for name in imports_of(parse(f"{module.replace('.', '/')}.py"))}
+        reached.extend(sorted(imported & modules - {*reached}))
+    assert modules == {*reached}
+
+
 def test_rules_do_not_read_history() -> None:
     """History variables are for properties only."""
     tree = parse("seatrial/model/raft/rules.py")

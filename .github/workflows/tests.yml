@@ -58,11 +58,10 @@ jobs:
     container:
       image: python:3.11-trixie
       options: --init --shm-size=2g # Ray keeps its objects in shared memory
-    env:
-      SAMPLE: ${{ github.run_number }}
     steps:
       - uses: actions/checkout@v5
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/deep ${{ matrix.job }}
+      # Each week takes the next sample.
+      - run: SAMPLE=$(($(date +%s) / 604800)) .ci/deep ${{ matrix.job }}

@@ -9,9 +9,9 @@ from types import ModuleType
 from typing import Any
 
 from seatrial._compat.table import MEMBERS, MODULES, NAMES, PATCHES
-from seatrial.support.links import is_below_link
 
-_EXTENDED = {*NAMES, *MEMBERS, *PATCHES}
+_WITH_OLD_NAMES = {*NAMES, *(old.rpartition(".")[0] for old in MODULES)}
+_EXTENDED = {*_WITH_OLD_NAMES, *MEMBERS, *PATCHES}
 
 
 def install() -> None:
@@ -27,8 +27,10 @@ class AliasFinder:
     ) -> ModuleSpec | None:
         if name in MODULES:
             return _alias(name, MODULES[name])
-        if is_below_link(name):
-            return _linked(name, path)
+        package, _, child = name.rpartition(".")
+        real_package = str(getattr(sys.modules.get(package), "__name__", ""))
+        if real_package != package and real_package.startswith("seatrial."):
+            return _below_alias(name, f"{real_package}.{child}", path)
         if name not in _EXTENDED:
             return None
         others = (finder for finder in sys.meta_path if type(finder).__module__ != __name__)
@@ -38,11 +40,10 @@ class AliasFinder:
         return spec
 
 
-def _linked(name: str, path: Sequence[str] | None) -> ModuleSpec | None:
-    """Find ``model.raft`` in a clone as an alias of ``seatrial.model.raft``."""
+def _below_alias(name: str, current: str, path: Sequence[str] | None) -> ModuleSpec | None:
+    """Find a module by an old name of its package, or through a link at the top of a clone."""
     if name == "checker.__main__":  # python -m needs real code to run
         return PathFinder.find_spec(name, sys.modules["seatrial"].__path__)
-    current = f"seatrial.{name}"
     exists = current in MODULES or PathFinder.find_spec(name, path) is not None
     return _alias(name, current) if exists else None
 
@@ -76,7 +77,7 @@ class _OldNamesLoader:
     def exec_module(self, module: ModuleType) -> None:
         name = module.__name__
         aliased = partial(_resolve, name)
-        if name in NAMES:
+        if name in _WITH_OLD_NAMES:
             vars(module)["__getattr__"] = aliased
         self._loader.exec_module(module)
         if name in NAMES and (own := vars(module)["__getattr__"]) is not aliased:
@@ -89,9 +90,11 @@ class _OldNamesLoader:
 
 
 def _resolve(module: str, name: str) -> Any:
-    if name == "__all__":  # so that ``import *`` provides the old names too
+    if name in NAMES.get(module, ()):
+        source, _, new_name = NAMES[module][name].rpartition(":")
+        return getattr(import_module(source or module), new_name)
+    if f"{module}.{name}" in MODULES:  # it was an attribute of its package once anything had imported it
+        return import_module(f"{module}.{name}")
+    if name == "__all__" and module in NAMES:  # so that ``import *`` provides the old names too
         return [*(key for key in vars(sys.modules[module]) if not key.startswith("_")), *NAMES[module]]
-    if name not in NAMES[module]:
-        raise AttributeError(f"module {module!r} has no attribute {name!r}")
-    source, _, new_name = NAMES[module][name].rpartition(":")
-    return getattr(import_module(source or module), new_name)
+    raise AttributeError(f"module {module!r} has no attribute {name!r}")

@@ -1,8 +1,8 @@
 """The scenarios, such as ``raft``: each combines a model with its bounds, properties and planted bugs.
 
 - `catalogue` lists the scenarios by name, and `proofs` lists the lemmas and proofs.
-- `raft`, `kubernetes` and `ongaro` define the scenarios of one model each. They also have the wording of its
-  traces (``display``), and the verbs of its stories (``scripting``).
+- `raft`, `kubernetes` and `ongaro` define the scenarios of one model each. The first two also have the
+  wording of their traces (``display``), and the verbs of their stories (``scripting``).
 
 Read these three files first:
 

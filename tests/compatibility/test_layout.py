@@ -4,6 +4,7 @@ import json
 import re
 import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -58,6 +59,22 @@ def test_no_alias_leads_to_another_or_hides_a_module():
     assert set() == MODULES.keys() & MODULES.values()
     paths = (ROOT.joinpath(*name.split(".")) for name in MODULES)
     assert [] == [path for path in paths if path.with_suffix(".py").exists() or any(path.glob("*.py"))]
+
+
+@pytest.mark.slow
+def test_a_moved_module_is_still_an_attribute_of_its_package():
+    program = """
+import seatrial.properties.raft.scenarios
+from seatrial import FuzzAsyncio
+assert seatrial.properties.raft.parameters.RaftBounds and seatrial.properties.catalogue.SCENARIOS
+assert seatrial.aio.failure.Failure and not hasattr(seatrial.aio, "nothing")
+"""
+    python("-c", program)
+
+
+def test_a_new_module_of_a_moved_package_is_not_loaded_twice():
+    old = import_module("seatrial.properties.raft.term_search.numbering")
+    assert old is import_module("seatrial.scenarios.raft.term_search.numbering")
 
 
 def test_the_imports_of_released_manuals_work():

@@ -9,9 +9,9 @@ import pytest
 
 NEED_ALL_TESTS = (
     *("collectonly", "keyword", "markexpr", "lf", "failedfirst", "newfirst", "stepwise"),
-    *("numprocesses", "seatrial_fuzz_time"),
+    *("ignore", "ignore_glob", "numprocesses", "seatrial_fuzz_time", "cov_source"),
 )
-"""The options that list, select, reorder or distribute the tests, or share time among them."""
+"""The options that list, select, reorder, distribute or measure the tests, or share time among them."""
 
 
 def pytest_configure(config: pytest.Config) -> None:

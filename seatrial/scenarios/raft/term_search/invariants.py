@@ -10,11 +10,7 @@ from seatrial.core.property import Property, Shape
 from seatrial.core.view import Items, ViewFunction
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, Volatile
 from seatrial.properties.raft.view import RaftView, server_view
-from seatrial.scenarios.raft.term_search.numbering import (
-    Locals,
-    Numbering,
-    memoized,
-)
+from seatrial.scenarios.raft.term_search.numbering import Locals, Numbering, memoized
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
 from seatrial.scenarios.raft.term_search.steps import Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming

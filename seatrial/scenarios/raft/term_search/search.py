@@ -14,11 +14,7 @@ from seatrial.properties.raft import pre_vote, reachability, safety, steps
 from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
 from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
 from seatrial.scenarios.raft.term_search.nodes import Move, Nodes, Order, UnboundedError, visible_part
-from seatrial.scenarios.raft.term_search.numbering import (
-    LocalId,
-    NodeId,
-    memoized,
-)
+from seatrial.scenarios.raft.term_search.numbering import LocalId, NodeId, memoized
 from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.scenarios.raft.term_search.steps import StaleMessageError, Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming
