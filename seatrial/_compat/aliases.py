@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import partial
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
+from importlib.util import find_spec
 from types import ModuleType
 from typing import Any
 
@@ -63,6 +64,11 @@ class _MovedModuleLoader:
 
     def exec_module(self, module: ModuleType) -> None:
         sys.modules[module.__name__] = import_module(self._current)
+
+    def get_code(self, _name: str) -> Any:
+        """Return the code for ``python -m``."""
+        spec: Any = find_spec(self._current)
+        return spec.loader.get_code(self._current)
 
 
 class _OldNamesLoader:

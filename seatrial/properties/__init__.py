@@ -5,6 +5,9 @@
 - `lemmas` has the arithmetic of quorums and availability, which Z3 proves for every cluster size.
 - `raft.proof` has inductive proofs of Raft's safety.
 
+A predicate that belongs to one scenario stays beside it. The whole cluster's goals, such as
+``writes-succeed``, are in `seatrial.scenarios.kubernetes.whole.goals`.
+
 Read these three files first:
 
 1. ``raft/safety.py`` has the safety properties of the Raft paper's Figure 3.

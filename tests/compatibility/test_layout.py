@@ -135,6 +135,11 @@ def test_python_m_checker_runs_the_command_line():
     assert python("-m", "seatrial", "--version") == python("-m", "checker", "--version")
 
 
+@pytest.mark.slow
+def test_python_m_runs_a_module_by_its_old_name():
+    assert "" == python("-m", "seatrial.properties.raft.scenarios")
+
+
 def test_a_users_own_package_named_model_is_not_redirected(tmp_path):
     (tmp_path / "model").mkdir()
     (tmp_path / "model" / "__init__.py").touch()
