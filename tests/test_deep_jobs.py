@@ -21,7 +21,7 @@ def make(directory, *arguments):
     return subprocess.run(
         [required_program("make", "install GNU make"), "--silent", *done, "DEEP_TOOLS=", *arguments],
         cwd=directory,
-        env=os.environ | {"MAKEFLAGS": "", "PYTEST_ADDOPTS": ""},
+        env=os.environ | {"MAKEFLAGS": "", "ARGS": "", "PYTEST_ADDOPTS": ""},
         capture_output=True,
         text=True,
         check=False,

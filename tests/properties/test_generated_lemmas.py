@@ -67,10 +67,10 @@ PLAIN = {
 
 
 class Claims:
-    def __init__(self, seed):
+    def __init__(self, seed, width=WIDTH):
         self.random = Random(seed)  # noqa: S311
         self.origin = self.random.choice(ORIGINS)
-        self.window = range(self.origin, self.origin + WIDTH)
+        self.window = range(self.origin, self.origin + width)
 
     def number(self, depth):
         if depth <= 0 or self.random.random() < 0.5:
@@ -102,10 +102,10 @@ def is_true(source, values):
     return load(source, variable=values.get, **PLAIN)()
 
 
-def verdicts(seeds, variable):
+def verdicts(seeds, variable, width=WIDTH):
     """Yield each claim that is not refused, with its proof and its truth by brute force."""
     for seed in seeds:
-        claims = Claims(seed)
+        claims = Claims(seed, width)
         source = claims.source()
         claim = load(source, variable=variable, **{name: getattr(z3, name) for name in PLAIN})
         try:
@@ -119,20 +119,41 @@ def verdicts(seeds, variable):
 
 @pytest.mark.parametrize("variable", [symbolic_int, z3.Int])
 @pytest.mark.parametrize(
-    "seeds",
+    ("seeds", "width"),
     [
-        range(3),
-        pytest.param(range(3, 100), marks=pytest.mark.slow),
-        pytest.param(range(100, 1000), marks=pytest.mark.deep),
+        (range(3), WIDTH),
+        pytest.param(range(3, 100), WIDTH, marks=pytest.mark.slow),
+        pytest.param(range(100, 1000), WIDTH, marks=pytest.mark.deep),
+        # This window has too many points for the samples to cover them all.
+        pytest.param(range(1000, 1300), 25, marks=pytest.mark.deep),
     ],
     ids=str,
 )
-def test_verdicts_agree_with_brute_force(seeds, variable):
+def test_verdicts_agree_with_brute_force(seeds, width, variable):
     outcomes = set()
-    for source, proof, is_valid in verdicts(seeds, variable):
+    for source, proof, is_valid in verdicts(seeds, variable, width):
         outcomes.add(proof.outcome)
         if proof.outcome is ProofOutcome.PROVED:
             assert is_valid, source
         elif proof.outcome is ProofOutcome.REFUTED and proof.reason:  # refuted by running the function
             assert not is_true(source, proof.counterexample), source
     assert {ProofOutcome.PROVED, ProofOutcome.REFUTED} <= outcomes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "conclusion",
+    [
+        "Or(not isinstance(b, int), a != 2)",
+        "Or(not isinstance(b, int), a != 4, b != 1)",
+        "Or(len({a, b}) != 1, f'{b}' != '1')",
+        "Or(len({a, b}) >= 2, b not in {1, 2})",
+        "Or(4 * a in {1005, 1004}, (b, a) not in {(1006, 1008)})",
+    ],
+)
+def test_a_claim_that_fails_only_where_two_conditions_meet_is_refuted(conclusion):
+    source = STYLES["local"].format(f"Implies(And(a >= -3, b >= -3), {conclusion})")
+    claim = load(source, variable=symbolic_int, **{name: getattr(z3, name) for name in PLAIN})
+    proof = prove(lemma()(claim))
+    assert ProofOutcome.REFUTED is proof.outcome
+    assert not is_true(source, {"a": 0, "b": 0, **proof.counterexample})

@@ -61,7 +61,8 @@ class PlainCheck:
         self._older_variables = [value for value in values if isinstance(value, SymbolicInt)]
         self._dropped = lemma.origin.dropped if lemma.origin and any(map(z3.is_expr, objects)) else []
         # Whether the proof relies on a True or False, which Python may have computed from a variable.
-        self._needs_bool = self._depends_on([(part, z3.FreshBool(ctx=part.ctx)) for part in self._literals()])
+        self._any_bools = [(part, z3.FreshBool(ctx=part.ctx)) for part in self._literals()]
+        self._needs_bool = self._depends_on(self._any_bools)
         self._runner = SampleRunner(lemma.claim, bindings, bound, keeps_identity=not self._needs_bool)
 
     def confirmed(self, counterexample: dict[str, Value]) -> dict[str, Value]:
@@ -211,8 +212,15 @@ class PlainCheck:
             return  # ~True is -2
         integers = self._integers()
         yield from self._samples.spread(integers)
-        if FLOATS in constructs or OUTSIDE in constructs:
+        # Where the formula holds whatever the Python bools are, their values cannot matter.
+        at_risk = [self._fails_with(self._any_bools)] if self._needs_bool else []
+        if at_risk:
+            yield from self._samples.all_of_premise(integers, *at_risk)
+        if constructs:
             yield from self._samples.all_of_premise(integers)
+        if self._inspected:
+            variables = chain.from_iterable(map(free_variables, self._inspected))
+            yield from self._samples.grid(_not_among(filter(z3.is_int, variables), ()), *at_risk)
         if FLOATS in constructs and not self._runner.bound:  # rounding matters where two sides are equal
             for part in self._parts:
                 if z3.is_bool(part) and part.num_args() == 2 and z3.is_real(part.arg(0)):
@@ -241,8 +249,10 @@ class PlainCheck:
 
     def _depends_on(self, replacements: list[tuple[Any, Any]]) -> bool:
         """Return whether the formula becomes invalid if some of its constants are replaced."""
-        general = z3.substitute(self._formula, *replacements)
-        return bool(replacements) and self._samples.model(z3.Not(with_python_division(general))) is not None
+        return bool(replacements) and self._samples.model(self._fails_with(replacements)) is not None
+
+    def _fails_with(self, replacements: list[tuple[Any, Any]]) -> Any:
+        return z3.Not(with_python_division(z3.substitute(self._formula, *replacements)))
 
     def _run(self, model: Any, *, is_plain: bool) -> ClaimCall | None:
         """Call the function with the values of a model. Return None if it cannot run on them."""

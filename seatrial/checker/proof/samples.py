@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, islice, product
+from math import prod
 from random import Random
 from typing import Any
 
@@ -73,6 +74,25 @@ class Samples:
                 return
             yield model
             remaining &= z3.Or([term != value_in(model, term) for term in integers])
+
+    def grid(self, integers: Sequence[Any], *constraints: Any) -> Iterator[Any]:
+        """Yield models of the premise in which all `integers` are among the numbers at once."""
+        choices = [
+            [
+                number
+                for number in self._numbers[:MANY]
+                if self.model(self._premise, term == number) is not None
+            ]
+            for term in integers
+        ]
+        rows: Iterable[tuple[int, ...]] = product(*choices)
+        if prod(map(len, choices)) > MAX_NUMBERS:
+            random = Random(0)  # noqa: S311  # samples must be reproducible
+            rows = (tuple(map(random.choice, choices)) for _ in range(MANY))
+        for row in rows:
+            values = [term == number for term, number in zip(integers, row, strict=True)]
+            if (model := self.model(self._premise, *values, *constraints)) is not None:
+                yield model
 
     def coincidences(self, terms: Sequence[Any], free: Sequence[Any]) -> Iterator[Any]:
         """Yield models that make some terms equal to each other, or to constants.
