@@ -68,6 +68,8 @@ class _MovedModuleLoader:
     def get_code(self, _name: str) -> Any:
         """Return the code for ``python -m``."""
         spec: Any = find_spec(self._current)
+        if spec.submodule_search_locations is not None:
+            raise ImportError(f"{self._current} is a package and cannot be run; use python -m seatrial")
         return spec.loader.get_code(self._current)
 
 

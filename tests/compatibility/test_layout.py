@@ -138,6 +138,7 @@ def test_python_m_checker_runs_the_command_line():
 @pytest.mark.slow
 def test_python_m_runs_a_module_by_its_old_name():
     assert "" == python("-m", "seatrial.properties.raft.scenarios")
+    python("-m", "seatrial.checker.cli", "check", "raft", codes=(1,))  # a package must not pass for a check
 
 
 def test_a_users_own_package_named_model_is_not_redirected(tmp_path):

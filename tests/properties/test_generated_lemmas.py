@@ -146,6 +146,9 @@ def test_verdicts_agree_with_brute_force(seeds, width, variable):
     [
         "Or(not isinstance(b, int), a != 2)",
         "Or(not isinstance(b, int), a != 4, b != 1)",
+        "If(And(a == 4, b == 1), not isinstance(b, int), a + 1 > a)",
+        "Or(a + isinstance(b, int) == a, a != 4, b != 1)",
+        "Or(a * 2 != 8, b != 1) if isinstance(b, int) else a + 1 > a",
         "Or(len({a, b}) != 1, f'{b}' != '1')",
         "Or(len({a, b}) >= 2, b not in {1, 2})",
         "Or(4 * a in {1005, 1004}, (b, a) not in {(1006, 1008)})",
@@ -157,3 +160,21 @@ def test_a_claim_that_fails_only_where_two_conditions_meet_is_refuted(conclusion
     proof = prove(lemma()(claim))
     assert ProofOutcome.REFUTED is proof.outcome
     assert not is_true(source, {"a": 0, "b": 0, **proof.counterexample})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("formula", "outcome"),
+    [
+        ("Not(isinstance(a, int) and a == 4)", "refuted"),  # the formula has no variable
+        ("Not(isinstance(a, int) and a == 4 and b == 1)", "refuted"),
+        ("Implies(And(a >= 0, a is not None), Or(not isinstance(b, int), a != 4, b != 1))", "refuted"),
+        ("Implies(Or(a > 10, isinstance(b, int)), Or(a != 4, b != 1))", "refuted"),
+        ("Implies(Or(a > 10, len({a, b}) == 1), Or(a != 4, b != 4))", "refuted"),
+        ("Implies(a + b == 22, And(len([a]) == 1, Sum([x for x in (a, b) if x is not a]) == b))", "proved"),
+    ],
+)
+def test_a_python_bool_in_any_part_of_a_claim(formula, outcome):
+    names = {name: getattr(z3, name) for name in PLAIN}
+    claim = load(STYLES["local"].format(formula), variable=symbolic_int, **names)
+    assert outcome == prove(lemma()(claim)).outcome.value

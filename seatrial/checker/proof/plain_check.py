@@ -108,7 +108,7 @@ class PlainCheck:
             constructs.append(FLOATS)
         if reads_iterator(self._runner.bindings):
             self._warn("reads an iterator, so it cannot run again on plain integers; use a list")
-        if found := self._check_plain_runs(constructs):
+        if found := self._check_plain_runs(constructs) or self._check_hidden_conditions(constructs):
             return found
         if not constructs and not self._call.operators and (found := self._check_each_variable()):
             return found
@@ -191,6 +191,28 @@ class PlainCheck:
             raise self._refusal(f"{FLOATS}, and cannot run on plain values to check their rounding")
         return None
 
+    def _check_hidden_conditions(self, constructs: list[str]) -> Disagreement | None:
+        """Give values to all variables, where a decision of Python's may matter."""
+        if self._call.operators & {"/", "~"}:
+            return None
+        for model in self._hidden_samples():
+            values = [value_in(model, term) for term in self._integers()]
+            call = self._run(model, is_plain=True, keeps_identity=len(set(values)) < len(values))
+            if call is not None and self._is_false(call, model):
+                return Disagreement(self._values(model), " and ".join(constructs) or IDENTITY)
+        return None
+
+    def _hidden_samples(self) -> Iterator[Any]:
+        integers = self._integers()
+        if self._needs_bool:
+            yield from self._samples.all_of(integers, self._fails_with(self._any_bools))
+        if self._inspected:
+            yield from self._samples.all_of_premise(integers)
+            variables = chain.from_iterable(map(free_variables, self._inspected))
+            yield from self._samples.grid(_not_among(filter(z3.is_int, variables), ()))
+        elif self._needs_bool:
+            yield from self._samples.grid(integers)
+
     def _check_each_variable(self) -> Disagreement | None:
         """Make one variable plain at a time, so that Z3 still covers all values of the others."""
         integers = self._integers()
@@ -210,17 +232,11 @@ class PlainCheck:
     def _plain_samples(self, constructs: list[str]) -> Iterator[Any]:
         if "~" in self._call.operators:
             return  # ~True is -2
+        yield from self._samples.spread([])  # this run finds the variables that are not in the formula
         integers = self._integers()
         yield from self._samples.spread(integers)
-        # Where the formula holds whatever the Python bools are, their values cannot matter.
-        at_risk = [self._fails_with(self._any_bools)] if self._needs_bool else []
-        if at_risk:
-            yield from self._samples.all_of_premise(integers, *at_risk)
-        if constructs:
+        if FLOATS in constructs or OUTSIDE in constructs:
             yield from self._samples.all_of_premise(integers)
-        if self._inspected:
-            variables = chain.from_iterable(map(free_variables, self._inspected))
-            yield from self._samples.grid(_not_among(filter(z3.is_int, variables), ()), *at_risk)
         if FLOATS in constructs and not self._runner.bound:  # rounding matters where two sides are equal
             for part in self._parts:
                 if z3.is_bool(part) and part.num_args() == 2 and z3.is_real(part.arg(0)):
@@ -254,9 +270,10 @@ class PlainCheck:
     def _fails_with(self, replacements: list[tuple[Any, Any]]) -> Any:
         return z3.Not(with_python_division(z3.substitute(self._formula, *replacements)))
 
-    def _run(self, model: Any, *, is_plain: bool) -> ClaimCall | None:
+    def _run(self, model: Any, *, is_plain: bool, keeps_identity: bool = False) -> ClaimCall | None:
         """Call the function with the values of a model. Return None if it cannot run on them."""
-        call, created = self._runner.run(model, is_plain=is_plain)
+        runner = evolve(self._runner, keeps_identity=True) if keeps_identity else self._runner
+        call, created = runner.run(model, is_plain=is_plain)
         if not z3.is_bool(call.result) or call.result.ctx is not self._formula.ctx:
             return None
         if FORMATS in self._call.uses:  # the name f"{n}_next" becomes "3_next", which is another variable

@@ -60,14 +60,19 @@ class Samples:
         return self._models([[], *targets])
 
     def around_constants(self, integers: Sequence[Any]) -> Iterator[tuple[Any, Any]]:
-        """Yield each variable with each model in which it is near a constant that is not small."""
-        numbers = [number for number in self._numbers if number not in SMALL]
-        for number, term in islice(product(numbers, integers), MANY):
+        """Yield each variable with each model in which it is a small constant, or near a larger one."""
+        large = product((number for number in self._numbers if number not in SMALL), integers)
+        small = product((number for number in reversed(self._constants) if number in SMALL), integers)
+        for number, term in (*islice(large, MANY), *islice(small, FEW)):
             yield from ((term, model) for model in self._models([[term == number]]))
 
     def all_of_premise(self, integers: Sequence[Any], *constraints: Any) -> Iterator[Any]:
         """Yield different models of the premise and some constraints: all of them, if there are few."""
-        remaining = z3.And(self._premise, *constraints)
+        return self.all_of(integers, z3.And(self._premise, *constraints))
+
+    def all_of(self, integers: Sequence[Any], formula: Any) -> Iterator[Any]:
+        """Yield different models of a formula."""
+        remaining = formula
         for _ in range(MANY if integers else 0):
             model = self.model(remaining)
             if model is None:
@@ -75,23 +80,22 @@ class Samples:
             yield model
             remaining &= z3.Or([term != value_in(model, term) for term in integers])
 
-    def grid(self, integers: Sequence[Any], *constraints: Any) -> Iterator[Any]:
-        """Yield models of the premise in which all `integers` are among the numbers at once."""
-        choices = [
-            [
-                number
-                for number in self._numbers[:MANY]
-                if self.model(self._premise, term == number) is not None
-            ]
-            for term in integers
-        ]
+    def grid(self, integers: Sequence[Any]) -> Iterator[Any]:
+        """Yield models of the premise in which each of the `integers` is one of the numbers, if it can be."""
+        terms = []
+        choices = []
+        for term in integers:
+            numbers = [n for n in self._numbers[:MANY] if self.model(self._premise, term == n) is not None]
+            if numbers:
+                terms.append(term)
+                choices.append(numbers)
         rows: Iterable[tuple[int, ...]] = product(*choices)
         if prod(map(len, choices)) > MAX_NUMBERS:
             random = Random(0)  # noqa: S311  # samples must be reproducible
             rows = (tuple(map(random.choice, choices)) for _ in range(MANY))
         for row in rows:
-            values = [term == number for term, number in zip(integers, row, strict=True)]
-            if (model := self.model(self._premise, *values, *constraints)) is not None:
+            values = [term == number for term, number in zip(terms, row, strict=True)]
+            if (model := self.model(self._premise, *values)) is not None:
                 yield model
 
     def coincidences(self, terms: Sequence[Any], free: Sequence[Any]) -> Iterator[Any]:
