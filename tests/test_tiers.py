@@ -113,7 +113,9 @@ def test_an_error_in_the_second_collection_fails_the_run(tmp_path):
 
 def test_consecutive_samples_cover_each_case_once():
     def case(test, *, is_sampled):
-        return Mock(parent=None, originalname=test, get_closest_marker=lambda _: is_sampled)
+        item = Mock(originalname=test, get_closest_marker=lambda _: is_sampled)
+        item.parent = None
+        return item
 
     whole = [case("whole", is_sampled=False) for _ in range(9)]
     sampled = [case(test, is_sampled=True) for test in "ab" for _ in range(2 * SAMPLE_PERIOD)]
