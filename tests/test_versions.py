@@ -78,6 +78,7 @@ def test_versions(versions, resolution, tmp_path):
             "pytest",
             "-q",
             "--tb=short",
+            *("-n", "2", "--dist", "loadgroup"),  # the third case would otherwise leave a core idle
             "-m",
             "not deep",
             f"--basetemp={tmp_path / 'tests'}",
