@@ -190,6 +190,8 @@ class RaftCluster(Cluster):
     @property
     def reads(self) -> tuple[ReadView, ...]: ...
     @property
+    def one_way_cuts(self) -> tuple[tuple[str, ...], ...]: ...
+    @property
     def leader(self) -> ServerView | Any:
         """The one of the `leaders` with the highest term, if any.
         """
@@ -240,6 +242,9 @@ class RaftCluster(Cluster):
     def cut(self, first: str | Named, second: str | Named) -> None:
         """Cut one link, in both directions. Messages on it wait until it is healed.
         """
+    def cut_one_way(self, source: str | Named, to: str | Named) -> None:
+        """Block the messages from one server to another, which wait until `heal`. The reverse still works.
+        """
     def deliver(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
         """Deliver the messages in flight that match, oldest first. Their replies stay in flight.
 
@@ -272,7 +277,7 @@ class RaftCluster(Cluster):
         """Append the new configuration of a joint change. `settle` does so too, but `replicate` does not.
         """
     def partition(self, *groups: Collection[str | Named]) -> None:
-        """Cut the links between groups, and restore the others. Processes in no group form one more.
+        """Cut the links between groups, and restore the others. Servers in no group form one more.
         """
     def promote(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Make a learner a voter.
@@ -323,6 +328,8 @@ class OngaroCluster(Cluster):
     def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
     @property
     def reads(self) -> tuple[ReadView, ...]: ...
+    @property
+    def one_way_cuts(self) -> tuple[tuple[str, ...], ...]: ...
     @property
     def leader(self) -> ServerView | Any:
         """The one of the `leaders` with the highest term, if any.

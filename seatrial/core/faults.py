@@ -5,6 +5,8 @@ A fault is a joint action, such as a server's crash together with the environmen
 Messages on such a link are delayed, not lost. The class and field names here are part of trace ids.
 """
 
+from collections.abc import Iterator
+
 from attrs import evolve, frozen
 
 from seatrial.core.process import Bound, Event, Outcome, ProcessId
@@ -12,6 +14,20 @@ from seatrial.core.process import Bound, Event, Outcome, ProcessId
 ENVIRONMENT = ProcessId("environment")
 
 Link = frozenset[ProcessId]
+
+
+@frozen(cache_hash=True, order=True)
+class OneWay:
+    """One direction of a link. `Cut`, `Heal` and `Carry` treat it as a link of its own."""
+
+    source: ProcessId
+    destination: ProcessId
+
+    def __iter__(self) -> Iterator[ProcessId]:
+        return iter((self.source, self.destination))
+
+    def __str__(self) -> str:
+        return f"{self.source}→{self.destination}"
 
 
 @frozen(cache_hash=True)
@@ -24,7 +40,17 @@ class Environment:
     duplicates: int = 0
     cuts: int = 0
     changes: int = 0
-    cut_links: frozenset[Link] = frozenset()
+    cut_links: frozenset[Link | OneWay] = frozenset()
+
+    @property
+    def two_way_cuts(self) -> list[Link]:
+        """The links that are cut in both directions at once."""
+        return [link for link in self.cut_links if not isinstance(link, OneWay)]
+
+    @property
+    def one_way_cuts(self) -> list[OneWay]:
+        """The directions that are cut by themselves, in order."""
+        return sorted(link for link in self.cut_links if isinstance(link, OneWay))
 
 
 @frozen(cache_hash=True)
@@ -43,16 +69,16 @@ class Ask:
 
 @frozen(cache_hash=True)
 class Cut:
-    """Disconnect a link in both directions, and increment ``cuts``."""
+    """Disconnect a link or one direction of it, and increment ``cuts``."""
 
-    link: Link
+    link: Link | OneWay
 
 
 @frozen(cache_hash=True)
 class Heal:
     """Restore a link. Repairs have no budget."""
 
-    link: Link
+    link: Link | OneWay
 
 
 @frozen(cache_hash=True)
@@ -71,7 +97,7 @@ class Reunite:
 class Carry:
     """A guard that is enabled while a link is up."""
 
-    link: Link
+    link: Link | OneWay
 
 
 @frozen(cache_hash=True)

@@ -1,17 +1,19 @@
 """Assemble Raft servers, clients, the network and faults into a `System`."""
 
 from collections.abc import Iterator, Mapping
-from itertools import combinations
+from functools import partial
+from itertools import combinations, permutations
 from typing import Any
 
 from attrs import field, frozen
 from attrs.validators import ge, le, optional
 
 from seatrial.core import faults as environment
-from seatrial.core.faults import ENVIRONMENT, Ask, Carry, Cut, Environment, Heal, Link, Spend
+from seatrial.core.errors import WrongUsage
+from seatrial.core.faults import ENVIRONMENT, Ask, Carry, Cut, Environment, Heal, Link, OneWay, Spend
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive, replace
-from seatrial.core.system import Action, ActionKind, System
+from seatrial.core.system import Action, ActionKind, Parts, System
 from seatrial.model.raft import handlers
 from seatrial.model.raft.events import (
     ChangeRequest,
@@ -49,6 +51,7 @@ class RaftBounds:
         severed: Links that are permanently down.
         cuttable: Links that can be cut during a run, or None for all links.
         heartbeats: Whether a leader can send an empty AppendEntries to a peer that lacks entries.
+        one_way: Whether a cut can also block only one direction of a link.
     """
 
     servers: int = field(default=3, validator=[ge(1), le(7)])
@@ -68,6 +71,7 @@ class RaftBounds:
     severed: tuple[Link, ...] = ()
     cuttable: tuple[Link, ...] | None = None
     heartbeats: bool = False
+    one_way: bool = field(default=False, kw_only=True)
 
     @down.validator
     def _validate_down(self, _: object, down: int) -> None:
@@ -150,7 +154,12 @@ def _kinds(
 ) -> Iterator[ActionKind]:
     """Yield the action kinds, faults last. Faults with a budget of zero are omitted."""
     urgent = bounds.timing.outlasts_broadcast
-    yield ActionKind("deliver", "a message arrives", for_message=_deliver, urgent=urgent)
+    if bounds.one_way and bounds.timing is not Timing.ANY:
+        raise WrongUsage("one-way cuts need timeouts that can fire at any time; use a scenario such as raft")
+    directions = [OneWay(*ends) for link in cuttable for ends in permutations(sorted(link))]
+    links = (*cuttable, *directions) if bounds.one_way else cuttable
+    deliver = partial(_deliver, one_way=bounds.one_way)
+    yield ActionKind("deliver", "a message arrives", for_message=deliver, urgent=urgent)
     yield ActionKind(
         "send",
         "a leader sends AppendEntries to one peer",
@@ -175,15 +184,16 @@ def _kinds(
         )
         yield ActionKind("restart", "a crashed server starts again", restarts, repair=True)
     if cuttable:
-        yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in cuttable), repair=True)
+        yield ActionKind("heal", "a cut link is healed", tuple(map(_heal, links)), repair=True)
     if bounds.duplicates:
-        yield ActionKind("duplicate", "a message arrives, and stays in flight", for_message=_duplicate)
+        duplicate = partial(_duplicate, one_way=bounds.one_way)
+        yield ActionKind("duplicate", "a message arrives, and stays in flight", for_message=duplicate)
     if bounds.losses:
         yield ActionKind("lose", "a message is lost", for_message=_lose)
     if bounds.crashes:
         yield ActionKind("crash", "a server crashes", tuple(_crash(server) for server in servers))
     if cuttable:
-        yield ActionKind("cut", "a link is cut", tuple(_cut(link) for link in cuttable))
+        yield ActionKind("cut", "a link is cut", tuple(map(_cut, links)))
 
 
 def _local_action(server: ServerId, kind: str, event: Event, description: str) -> Action:
@@ -221,20 +231,27 @@ def _link(message: Message) -> Link:
     return frozenset((message.source, message.destination))
 
 
-def _deliver(message: Message) -> Action:
+def _link_guards(message: Message, *, one_way: bool) -> Parts:
+    """Guard the direction only if it can be cut, because trace ids depend on the parts of an action."""
+    guard = (ENVIRONMENT, Carry(_link(message)))
+    direction = OneWay(message.source, message.destination)
+    return (guard, (ENVIRONMENT, Carry(direction))) if one_way else (guard,)
+
+
+def _deliver(message: Message, *, one_way: bool) -> Action:
     return Action(
         "deliver",
-        ((ENVIRONMENT, Carry(_link(message))), (message.destination, Receive(message))),
+        (*_link_guards(message, one_way=one_way), (message.destination, Receive(message))),
         message,
         description=say("{} receives {} from {}", message.destination, message.payload, message.source),
     )
 
 
-def _duplicate(message: Message) -> Action:
+def _duplicate(message: Message, *, one_way: bool) -> Action:
     return Action(
         "duplicate",
         (
-            (ENVIRONMENT, Carry(_link(message))),
+            *_link_guards(message, one_way=one_way),
             (ENVIRONMENT, Spend("duplicates")),
             (message.destination, Receive(message)),
         ),
@@ -250,20 +267,20 @@ def _lose(message: Message) -> Action:
     return Action("lose", ((ENVIRONMENT, Spend("losses")),), message, description=say("lost: {}", message))
 
 
-def _cut(link: Link) -> Action:
-    return Action(
-        "cut",
-        ((ENVIRONMENT, Cut(link)),),
-        description=say("the link between {} is cut", sorted(link)),
-    )
+def _cut(link: Link | OneWay) -> Action:
+    if isinstance(link, OneWay):
+        description = say("messages from {} to {} are blocked", *link)
+    else:
+        description = say("the link between {} is cut", sorted(link))
+    return Action("cut", ((ENVIRONMENT, Cut(link)),), description=description)
 
 
-def _heal(link: Link) -> Action:
-    return Action(
-        "heal",
-        ((ENVIRONMENT, Heal(link)),),
-        description=say("the link between {} is healed", sorted(link)),
-    )
+def _heal(link: Link | OneWay) -> Action:
+    if isinstance(link, OneWay):
+        description = say("messages from {} to {} are no longer blocked", *link)
+    else:
+        description = say("the link between {} is healed", sorted(link))
+    return Action("heal", ((ENVIRONMENT, Heal(link)),), description=description)
 
 
 # Membership changes

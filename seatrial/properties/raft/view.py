@@ -193,14 +193,23 @@ class _Server:
         return hash((hash_states([self.view]), *[entry.term for entry in self.view.log]))
 
 
+@frozen
+class _Cuts:
+    """The projection of the environment."""
+
+    links: Links = Links()
+    directions: Items[tuple[str, ...]] = Items()
+
+
 @frozen(repr=False)
 class RaftView(ClusterView):
     """A Raft cluster. ``view["n1"]`` is a server.
 
     Attributes:
         servers: Every server, up or down, including any outside the configuration.
-        cut_links: The links that are cut, each as its two ends in order.
+        cut_links: The links that are cut in both directions, each as its two ends in order.
         reads: The reads that clients have begun.
+        one_way_cuts: The directions that `cut_one_way` has blocked, each as its source and destination.
     """
 
     _initial_voters: ClassVar[int | None] = None
@@ -209,6 +218,7 @@ class RaftView(ClusterView):
     servers: tuple[ServerView, ...]
     cut_links: tuple[tuple[str, ...], ...] = Links()
     reads: tuple[ReadView, ...] = _Reads()
+    one_way_cuts: tuple[tuple[str, ...], ...] = Items()
 
     @property
     def leaders(self) -> tuple[ServerView, ...]:
@@ -246,7 +256,8 @@ class RaftView(ClusterView):
     @staticmethod
     def project(local: Any) -> Hashable:
         if isinstance(local, Environment):
-            return Links(sorted(Items(sorted(map(str, link))) for link in local.cut_links))
+            links = Links(sorted(Items(sorted(map(str, link))) for link in local.two_way_cuts))
+            return _Cuts(links, Items(Items(map(str, ends)) for ends in local.one_way_cuts))
         if isinstance(local, Clients):
             reads = (item for item in local.operations if item.method == GET)
             return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
@@ -267,21 +278,22 @@ class RaftView(ClusterView):
             )
             for view in views
         )
-        cut_links = next((part for part in parts if type(part) is Links), Links())
+        cuts = next((part for part in parts if type(part) is _Cuts), _Cuts())
         reads = next((part for part in parts if type(part) is _Reads), _Reads())
-        return cls(servers, cut_links, reads=reads)
+        return cls(servers, cuts.links, reads=reads, one_way_cuts=cuts.directions)
 
     def members(self) -> Mapping[str, ServerView]:
         return {server.name: server for server in self.servers}
 
     def __hash__(self) -> int:
-        return hash((hash_states(self.servers), self.cut_links, self.reads))
+        return hash((hash_states(self.servers), self.cut_links, self.reads, self.one_way_cuts))
 
     def __getitem__(self, name: str) -> ServerView:
         return super().__getitem__(name)  # type: ignore[no-any-return]
 
     def __repr__(self) -> str:
-        cuts = f", cut: {' '.join(map('-'.join, self.cut_links))}" if self.cut_links else ""
+        links = [*map("-".join, self.cut_links), *map("→".join, self.one_way_cuts)]
+        cuts = f", cut: {' '.join(links)}" if links else ""
         return f"<Raft {', '.join(map(repr, self.servers))}{cuts}>"
 
 
@@ -290,7 +302,7 @@ def view_with_members(count: int) -> type[RaftView]:
     """Return the view of a cluster whose first configuration has only the first `count` servers."""
 
     def reduce(view: RaftView) -> tuple[Any, ...]:  # pickle cannot find this class by its name
-        return _restore_view, (count, view.servers, view.cut_links, view.reads)
+        return _restore_view, (count, view.servers, view.cut_links, view.reads, view.one_way_cuts)
 
     return type(
         RaftView.__name__, (RaftView,), {"__slots__": (), "_initial_voters": count, "__reduce__": reduce}

@@ -5,7 +5,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.process import exceeded
 from seatrial.core.system import System
 from seatrial.model.raft.group import MembershipBounds, make_bounds, membership_group, raft_group
@@ -63,6 +63,7 @@ RAFT_PARAMETERS = (
         minimum=1,
         none_means="an unbounded multiset",
     ),
+    OptionalParameter("one-way", "1 also lets a cut block only one direction of a link", 0, maximum=1),
 )
 
 MEMBERSHIP_PARAMETERS = (

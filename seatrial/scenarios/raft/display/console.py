@@ -19,6 +19,10 @@ class RaftConsole(Console):
         facts = tuple(
             Fact(say("{} cannot reach {}", *link), is_alarming=True) for link in self.view.cut_links
         )
+        facts += tuple(
+            Fact(say("messages from {} to {} are blocked", *ends), is_alarming=True)
+            for ends in self.view.one_way_cuts
+        )
         return Picture(
             (tuple(map(self._host, self.view.servers)),),
             facts,
@@ -50,7 +54,7 @@ class RaftConsole(Console):
         yield Control(say("let time pass"), (SETTLE,))
         for server in self.view.servers:
             yield from self._server_controls(server)
-        if cut:
+        if cut or self.view.one_way_cuts:
             yield Control(say("restore all links"), (HEAL,))
         group = say("More network failures")
         for ends in combinations(self.view.members(), 2):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from seatrial.core.console import Console
-from seatrial.core.faults import ENVIRONMENT, Environment, Link
+from seatrial.core.faults import ENVIRONMENT, Carry, Environment, Link, OneWay
 from seatrial.core.process import Message
 from seatrial.core.scenario import Box, Description, Fields, Figure
 from seatrial.core.verbs import Verbs
@@ -165,8 +165,15 @@ class RaftDescription(Description):
     ) -> str | None:
         return explain_violation(prop, run, actions)
 
+    def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
+        if isinstance(event, Carry) and isinstance(event.link, OneWay):
+            return "its direction is blocked; call heal() or drop()"
+        return super().disabled_reason(process, local, event)
+
     def cuts(self, local_states: tuple[Any, ...]) -> Sequence[Link]:
-        cut = [link for local in local_states if isinstance(local, Environment) for link in local.cut_links]
+        cut = [
+            link for local in local_states if isinstance(local, Environment) for link in local.two_way_cuts
+        ]
         return [*self.severed, *cut]
 
 
@@ -217,7 +224,9 @@ def _counts(environment: Environment) -> Fields:
 
 
 def _format_cut_links(environment: Environment) -> str:
-    return joined("; ", sorted(listed(sorted(link)) for link in environment.cut_links)) or "nothing"
+    links = sorted(listed(sorted(link)) for link in environment.two_way_cuts)
+    directions = [say("from {} to {}", *ends) for ends in environment.one_way_cuts]
+    return joined("; ", [*links, *directions]) or "nothing"
 
 
 def _summarize_environment(environment: Environment) -> str:

@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from seatrial.core.errors import WrongUsage
-from seatrial.core.faults import Ask, Environment
-from seatrial.core.process import Message
+from seatrial.core.faults import Ask, Cut, Environment, Heal, OneWay
+from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import Action
 from seatrial.core.verbs import Verbs
 from seatrial.model.raft.events import DoesNotLead, SendAppendEntries
@@ -117,11 +117,30 @@ class BasicVerbs(Verbs):
         """Cut every link of some servers. Links that are cut already stay so."""
         servers = self._linked()
         if len(self._known(names, "isolate", servers)) == 1 and not self.script.cuts:
-            self.partition(names)  # some scenarios can only split the cluster in two
+            super().partition(names)  # some scenarios can only split the cluster in two
         for name in names:
             for other in servers:
                 if other != name and frozenset((name, other)) not in self.script.cuts:
                     self.cut(name, other)
+
+    def cut_one_way(self, source: str, to: str) -> None:
+        """Block the messages from one server to another, which wait until `heal`. The reverse still works."""
+        self._known((source, to), "cut_one_way", self._linked())
+        what = f"block the messages from {source} to {to}"
+        self.script.grow("one-way", 1, what)
+        self.script.take_first(self._with_event(Cut(OneWay(ProcessId(source), ProcessId(to)))), what)
+
+    def partition(self, *groups: Collection[str]) -> None:
+        """Cut the links between groups, and restore the others. Servers in no group form one more."""
+        for ends in self._view.one_way_cuts:
+            direction = OneWay(*map(ProcessId, ends))
+            self.script.take_first(self._with_event(Heal(direction)), "restore a link")
+        super().partition(*groups)
+
+    def _are_connected(self, first: str, second: str) -> bool:
+        """Return whether a request and its reply can pass between two servers."""
+        ends = frozenset((first, second))
+        return ends not in self.script.cuts and ends not in map(frozenset, self._view.one_way_cuts)
 
     @property
     def _view(self) -> RaftView:
@@ -241,7 +260,7 @@ class BasicVerbs(Verbs):
         for server in view.servers:
             if not server.is_up:
                 reason = "down"
-            elif frozenset((name, server.name)) in self.script.cuts:
+            elif not self._are_connected(name, server.name):
                 reason = "cut off"
             elif server.name not in asked:
                 reason = "not asked"

@@ -56,7 +56,7 @@ class RaftVerbs(ClientVerbs, MembershipVerbs):
         leader = self._leader(leader, "check the quorum of")
         term = self._view[leader].term
         peers = [server for server in self._view.servers if server.name != leader and server.is_up]
-        connected = [peer for peer in peers if frozenset((leader, peer.name)) not in self.script.cuts]
+        connected = [peer for peer in peers if self._are_connected(leader, peer.name)]
         event = QuorumTimeout(frozenset(ServerId(peer.name) for peer in connected if peer.term <= term))
         actions = [action for action in self._own(leader, "quorum") if (leader, event) in action.parts]
         self.script.take_first(actions, f"check the quorum of {leader}")

@@ -66,7 +66,7 @@ class WatchedServerView(_Watched, ServerView):
 class WatchedRaftView(_Watched, RaftView):
     """A cluster with fixed members for an invariant."""
 
-    _fields = frozenset({"cut_links"})
+    _fields = frozenset({"cut_links", "one_way_cuts"})
     _read: set[str] = field(kw_only=True)
 
     __hash__ = object.__hash__  # a cache that recognized an equal view would conceal its reads
