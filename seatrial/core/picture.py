@@ -1,6 +1,6 @@
 """`Picture`, the drawing of a whole state as rows of hosts, which `Description.picture` returns."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any, Literal
 
 from attrs import field, frozen
@@ -25,6 +25,8 @@ class Part:
         is_down: Whether to strike it out.
         stands_out: Whether to mark it with a star; see `Picture.star`.
         is_alarming: Whether to emphasize the notes.
+        kind: The kind of program, which selects its colour.
+        ids: The names by which a `Route` refers to it.
     """
 
     name: str
@@ -33,6 +35,8 @@ class Part:
     is_down: bool = False
     stands_out: bool = False
     is_alarming: bool = False
+    kind: Literal["agent", "gateway", "controller", "store"] = "agent"
+    ids: tuple[str, ...] = field(default=(), converter=_hashable)
 
 
 @frozen
@@ -49,6 +53,7 @@ class Host:
         target: The name by which a play page finds the box, if it can be clicked.
         zone: The name of its `Zone`, if any. In one row, either all hosts have a zone, or none.
         log: The text and epoch of each log entry, and whether it is committed. All logs form one grid.
+        ids: The names by which a `Route` refers to a host that has no parts.
     """
 
     name: str
@@ -60,6 +65,7 @@ class Host:
     target: str = ""
     zone: str = ""
     log: tuple[tuple[str, int, bool], ...] = ()
+    ids: tuple[str, ...] = field(default=(), converter=_hashable)
 
     @property
     def is_cut_off(self) -> bool:
@@ -96,6 +102,36 @@ class Fact:
 
 
 @frozen
+class Route:
+    """The path that a request has taken, as `Part.ids`. With one stop, a component acts without a request.
+
+    Args:
+        stops: The components on the path, starting with the sender.
+        actor: The component to mark, if any.
+        is_routine: Whether it is background traffic, such as a heartbeat.
+    """
+
+    stops: tuple[str, ...] = field(converter=_hashable)
+    actor: str = ""
+    is_routine: bool = False
+
+
+def main_routes(routes: Sequence[Route]) -> tuple[Route, ...]:
+    """Return the routes to draw for several steps, with the senders marked that began them.
+
+    A routine one is kept only if it starts on another route, as the replication of a write does.
+    """
+    reached = {stop for route in routes if not route.is_routine for stop in route.stops}
+    paths = set[tuple[str, ...]]()
+    for route in routes:
+        if route.stops[0] in reached:
+            reached.update(route.stops)
+            paths.add(route.stops)
+    receivers = {stop for path in paths for stop in path[1:]}
+    return tuple(Route(path, "" if path[0] in receivers else path[0]) for path in sorted(paths))
+
+
+@frozen
 class Picture:
     """A state of a whole system.
 
@@ -106,6 +142,8 @@ class Picture:
         workload: The name for a part of that shape, for the legend.
         absent: The meaning of that shape, for the legend.
         zones: The columns in which the hosts are grouped, from left to right.
+        client: The name of a sender of requests outside the hosts, which a `Route` also uses.
+        routes: The requests that led to the state. They are ignored when pictures are compared.
 
     Example:
         >>> client, server = Host("client", below="cut"), Host("server", (Part("db"),), above="connected")
@@ -118,3 +156,5 @@ class Picture:
     workload: str = ""
     absent: str = ""
     zones: tuple[Zone, ...] = ()
+    client: str = ""
+    routes: tuple[Route, ...] = field(default=(), converter=_hashable, eq=False)

@@ -16,7 +16,7 @@ from seatrial.core.headline import Headline
 from seatrial.core.incidents import FailureModel
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
-from seatrial.core.picture import Picture
+from seatrial.core.picture import Picture, Route
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.recovery import Recovery
 from seatrial.core.reduction import Reduction
@@ -143,6 +143,10 @@ class Description:
 
     def picture(self, local_states: tuple[Any, ...]) -> Picture | None:
         """Return the drawing of a whole state as rows of hosts. By default, each process is drawn alone."""
+        return None
+
+    def request_route(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Route | None:
+        """Return the path to draw on the `picture` for a step, given all local states before and after it."""
         return None
 
     def play_console(self, local_states: tuple[Any, ...]) -> type[Console] | None:

@@ -1,8 +1,6 @@
 """The computed parts of a lesson: its panels and their SVG export, its proofs and its quiz's choices."""
 
 from collections import Counter
-from collections.abc import Sequence
-from itertools import pairwise
 
 from attrs import frozen
 from markupsafe import Markup
@@ -17,8 +15,8 @@ from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import document, draw_legend
 from seatrial.render.pictures.hosts import picture_legend
 from seatrial.render.pictures.links import draw_network, networks_of
-from seatrial.render.pictures.strip import picture_svg
-from seatrial.render.svg.panels import moments_svg
+from seatrial.render.pictures.strip import picture_series
+from seatrial.render.svg.panels import moments_svg, with_requests
 from seatrial.support.text import Identifier, say
 from seatrial.teaching.course import Lesson, Picture, Theorem, Walkthrough, match_pictures, quiz_answer
 
@@ -44,31 +42,31 @@ class Panel:
 
 @frozen
 class DrawnWalkthrough:
-    """The panels of a walkthrough, the legend of their drawings in each language, and a note on them."""
+    """The panels of a walkthrough, and the legend of their drawings in each language."""
 
     panels: tuple[Panel, ...]
     by_epoch: bool
     legends: tuple[Markup, ...] = ()
     note: str = ""
+    """Always empty. Kept for programs of earlier releases."""
 
 
 def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWalkthrough:
     """Match and draw the pictures of a walkthrough. Raises WrongUsage if one has no match."""
     matched = [*match_pictures(walkthrough, narrative)]
-    drawn = [moment.picture for _, moment in matched if moment.picture is not None]
+    moments = with_requests(narrative, [moment for _, moment in matched])
+    drawn = [moment.picture for moment in moments if moment.picture is not None]
     if not drawn:
-        moments = [moment for _, moment in matched]
         networks = networks_of(narrative.processes, [(moment.states, moment.cuts) for moment in moments])
         rings = (
             _inline(document(draw_network(network), ", ".join(network.names), ENGLISH, has_classes=False))
             for network in networks
         )
         rows = tuple(Panel(*pair, network=next(rings, None)) for pair in matched)
-        return DrawnWalkthrough(rows, walkthrough.by_epoch, note=_forgotten_commits(moments))
-    panels = (
-        Panel(*pair, tuple(_inline(picture_svg(state, previous, language)) for language in HTML_LANGUAGES))
-        for pair, state, previous in zip(matched, drawn, [None, *drawn], strict=False)
-    )
+        return DrawnWalkthrough(rows, walkthrough.by_epoch)
+    changes = list(zip(drawn, [None, *drawn], strict=False))
+    series = [picture_series(changes, language, has_legend=False) for language in HTML_LANGUAGES]
+    panels = (Panel(*pair, tuple(map(_inline, svgs))) for pair, *svgs in zip(matched, *series, strict=True))
     legends = (
         document(
             draw_legend(picture_legend(drawn, language), LEGEND_WIDTH),
@@ -85,36 +83,14 @@ def _inline(svg: str) -> Markup:
     return Markup(svg)  # noqa: S704  # the XML writer has escaped all text
 
 
-def _forgotten_commits(moments: Sequence[Moment]) -> str:
-    """Explain why an entry is no longer marked as committed, if that happens between two pictures."""
-    for before, after in pairwise(moments):
-        for old, new in zip(before.states, after.states, strict=True):
-            boxes = zip(old.figure.boxes, new.figure.boxes, strict=False) if old.figure and new.figure else ()
-            if any(a.is_final and not b.is_final and a.text == b.text for a, b in boxes):
-                return say(
-                    "An entry is marked as committed where the server knows that it is. That knowledge is "
-                    "only in memory, so a restarted server loses the mark until it learns of a commit again. "
-                    "The entry stays committed."
-                )
-    return ""
-
-
 def walkthrough_svg(title: Bilingual, walkthrough: Walkthrough, narrative: Narrative, language: str) -> str:
     """Return the pictures of a walkthrough as an SVG file for a slide."""
     heading = Identifier(f"{_in_language(title, language)} ({narrative.id})")
     matched = [*match_pictures(walkthrough, narrative)]
     panels = [(moment, Identifier(_in_language(picture.text, language))) for picture, moment in matched]
     labels = [picture.label for picture, _ in matched]
-    note = localize(_forgotten_commits([moment for moment, _ in panels]), language)
-    return moments_svg(
-        narrative,
-        panels,
-        heading,
-        language,
-        labels=labels if any(labels) else (),
-        note=note,
-        by_epoch=walkthrough.by_epoch,
-    )
+    labels = labels if any(labels) else []
+    return moments_svg(narrative, panels, heading, language, labels=labels, by_epoch=walkthrough.by_epoch)
 
 
 def _in_language(pair: Bilingual, language: str) -> str:

@@ -13,12 +13,14 @@ from zlib import compress
 from attrs import evolve
 
 from seatrial.checker.case import Case
+from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.trace.file import serialize
 from seatrial.core.console import SETTLE, Call, Console, Control
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
+from seatrial.core.picture import Route
 from seatrial.render.bilingual import to_bilingual
 from seatrial.render.html.page import render
 from seatrial.support.printable import display_json
@@ -63,8 +65,10 @@ class LiveStory:
             return {"controls": [_encode_control(control) for control in self._steps(story)]}
         console = self._console(story.view, story.run.locals)
         violation = story.run.violation
+        start = len(self._follow(moves[:-1]).run.actions)
+        routes = Describer(self._case.scenario).routes_since(story.run.system, story.run.actions, start)
         return {
-            **_encode_state(console, is_exact=True),
+            **_encode_state(console, is_exact=True, routes=routes),
             "controls": [] if violation else [_encode_control(control) for control in console.controls()],
             "events": _sentence(console.events(self._follow(moves[:-1]).view)),
             "violation": violation and [violation.property, text_pair(violation.message)],
@@ -191,9 +195,9 @@ def _page(case: Case, data: dict[str, Any], language: str | None, goal: Goal | N
     )
 
 
-def _encode_state(console: Console, *, is_exact: bool) -> dict[str, Any]:
+def _encode_state(console: Console, *, is_exact: bool, routes: Sequence[Route] = ()) -> dict[str, Any]:
     return {
-        "picture": draw_bilingual(console.picture()),
+        "picture": draw_bilingual(evolve(console.picture(), routes=routes)),
         "terminal": [text_pair(line) for line in console.terminal()],
         "assertions": list(console.assertions(is_exact=is_exact)),
     }

@@ -12,10 +12,11 @@ from seatrial.checker.changes import FieldChange
 from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
+from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.step import Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
-from seatrial.core.picture import Picture
+from seatrial.core.picture import Picture, Route, main_routes
 from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
@@ -120,6 +121,18 @@ class Describer:
     def picture(self, local_states: tuple[Local, ...]) -> Picture | None:
         """Return the scenario's drawing of a whole state, if it has one."""
         return picture_of(self._description, local_states)
+
+    def routes(self, before: GlobalState, after: GlobalState, action: Action) -> tuple[Route, ...]:
+        """Return the path of the request in a step, or nothing."""
+        route = hook(self._description, "request_route")(before.locals, after.locals, action)
+        return (route,) if isinstance(route, Route) else ()
+
+    def routes_since(self, system: System, run: Sequence[Action], start: int) -> tuple[Route, ...]:
+        """Return the paths to draw for the steps of a run after the first `start`."""
+        states = states_of(system, run)
+        steps = zip(states[start:], states[start + 1 :], run[start:], strict=False)
+        routes = tuple(route for step in steps for route in self.routes(*step))
+        return routes if len(run) == start + 1 else main_routes(routes)
 
     def message_status(self, action: Action) -> str | None:
         """Return the effect of an action on its message, or None if it has no message.

@@ -5,7 +5,7 @@ moment k follows step k. A `Flight` is one copy of a message, from sending to de
 """
 
 import builtins
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Literal
 
 import attrs
@@ -14,7 +14,7 @@ from attrs import frozen
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.trace.file import Caption
 from seatrial.core.headline import Headline
-from seatrial.core.picture import Picture
+from seatrial.core.picture import Picture, Route, main_routes
 from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
 
@@ -157,6 +157,20 @@ class Moment:
     def status_of(self, name: str) -> PropertyStatus | None:
         """Return the status of the named property, or None."""
         return next((status for status in self.statuses if status.property == name), None)
+
+
+def picture_after(steps: Sequence[Moment]) -> Picture | None:
+    """Return the picture after some steps, with their requests since the last failure or repair."""
+    routes, faults = list[Route](), None
+    for step in steps:
+        if step.picture is None:
+            return None
+        current = [(host.is_down, host.is_cut_off) for row in step.picture.rows for host in row]
+        if current != faults:
+            routes, faults = [], current
+        routes += step.picture.routes
+    last = steps[-1].picture if steps else None
+    return last and attrs.evolve(last, routes=main_routes(routes))
 
 
 @frozen

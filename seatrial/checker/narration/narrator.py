@@ -185,6 +185,8 @@ class Narrator:
                             action, system, before, state, [message for _, message in effects.sends]
                         )
                     ),
+                    picture=moment.picture
+                    and evolve(moment.picture, routes=self.describer.routes(before, state, action)),
                     kind=action.kind,
                     actors=actors,
                     others=others,

@@ -16,7 +16,7 @@ from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.folding import captioned_spans, chapter_label
-from seatrial.checker.narration.narrative import Chapter, Moment, ProcessView, StateView
+from seatrial.checker.narration.narrative import Chapter, Moment, ProcessView, StateView, picture_after
 from seatrial.checker.narration.narrator import Narrator, chapters_of, explanations
 from seatrial.checker.narration.slicing import Slice, slice_of, take_unbounded
 from seatrial.checker.search.runs import states_of
@@ -240,6 +240,7 @@ def _phases(
     for label, chapter in labelled:
         local_states = states[chapter.end].locals
         compared = zip(replayed.system.processes, local_states, states[chapter.start].locals, strict=True)
+        moments = [event.moment for event in events[chapter.start : chapter.end]]
         yield Phase(
             label=label,
             title=chapter.title,
@@ -248,7 +249,7 @@ def _phases(
             local_states=local_states,
             cuts=describer.cuts(local_states),
             repeats=chapter.repeats,
-            picture=describer.picture(local_states),
+            picture=picture_after(moments) or describer.picture(local_states),
             details=chapter.details,
         )
 

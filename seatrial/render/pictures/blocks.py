@@ -1,11 +1,11 @@
 """Rectangular pieces of a figure that know their size, and so can be arranged without overlapping."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
 
-from attrs import frozen
+from attrs import evolve, field, frozen
 
 from seatrial.render.pictures.measure import printable, text_width, wrap
 from seatrial.render.pictures.style import FONTS, INK, apply_style
@@ -17,6 +17,12 @@ NAMESPACE = "http://www.w3.org/2000/svg"
 LINE_HEIGHT = 1.3
 MARGIN = 16
 
+PAPER_WIDTH = 608
+"""With its margins, a figure of this width has `SMALL` text of 7 pt in a LaTeX line of 345 pt."""
+
+FRAME_HEIGHT = 190
+"""The usual height of the margins, the heading, the legend and the caption around the panels."""
+
 COORDINATES = {
     "text": ("x", "y"),
     "rect": ("x", "y"),
@@ -27,26 +33,45 @@ COORDINATES = {
 
 
 @frozen
+class Area:
+    """The edges of a rectangle."""
+
+    left: float
+    top: float
+    right: float
+    bottom: float
+
+    def at(self, x: float, y: float) -> "Area":
+        return Area(self.left + x, self.top + y, self.right + x, self.bottom + y)
+
+
+@frozen
 class Block:
-    """SVG elements within a rectangle whose top left corner is the origin."""
+    """SVG elements within a rectangle whose top left corner is the origin. `areas` locates named parts."""
 
     width: float = 0
     height: float = 0
     elements: tuple[Element, ...] = ()
+    areas: Mapping[str, Area] = field(factory=dict, eq=False)
+
+    def named(self, *names: str) -> "Block":
+        """Return the block with its own area recorded under some names."""
+        return evolve(self, areas={**self.areas, **dict.fromkeys(names, Area(0, 0, self.width, self.height))})
 
     def at(self, x: float, y: float) -> "Block":
         """Return the block moved right and down. Its size includes the offset."""
         if not (x or y) or not self.elements:
-            return Block(self.width + x, self.height + y, self.elements)
+            return evolve(self, width=self.width + x, height=self.height + y)
         moved = Element("g", transform=f"translate({_number(x)} {_number(y)})")
         moved.extend(self.elements)
-        return Block(self.width + x, self.height + y, (moved,))
+        areas = {name: area.at(x, y) for name, area in self.areas.items()}
+        return Block(self.width + x, self.height + y, (moved,), areas)
 
     def grouped(self, kind: str, step: int | None = None) -> "Block":
         """Return the block as a group with a class, and the number of the step that it belongs to."""
         group = Element("g", {"class": kind} | ({} if step is None else {"data-at": str(step)}))
         group.extend(self.elements)
-        return Block(self.width, self.height, (group,))
+        return evolve(self, elements=(group,))
 
     def targeted(self, target: str) -> "Block":
         """Return a group with the name by which a page makes it clickable, unless that is empty."""
@@ -55,7 +80,7 @@ class Block:
         (group,) = self.elements
         named = Element(group.tag, {**group.attrib, "data-target": target})
         named.extend(group)
-        return Block(self.width, self.height, (named,))
+        return evolve(self, elements=(named,))
 
 
 Legend = Iterable[tuple[Block, str]]
@@ -128,6 +153,7 @@ def overlay(*blocks: Block) -> Block:
         max((block.width for block in blocks), default=0),
         max((block.height for block in blocks), default=0),
         tuple(element for block in blocks for element in block.elements),
+        {name: area for block in blocks for name, area in block.areas.items()},
     )
 
 
@@ -158,6 +184,15 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
             rows.append([])
         rows[-1].append(block)
     return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
+
+
+def legibility(width: float, height: float) -> tuple[float, float, float]:
+    """Rate a layout of panels by the size of its smallest text.
+
+    The first aim is 11 px on a screen of 1280 by 720, and the second 7 pt at a paper's line width.
+    """
+    on_screen = SMALL * min(1280 / (width + 2 * MARGIN), 720 / (height + FRAME_HEIGHT))
+    return min(on_screen, 11), min(PAPER_WIDTH / width, 0.999), on_screen
 
 
 def draw_legend(entries: Legend, width: float) -> Block:

@@ -23,17 +23,18 @@ from seatrial.render.pictures.blocks import (
     text,
 )
 from seatrial.render.pictures.measure import text_width
+from seatrial.render.pictures.routes import actor_mark, arrow, draw_routes
 from seatrial.render.pictures.states import LogGrid, draw_box, labelled
 from seatrial.render.pictures.zones import PADDING, Column, ZoneGrid
 from seatrial.support.text import Identifier, clauses, say
 
-MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 148, 220
+MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 286, 138, 220
 """Limits on the widths of a picture and of a host, so that pictures of different states look alike."""
 
 LANDSCAPE_STRETCH = 1.85
 """A picture that is this much wider has room for two columns of parts in each host."""
 
-GAP, INSET, HEADER = 8, 5, 22
+GAP, INSET, HEADER = 10, 6, 22
 WIRE = 14
 """The length of the wire from a host to the line that joins its row."""
 
@@ -74,7 +75,10 @@ def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple
     hosts = [host for picture in pictures for row in picture.rows for host in row]
     parts, first = [part for host in hosts for part in host.parts], pictures[0]
     shapes = {part.shape for part in parts}
+    routes = [route for picture in pictures for route in picture.routes]
     entries = (
+        (any(len(route.stops) > 1 for route in routes), arrow([(0, 4), (26, 4)]), say("request")),
+        (any(route.actor for route in routes), actor_mark(26, 14), say("the component that acts")),
         (any(part.stands_out for part in parts), text(STAR, 20, SMALL), first.star),
         (any(host.log for host in hosts), draw_box(Box("", is_final=True)), say("committed entry")),
         ("workload" in shapes, rectangle(26, 14, "part workload", rx=7), first.workload),
@@ -109,10 +113,17 @@ class _Painter:
         rows, blocks = self.picture.rows, list[Block]()
         for index, (row, height) in enumerate(zip(rows, heights, strict=True)):
             following = rows[index + 1] if index + 1 < len(rows) else ()
-            blocks += (self._row(row, height), self._wires(row, following))
+            blocks += (self._row(row, height).named(f"row {index}"), self._wires(row, following))
         body = self._in_zones(stack(blocks)) if self.picture.zones else stack(blocks)
+        client = self._text(self.picture.client, self.width, SMALL, "bold").at(GAP, 1)
+        if self.picture.client:
+            box = overlay(rectangle(client.width + INSET, 20, "part", rx=4), client)
+            body = stack((box.named(self.picture.client, "row -1").at(INSET, 0), body), GAP)
+        bands = [area for name, area in body.areas.items() if name.startswith("row ")]
+        arrows = overlay(*draw_routes(self.picture.routes, body.areas, bands))
+        body = evolve(body, elements=(*body.elements, *arrows.elements))
         facts = stack(map(self._fact, self.picture.facts), 2)
-        return overlay(stack((body, self._logs(), facts), 6), Block(self.width)).grouped("picture")
+        return overlay(stack((body, self._logs(), facts), GAP), Block(self.width)).grouped("picture")
 
     def _logs(self) -> Block:
         hosts = [host for row in self.picture.rows for host in row]
@@ -134,7 +145,7 @@ class _Painter:
             return hosts
         # The row belongs to no zone, so it interrupts their columns.
         gap = rectangle(self.width + 2, hosts.height + 2 * PADDING, "paper").at(-1, -PADDING)
-        return Block(self.width, hosts.height, (*gap.elements, *hosts.elements))
+        return evolve(hosts, width=self.width, elements=(*gap.elements, *hosts.elements))
 
     @property
     def _grid(self) -> ZoneGrid:
@@ -191,12 +202,12 @@ class _Painter:
             return self._label(host, width, is_changed=is_changed)
         header = self._header(host, width)
         note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()
-        column = (inner - GAP) / 2 if width > MAX_HOST_WIDTH else inner
-        parts = flow(self._parts(host, old, column), inner, GAP, 3, centred=False)
+        column = inner / 2 - GAP if width > MAX_HOST_WIDTH else inner
+        parts = flow(self._parts(host, old, column), inner, 2 * GAP, 3, centred=False)
         body = stack((note, parts), 3).at(INSET, header.height + 3)
         height = max(height, body.height + INSET)
         kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
-        box = overlay(rectangle(width, height, kind), header, body)
+        box = overlay(rectangle(width, height, kind, rx=6), header, body)
         return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
 
     def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
@@ -204,7 +215,9 @@ class _Painter:
         name = self._text(host.name, width - 2 * GAP, SMALL, "bold")
         content = beside((name, self._text(host.note, width - name.width - 3 * GAP)), GAP).at(GAP, 2)
         kind = "host fresh" if is_changed else "host"
-        box = overlay(rectangle(content.width + GAP, content.height + 3, kind), content)
+        box = overlay(rectangle(content.width + GAP, content.height + 3, kind, rx=6), content).named(
+            *host.ids
+        )
         return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
 
     def _header(self, host: Host, width: float) -> Block:
@@ -218,7 +231,7 @@ class _Painter:
             return label
         left = width - word.width - INSET - 15
         mark = cross(9, 9, "crossed").at(left, 7) if name.width < left else Block()
-        return overlay(rectangle(width, label.height, "banner"), mark, label)
+        return overlay(rectangle(width, label.height, "banner", rx=6), mark, label)
 
     def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
         """Draw the parts, and those that have just gone. A failure is marked on the host as a whole."""
@@ -235,9 +248,7 @@ class _Painter:
         margin = 4 if is_program else 7
         inner = width - 2 * margin
         kind = "" if is_program else "bold"
-        name = self._text(part.name, inner, SMALL, kind)
-        if part.is_down:
-            name = overlay(name, line(0, 9, name.width, 9, "strike"))
+        name = self._text(part.name, inner, SMALL, f"{kind} struck" if part.is_down else kind)
         if part.stands_out:
             star = text(STAR, 20, SMALL)
             name = overlay(name, star.at(inner - text_width(STAR, SMALL) + 6, 0))
@@ -247,13 +258,13 @@ class _Painter:
         if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
             name = beside((name, notes.pop(0)), GAP)
         content = stack((name, *notes)).at(margin, 0 if is_program else 1)
-        style = f"part {part.shape}"
+        style = f"part {part.kind if is_program else part.shape}"
         if part.is_down and is_program:
             style += " halted"
         if is_changed:
             style += " fresh"
-        border = rectangle(width, content.height + 2, style, rx=0 if is_program else 9)
-        box = Block(width, border.height, (*border.elements, *content.elements))
+        border = rectangle(width, content.height + 2, style, rx=4 if is_program else 9)
+        box = Block(width, border.height, (*border.elements, *content.elements)).named(*part.ids)
         return (_marked(box) if is_changed else box).grouped("component")
 
     def _wires(self, upper: Sequence[Host], lower: Sequence[Host]) -> Block:
@@ -292,8 +303,10 @@ class _Painter:
     def _fact(self, fact: Fact) -> Block:
         is_changed = self.previous is not None and fact not in self.previous.facts
         content = self._text(fact.text, self.width - 2 * GAP, SMALL, "bad bold" if fact.is_alarming else "")
-        kind = "part fresh" if is_changed else "broken" if fact.is_alarming else ""
-        border = rectangle(self.width, content.height + 3, kind) if kind else Block(0, content.height + 3)
+        kind = "part fresh" if is_changed else "alarm" if fact.is_alarming else ""
+        border = (
+            rectangle(self.width, content.height + 3, kind, rx=4) if kind else Block(0, content.height + 3)
+        )
         box = overlay(border, content.at(GAP, 1))
         return (_marked(box) if is_changed else box).grouped("fact")
 
@@ -325,7 +338,7 @@ def _handle(x: float, target: str) -> Block:
 
 def _marked(block: Block) -> Block:
     """Put the dot that marks a change on the top left corner, without changing the size."""
-    return Block(block.width, block.height, (*block.elements, *circle(0, 1, 4.5, "mark").elements))
+    return evolve(block, elements=(*block.elements, *circle(0, 1, 4.5, "mark").elements))
 
 
 def changes_between(previous: Picture, picture: Picture) -> Iterator[tuple[str, str]]:

@@ -79,16 +79,16 @@ def draw_note(figure: Figure, width: float, language: str) -> Block:
     return text(localize(figure.note, language), width, SMALL, "quiet") if figure.note else Block()
 
 
-def draw_role(state: StateView, width: float, language: str) -> Block:
+def draw_role(state: StateView, width: float, language: str, size: float = NORMAL) -> Block:
     """Write the role and era of a process, or its summary if it has no figure. Down is white on black."""
     figure = state.figure
     if figure is None:
         return text(localize(state.summary, language), width, SMALL)
     role = localize(clauses(figure.role, figure.era), language)
     if not state.down:
-        return text(role, width, NORMAL, "bold" if figure.stands_out else "")
-    label = text(role, width - 24, NORMAL, "bold inverse").at(20, 0)
-    mark = cross(9, 9, "crossed").at(6, 5.5)
+        return text(role, width, size, "bold" if figure.stands_out else "")
+    label = text(role, width - 20, size, "bold inverse").at(17, 0)
+    mark = cross(9, 9, "crossed").at(4, size / 3)
     return overlay(rectangle(label.width + 4, label.height + 1, "banner"), mark, label)
 
 

@@ -8,13 +8,14 @@ from attrs import frozen
 from seatrial.core.picture import Picture
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
-    NORMAL,
+    SMALL,
     TITLE,
     Block,
     Legend,
     beside,
     document,
     draw_legend,
+    legibility,
     overlay,
     rectangle,
     stack,
@@ -22,10 +23,7 @@ from seatrial.render.pictures.blocks import (
 )
 from seatrial.render.pictures.hosts import draw_pictures, picture_legend, picture_width
 
-SLIDE = 16 / 9
-PADDING = 10
-FRAME_HEIGHT = 220
-"""The usual height of the heading, the legend and the caption around the panels."""
+PADDING = 7
 
 
 @frozen
@@ -47,12 +45,23 @@ def picture_svg(
     width: float = 0,
 ) -> str:
     """Return the picture of one state as an SVG file, with the changes since `previous` marked."""
-    (block,) = draw_pictures([picture], previous, language, width)
-    if has_legend:
-        entries = picture_legend([picture, previous or picture], language)
-        block = stack((block, draw_legend(entries, block.width)), PADDING)
-    facts = "; ".join(localize(fact.text, language) for fact in picture.facts)
-    return document(block, facts, language, has_classes=False)
+    return picture_series([(picture, previous)], language, has_legend=has_legend, width=width)[0]
+
+
+def picture_series(
+    changes: Sequence[tuple[Picture, Picture | None]], language: str, *, has_legend: bool, width: float = 0
+) -> list[str]:
+    """Return SVG files of one size, for pictures that are each paired with the one before."""
+    pictures = [picture for pair in changes for picture in pair if picture]
+    width = max([width, *map(picture_width, pictures)])
+    blocks = [draw_pictures([picture], previous, language, width)[0] for picture, previous in changes]
+    area = Block(width, max(block.height for block in blocks))
+    legend = draw_legend(picture_legend(pictures, language), width) if has_legend else Block()
+    titles = ("; ".join(localize(fact.text, language) for fact in picture.facts) for picture, _ in changes)
+    return [
+        document(stack((overlay(block, area), legend), PADDING), title, language, has_classes=False)
+        for block, title in zip(blocks, titles, strict=True)
+    ]
 
 
 def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
@@ -70,12 +79,12 @@ def titled(body: Block, entries: Legend, title: str, language: str) -> str:
 
 
 def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
-    """Arrange panels in the number of columns that makes them largest on a 16:9 slide.
+    """Arrange panels in the number of columns that has the best `legibility`.
 
     The first panel marks the changes since `initial`.
     """
     width = max(picture_width(panel.picture) for panel in panels)
-    titles = [text(localize(panel.caption, language), width, NORMAL, "bold") for panel in panels]
+    titles = [text(localize(panel.caption, language), width, SMALL, "bold") for panel in panels]
 
     def grid(columns: int) -> Block:
         rows = []
@@ -98,9 +107,9 @@ def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None =
 
     single = grid(len(panels))
 
-    def slide_width(columns: int) -> float:
-        height = ceil(len(panels) / columns) * (single.height + PADDING) + FRAME_HEIGHT
-        return max(columns * single.width / len(panels), height * SLIDE)
+    def rating(columns: int) -> tuple[float, ...]:
+        height = ceil(len(panels) / columns) * (single.height + PADDING)
+        return legibility(columns * (width + 3 * PADDING) - PADDING, height)
 
-    columns = min(range(1, len(panels) + 1), key=slide_width)
+    columns = max(range(1, len(panels) + 1), key=rating)
     return single if columns == len(panels) else grid(columns)

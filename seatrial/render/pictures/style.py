@@ -9,7 +9,8 @@ from xml.etree.ElementTree import Element
 
 PAPER, INK, QUIET, LANE, STRIPE = "#ffffff", "#1d2125", "#525a63", "#9a968c", "#f5f4f0"
 BAD, BAD_SOFT, GOOD, LOOP, LOOP_SOFT = "#a3271c", "#fbe4e0", "#2a6740", "#694a9c", "#e9e2f5"
-DEAD, FRESH = "#c4c4c4", "#fff0b3"
+DEAD, FRESH = "#d4d4d4", "#fff0b3"
+REQUEST, EDGE = "#0b4fc4", "#8b97a5"
 ZONE = "#e8eef4"
 NO_EPOCH = "#eceae4"
 WORKLOAD = "#cfe3f3"
@@ -40,21 +41,29 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "box": {"stroke": QUIET, "stroke-width": "0.8"},
     "final": {"stroke": INK, "stroke-width": "2.6"},
     # Pictures of hosts.
-    "host": {**_stroke(INK, 1.2), "fill": STRIPE},
-    "zone": {**_stroke(LANE, 1), "fill": ZONE},
+    "host": {**_stroke(EDGE, 1), "fill": "#f3f5f8"},
+    "zone": {**_stroke("#c3ceda", 1), "fill": ZONE},
     "dead": {"fill": DEAD},
     "apart": {**_stroke(BAD, 2.6, "7 4"), "fill": STRIPE},
     "banner": {"fill": INK},
     "inverse": {"fill": PAPER},
     "crossed": _stroke(PAPER, 2),
-    "halted": {"fill": DEAD},
-    "strike": _stroke(QUIET, 1.2),
-    "part": {**_stroke(QUIET, 0.8), "fill": PAPER},
-    "workload": {"fill": WORKLOAD, "stroke": INK},
+    "halted": {"fill": DEAD, "stroke": EDGE},
+    "struck": {"text-decoration": "line-through"},
+    "part": {**_stroke(EDGE, 0.8), "fill": PAPER},
+    "agent": {"fill": PAPER, "stroke": "#c3cad3"},
+    "gateway": {"fill": "#d2ecea", "stroke": "#79b3ae"},
+    "controller": {"fill": "#ebe4f7", "stroke": "#b3a3d4"},
+    "store": {"fill": "#f9dfc8", "stroke": "#d3a071"},
+    "alarm": {**_stroke(BAD, 1), "fill": BAD_SOFT},
+    "actor": _stroke(REQUEST, 3.4),
+    "request": {**_stroke(REQUEST, 2.2), "stroke-linejoin": "round"},
+    "tip": {"fill": REQUEST},
+    "workload": {"fill": WORKLOAD, "stroke": "#4f7fa8"},
     "absent": {"stroke": INK, "stroke-dasharray": "4 3"},
-    "fresh": {"fill": FRESH, "stroke": INK, "stroke-width": "2"},
+    "fresh": {"fill": FRESH, "stroke": INK, "stroke-width": "1.2"},
     "mark": {"fill": INK, "stroke": PAPER, "stroke-width": "1"},
-    "wire": _stroke(INK, 1.4),
+    "wire": _stroke(EDGE, 1.4),
     "idle": _stroke(QUIET, 1.2, "2 3"),
     "linked": _stroke(INK, 2),
     "parted": _stroke(BAD, 1, "2 3"),

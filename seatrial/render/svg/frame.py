@@ -7,6 +7,7 @@ from typing import Any
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import describe_outcome
+from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import (
@@ -75,7 +76,8 @@ def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, langu
     """Return the SVG file of a figure. `extent` says which steps it shows."""
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
-    if narrative.reproduces and narrative.property != SCRIPTED:
+    is_example = narrative.property == SCRIPTED or narrative.property_kind is PropertyKind.SOMETIMES
+    if narrative.reproduces and not is_example:
         message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
     heading = text(phrases.sentence(message, language), width, TITLE, "bold")
     if narrative.title:

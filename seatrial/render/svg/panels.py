@@ -1,21 +1,22 @@
 """Draw the summary of a trace: a panel for each phase, with the state at its end."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
 from math import fsum
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Moment, Narrative, StateView
+from seatrial.checker.narration.narrative import Moment, Narrative, StateView, picture_after
 from seatrial.checker.narration.summary import Phase, Summary
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
-    NORMAL,
+    PAPER_WIDTH,
     SMALL,
     Block,
     Legend,
     beside,
-    flow,
+    legibility,
     overlay,
     rectangle,
     stack,
@@ -27,27 +28,55 @@ from seatrial.render.pictures.states import LogGrid, box_legend, draw_name, draw
 from seatrial.render.pictures.strip import Panel, draw_strip, titled
 from seatrial.render.summary import heading, notes, number_ranges
 from seatrial.render.svg.frame import MIN_WIDTH, framed, symbol, violation_note
-from seatrial.support.text import say
+from seatrial.support.text import joined, say
 
-CONTENT_WIDTH, MIN_PANEL_WIDTH, MAX_PANEL_WIDTH = 1100, 220, 360
-"""The panels share the content width, within these limits, unless their logs need more."""
+MIN_PANEL_WIDTH, MAX_PANEL_WIDTH = 126, 360
+"""The panels of a row share a paper's width, within these limits, unless their logs need more."""
 
 MAX_PICTURES = 8
 """As many pictures of the whole system as fit on a slide."""
 
-PADDING = 8
+PADDING = 6
 
 
 def summary_svg(summary: Summary, narrative: Narrative, language: str = ENGLISH) -> str:
     """Return the summary of a trace as an SVG file. `narrative` is that of the full trace."""
     draw = _pictures if narrative.moments[0].picture else _processes
-    panels, legend = draw(narrative, summary.phases, violation_note(narrative), language)
+    panels, legend = draw(narrative, _merged(narrative, summary.phases), violation_note(narrative), language)
     # The heading already has the notice on a trace that no longer reproduces.
     remarks = (localize(note, language) for note in notes(summary) if note != phrases.stale_notice(narrative))
     width = max(panels.width, MIN_WIDTH)
     body = stack((panels, text(localize(" ".join(remarks), language), width, SMALL, "quiet")), PADDING)
     extent = say("summary, steps kept: {} of {}", len(summary.kept), summary.length)
     return framed(narrative, body, legend, extent, language)
+
+
+def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
+    """Give successive phases that would look the same one panel, with all their headings."""
+    shown = _shown(narrative, phases)
+
+    def look(phase: Phase) -> object:
+        if phase.picture is not None:
+            return phase.picture, phase.picture.routes
+        states = (phase.states[index] for index in shown)
+        return phase.cuts, [(state.figure or state.summary, state.down) for state in states]
+
+    merged = []
+    for _, group in groupby(phases, look):
+        same = list(group)
+        steps = tuple(step for phase in same for step in phase.steps)
+        title = joined("; ", map(heading, same)) if len(same) > 1 else heading(same[0])
+        merged.append(evolve(same[-1], label="", title=title, steps=steps))
+    return merged
+
+
+def with_requests(narrative: Narrative, moments: Sequence[Moment]) -> list[Moment]:
+    """Return chosen states of a trace, each with the requests since the one before in its picture."""
+    starts = [0, *(moment.number + 1 for moment in moments)]
+    return [
+        evolve(moment, picture=picture_after([*narrative.moments[start : moment.number], moment]))
+        for start, moment in zip(starts, moments, strict=False)
+    ]
 
 
 def moments_svg(
@@ -66,9 +95,10 @@ def moments_svg(
     With `by_epoch`, a box shows only its epoch.
     """
     labels = labels or [f"({chr(ord('a') + index)})" for index in range(len(moments))]
+    chosen = with_requests(narrative, [moment for moment, _ in moments])
     phases = [
         Phase("", f"{label} {localize(caption, language)}", (), at.states, (), at.cuts, picture=at.picture)
-        for label, (at, caption) in zip(labels, moments, strict=True)
+        for label, at, (_, caption) in zip(labels, chosen, moments, strict=True)
     ]
     if by_epoch:
         phases = [evolve(phase, states=tuple(map(_epochs_only, phase.states))) for phase in phases]
@@ -100,7 +130,7 @@ def _pictures(
         note = violation if phase is phases[-1] else None
         kind = "fatal" if note else "recurring" if phase.repeats else "frame"
         panels.append(Panel(phase.picture, heading(phase), _remarks(phase, (), note, width, language), kind))
-    if len(panels) < MAX_PICTURES and not narrative.captions and panels[0].picture != initial:
+    if len(panels) < MAX_PICTURES and not narrative.captions and all(p.picture != initial for p in panels):
         panels.insert(0, Panel(initial, say("The initial state")))
     legend = picture_legend([initial, *(panel.picture for panel in panels)], language)
     return draw_strip(panels, language, initial), legend
@@ -114,42 +144,49 @@ def _processes(
     networks = networks_of(narrative.processes, [(phase.states, phase.cuts) for phase in phases])
     drawn = [phase.states[index] for phase in phases for index in shown]
     grid = LogGrid.of((state.figure for state in drawn), language)
-    width = max(min(CONTENT_WIDTH / len(phases), MAX_PANEL_WIDTH), MIN_PANEL_WIDTH, grid.indices().width)
-    titles = [text(localize(heading(phase), language), width, NORMAL, "bold") for phase in phases]
-    title_area = Block(0, max(title.height for title in titles))
+    rings = [draw_network(network) for network in networks]
     names = [Block(), *(draw_name(narrative.processes[index].name, language) for index in shown), Block()]
-    columns = []
-    for place, phase in enumerate(phases):
+
+    def cells(place: int, width: float) -> list[Block]:
+        phase = phases[place]
         note = violation if phase is phases[-1] else None
-        network = draw_network(networks[place]) if networks else Block()
-        cuts = () if networks else phrases.partitions(narrative.processes, phase.cuts)
-        below = (
-            network.at(max(width - network.width, 0) / 2, 0),
-            _remarks(phase, cuts, note, width, language),
-        )
-        states = (_state(phase.states[index], grid, width, language) for index in shown)
-        top = stack((overlay(titles[place], title_area), grid.indices()), 4)
-        columns.append([top, *states, stack(below, PADDING)])
-    # Each process has a row of the same height in all panels, so that it can be followed from left to right.
-    heights = [max(cell.height for cell in row) + PADDING for row in zip(names, *columns, strict=True)]
-    name_column = _column(names, heights)
-    panels = []
-    for phase, cells in zip(phases, columns, strict=True):
-        is_violating = violation is not None and phase is phases[-1]
-        kind = "broken" if is_violating else "frame looped" if phase.repeats else "frame"
-        border = rectangle(width + 2 * PADDING, fsum(heights), kind)
-        crashed = (
-            rectangle(border.width, heights[row], "crashed").at(0, fsum(heights[:row]))
-            for row, index in enumerate(shown, 1)
-            if phase.states[index].down
-        )
-        content = _column(cells, heights).at(PADDING, 0)
-        panels.append(overlay(border, *crashed, _rules(heights, border.width), content).grouped("panel"))
-    if width > MAX_PANEL_WIDTH:
-        named = (beside((name_column, panel), PADDING) for panel in panels)
-        body = flow(named, 2 * CONTENT_WIDTH, PADDING, PADDING)
-    else:
-        body = beside((name_column, *panels), PADDING)
+        ring = rings[place].at((width - rings[place].width) / 2, 0) if rings else Block()
+        cuts = () if rings else phrases.partitions(narrative.processes, phase.cuts)
+        return [
+            text(localize(heading(phase), language), width, SMALL, "bold"),
+            *(_state(phase.states[index], grid, width, language) for index in shown),
+            stack((ring, _remarks(phase, cuts, note, width, language)), PADDING),
+        ]
+
+    def row(places: range, width: float) -> Block:
+        columns = [cells(place, width) for place in places]
+        indices = grid.indices().at(0, max(column[0].height for column in columns) + 2)
+        columns = [[overlay(title, indices), *rest] for title, *rest in columns]
+        # Each process has a row of the same height in all panels, so that it can be followed across them.
+        heights = [max(cell.height for cell in line) + PADDING for line in zip(names, *columns, strict=True)]
+        panels = []
+        for place, column in zip(places, columns, strict=True):
+            phase = phases[place]
+            is_violating = violation is not None and phase is phases[-1]
+            kind = "broken" if is_violating else "frame looped" if phase.repeats else "frame"
+            border = rectangle(width + 2 * PADDING, fsum(heights), kind)
+            crashed = (
+                rectangle(border.width, heights[line], "crashed").at(0, fsum(heights[:line]))
+                for line, index in enumerate(shown, 1)
+                if phase.states[index].down
+            )
+            content = _column(column, heights).at(PADDING, 0)
+            panels.append(overlay(border, *crashed, _rules(heights, border.width), content).grouped("panel"))
+        return beside((_column(names, heights), *panels), PADDING)
+
+    def layout(count: int) -> Block:
+        share = (PAPER_WIDTH - overlay(*names).width) / count - 3 * PADDING
+        width = max(min(share, MAX_PANEL_WIDTH), MIN_PANEL_WIDTH, overlay(grid.indices(), *rings).width)
+        starts = range(0, len(phases), count)
+        return stack((row(range(start, min(start + count, len(phases))), width) for start in starts), PADDING)
+
+    layouts = map(layout, range(1, min(len(phases), MAX_PICTURES) + 1))
+    body = max(layouts, key=lambda block: legibility(block.width, block.height))
     return body, [*box_legend(drawn, language), *network_legend(networks, language)]
 
 
@@ -180,11 +217,12 @@ def _rules(heights: Sequence[float], width: float) -> Block:
 
 
 def _state(state: StateView, grid: LogGrid, width: float, language: str) -> Block:
-    role = draw_role(state, width, language)
+    role = draw_role(state, width, language, SMALL)
     if state.figure is None:
         return role
-    label = flow((role, draw_note(state.figure, width, language)), width, PADDING, 0)
-    return stack((label, grid.row(state.figure)), 3)
+    log, note = grid.row(state.figure), draw_note(state.figure, width, language)
+    fits = role.width + PADDING + note.width <= width
+    return stack((beside((role, note), PADDING), log) if fits else (role, log, note), 2)
 
 
 def _remarks(phase: Phase, cuts: Iterable[str], violation: str | None, width: float, language: str) -> Block:

@@ -23,9 +23,20 @@ const createPicture = ({ gettext, isChinese }) => {
     return changed.filter((group) => !changed.includes(group.parentElement.closest(".machine")) || group.querySelector(".workload, .absent"));
   };
 
+  // The picture grows with pods and faults. Room for that is reserved at the start, so that its scale stays fixed.
+  const RESERVE = 150;
+  let height = 0;
+  const reserveRoom = (svg) => {
+    const box = svg.viewBox.baseVal;
+    height = Math.max(height || box.height + RESERVE, box.height);
+    svg.setAttribute("viewBox", `0 0 ${box.width} ${height}`);
+    [svg, svg.querySelector("rect")].forEach((item) => item.setAttribute("height", height));
+  };
+
   return ({ current }) => {
     if (!current.picture?.length) return null;
     const svg = parse(current);
+    reserveRoom(svg);
     const changed = current.parent?.picture?.length ? findChanges(svg, parse(current.parent)) : [];
     // The page's style sheet uses some of the same class names.
     svg.querySelectorAll("[class]").forEach((item) => item.removeAttribute("class"));

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from seatrial.core.headline import Headline
-from seatrial.core.picture import Picture
+from seatrial.core.picture import Picture, Route
 from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.model.kubernetes.api.data import Data, Item
@@ -28,6 +28,7 @@ from seatrial.scenarios.kubernetes.display.figures import hosted
 from seatrial.scenarios.kubernetes.display.headlines import headlines
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.scenarios.kubernetes.display.picture_cache import cached_picture
+from seatrial.scenarios.kubernetes.display.routes import route_of
 from seatrial.scenarios.kubernetes.display.wording import plain
 from seatrial.scenarios.kubernetes.scripting.verbs import KubernetesVerbs
 from seatrial.scenarios.raft.display.description import RaftDescription
@@ -99,6 +100,9 @@ class KubernetesDescription(Description):
 
     def picture(self, local_states: tuple[Any, ...]) -> Picture:
         return cached_picture(ClusterPicture, local_states)
+
+    def request_route(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Route | None:
+        return route_of(before, after, action)
 
     def is_down(self, local: Any) -> bool:
         match local:

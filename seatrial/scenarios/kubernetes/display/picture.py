@@ -5,7 +5,7 @@ From top to bottom: the workers, the load balancer, the control-plane nodes and 
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, Literal
 
 from attrs import evolve
 
@@ -14,7 +14,7 @@ from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Thing
 from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.spec import host_of
+from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.view import committed
@@ -27,9 +27,18 @@ from seatrial.properties.kubernetes.view_parts import (
     SandboxView,
 )
 from seatrial.scenarios.kubernetes.display.explanation import view_of
+from seatrial.scenarios.kubernetes.display.routes import CLIENT
 from seatrial.support.text import Identifier, clauses, joined, say
 
 CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
+
+KINDS: dict[str, Literal["agent", "gateway", "controller", "store"]] = {
+    "apiserver": "gateway",
+    "etcd": "store",
+    "kubelet": "agent",
+    "proxy": "agent",
+    **dict.fromkeys(("scheduler", *CONTROLLERS), "controller"),
+}
 
 
 def picture_of(local_states: Sequence[Any]) -> Picture:
@@ -95,6 +104,7 @@ class ClusterPicture:
             star=say("acts as the leader"),
             workload=say("a pod on its node"),
             absent=say("a pod that is only in the API"),
+            client=Identifier(CLIENT) if any(not host_of(user.id) for user in self.users) else "",
         )
 
     def _wire(self, host: HostView) -> Wire:
@@ -107,7 +117,7 @@ class ClusterPicture:
         """Yield the host of each client that has a kubelet's certificate, but is not the modelled kubelet."""
         for user in self.users:
             if name := host_of(user.id):
-                kubelet = Part(Identifier("kubelet"), (say("compromised"),), is_alarming=True)
+                kubelet = Part(Identifier("kubelet"), (say("compromised"),), is_alarming=True, ids=[user.id])
                 yield Host(Identifier(name), (kubelet,), below="connected")
 
     def _silent(self, node: NodeView) -> Host:
@@ -124,7 +134,7 @@ class ClusterPicture:
         if (pool := self.view.balancer) is not None:
             note = say("forwards to {}", joined(", ", pool) or say("nobody"))
             above: Wire | None = "connected" if self.workers else None
-            yield Host(say("load balancer"), note=note, above=above, below="connected")
+            yield Host(say("load balancer"), note=note, above=above, below="connected", ids=[BALANCER])
 
     def _control_plane(self, host: HostView) -> Host:
         pool = self.view.balancer
@@ -175,11 +185,14 @@ class ClusterPicture:
                 is_down=not item.is_up,
                 stands_out=item.is_leader and item.is_up,
                 is_alarming=is_misrouted,
+                kind=KINDS[item.name],
+                ids=[f"{item.name}-{host.name}"],
             )
             if not are_alike or item not in controllers:
                 yield part
             elif item is controllers[0]:
-                yield evolve(part, name=Identifier("controllers"))
+                ids = [f"{other.name}-{host.name}" for other in controllers]
+                yield evolve(part, name=Identifier("controllers"), ids=ids)
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
         """Yield a component's routes or data, and its revision if a backup may turn that back."""
@@ -199,6 +212,8 @@ class ClusterPicture:
                 yield say("revision {}", member.data.revision)
             if self.has_objects:
                 yield say("data: {}", joined(", ", _object_names(member)) or say("empty"))
+            if member.tail is not None and not isinstance(member.tail.value, Thing):
+                yield say("uncommitted write")
 
     def _is_behind(self, revision: int) -> bool:
         """Return whether a cache lacks writes, where clients choose between several API servers."""
@@ -306,12 +321,7 @@ def _object_names(member: Member) -> list[str]:
 
 
 def _etcd(etcd: EtcdView) -> Fact:
-    up, total = sum(member.is_up for member in etcd.members), len(etcd.members)
-    health = clauses(
-        say("{} of {} up", up, total),
-        say("{} of them cut off", up - len(etcd.connected)) if len(etcd.connected) < up else None,
-        say("quorum {}", etcd.quorum),
-    )
+    health = clauses(etcd.health, say("quorum {}", etcd.quorum))
     if not etcd.has_quorum:
         return Fact(say("etcd has no quorum: {}", health), is_alarming=True)
     leader = say("leader {}", etcd.leader.name) if etcd.leader else say("no leader")

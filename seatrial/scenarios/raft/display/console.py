@@ -5,8 +5,17 @@ from itertools import combinations
 
 from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
 from seatrial.core.picture import Fact, Host, Part, Picture, wire_target
+from seatrial.model.raft.state import Server
 from seatrial.properties.raft.view import RaftView, ServerView
 from seatrial.support.text import Identifier, clauses, joined, say
+
+
+def marked_log(server: Server) -> Iterator[tuple[str, int, bool]]:
+    """Yield each entry's value and term, and whether the server has ever known it to be committed."""
+    known = {(commit.index, commit.entry) for commit in server.history.committed}
+    commit_index = 0 if server.volatile is None else server.volatile.commit_index
+    for index, entry in enumerate(server.durable.log, 1):
+        yield str(entry.value), entry.term, index <= commit_index or (index, entry) in known
 
 
 class RaftConsole(Console):
@@ -30,6 +39,7 @@ class RaftConsole(Console):
         )
 
     def _host(self, server: ServerView) -> Host:
+        local = next(local for local in self.locals if isinstance(local, Server) and local.id == server.name)
         role = Part(say(str(server.role)), (say("term {}", server.term),), stands_out=server.is_leader)
         return Host(
             Identifier(server.name),
@@ -37,10 +47,7 @@ class RaftConsole(Console):
             is_down=not server.is_up,
             below="cut" if self._is_isolated(server.name) else "connected",
             target=server.name,
-            log=tuple(
-                (str(entry.value), entry.term, index < server.commit_index)
-                for index, entry in enumerate(server.log)
-            ),
+            log=tuple(marked_log(local)),
         )
 
     def _cuts(self, name: str) -> list[tuple[str, ...]]:

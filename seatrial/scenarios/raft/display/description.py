@@ -18,7 +18,7 @@ from seatrial.model.raft.messages import (
 )
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
 from seatrial.properties.raft.view import RaftView
-from seatrial.scenarios.raft.display.console import RaftConsole
+from seatrial.scenarios.raft.display.console import RaftConsole, marked_log
 from seatrial.scenarios.raft.display.deliveries import describe_delivery, describe_milestone
 from seatrial.scenarios.raft.display.explanation import explain_violation, leaders_cut_off, majorities_lost
 from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
@@ -85,9 +85,6 @@ class RaftDescription(Description):
         if not isinstance(local, Server):
             return None
         durable, volatile = local.durable, local.volatile
-        committed = {commit.index for commit in local.history.committed}
-        if volatile is not None:
-            committed = set(range(1, volatile.commit_index + 1))
         role = "down" if volatile is None else volatile.role
         note: str = vote_of(durable) or ""
         if volatile is not None and volatile.role in CANDIDATE_ROLES:
@@ -97,10 +94,7 @@ class RaftDescription(Description):
             era=say("term {}", durable.current_term),
             epoch=durable.current_term,
             note=note,
-            boxes=tuple(
-                Box(str(entry.value), entry.term, index in committed)
-                for index, entry in enumerate(durable.log, 1)
-            ),
+            boxes=tuple(Box(*entry) for entry in marked_log(local)),
             stands_out=local.leads(),
         )
 

@@ -48,7 +48,8 @@ class WholeClusterPicture(ClusterPicture):
             case Endpoint.RELIABLE:
                 yield from super()._balancer()
             case Endpoint.VIP:
-                yield Host(say("virtual IP"), note=say("held by {}", pool), above=above, below="connected")
+                note = say("held by {}", pool)
+                yield Host(say("virtual IP"), note=note, above=above, below="connected", ids=[BALANCER])
             case Endpoint.FIXED:
                 note = say("clients use only {}", self.control_planes[0].name)
                 yield Host(say("no load balancer"), note=note, above=above, below="connected")
@@ -58,7 +59,7 @@ class WholeClusterPicture(ClusterPicture):
                 notes = (say("forwards to {}", pool),) if is_up else ()
                 yield Host(
                     Identifier(BALANCER),
-                    (Part(say("load balancer"), notes, is_down=not is_up),),
+                    (Part(say("load balancer"), notes, is_down=not is_up, ids=[BALANCER]),),
                     is_down=not is_up,
                     above=wire if self.workers else None,
                     below=wire,
@@ -162,10 +163,4 @@ class WholeClusterPicture(ClusterPicture):
     def _health(self) -> Iterator[Fact]:
         if self.links:
             yield Fact(describe_cuts(self.links, self.endpoint), is_alarming=True)
-        etcd = self.view.etcd
-        up = sum(member.is_up for member in etcd.members)
-        if etcd.has_quorum or up < etcd.quorum:
-            yield from super()._health()
-        else:
-            health = say("{} of {} up, but no {} are linked", up, len(etcd.members), etcd.quorum)
-            yield Fact(say("etcd has no quorum: {}", health), is_alarming=True)
+        yield from super()._health()

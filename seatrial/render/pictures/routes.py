@@ -1,0 +1,56 @@
+"""Draw the routes of requests as arrows that run beside and between the boxes, and so cross no text."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+
+from seatrial.core.picture import Route
+from seatrial.render.pictures.blocks import Area, Block, rectangle, svg_element
+
+LANE, CHANNEL = 9, 6
+"""The distances of a vertical line from its component, and of a horizontal line from its row."""
+
+Point = tuple[float, float]
+
+
+def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequence[Area]) -> Iterator[Block]:
+    """Yield a mark for each actor and an arrow for each hop. Stops that are not in `areas` are passed."""
+    for area in dict.fromkeys(areas[route.actor] for route in routes if route.actor in areas):
+        yield actor_mark(area.right - area.left, area.bottom - area.top).at(area.left, area.top)
+    paths = ([areas[stop] for stop in route.stops if stop in areas] for route in routes)
+    for source, target in dict.fromkeys(hop for path in paths for hop in pairwise(path)):
+        yield arrow(_corners(source, target, rows))
+
+
+def actor_mark(width: float, height: float) -> Block:
+    """Draw the frame of the component that acts."""
+    return rectangle(width, height, "actor", rx=4)
+
+
+def arrow(points: Sequence[Point]) -> Block:
+    """Draw an arrow whose last segment is horizontal."""
+    (before, _), (x, y) = points[-2:]
+    back = -7 if before < x else 7
+    shaft = "L".join(f"{px:.0f} {py:.0f}" for px, py in (*points[:-1], (x + back, y)))
+    head = svg_element("path", "tip", d=f"M{x:.0f} {y:.0f}l{back} -4.5v9z")
+    return Block(x, y + 4, (svg_element("path", "request", d=f"M{shaft}"), head))
+
+
+def _corners(source: Area, target: Area, rows: Sequence[Area]) -> list[Point]:
+    """Leave on the right and arrive on the left, unless the hop stays in its column or passes a row."""
+    first, last = (sum(row.top <= area.top + 1 for row in rows) - 1 for area in (source, target))
+    start, end = source.top + 14, target.top + 7
+    if first == last and source.left == target.left:
+        edge, lane = (source.left, -LANE) if end < start else (source.right, LANE)
+        return [(edge, start), (edge + lane, start), (edge + lane, end), (edge, end)]
+    leaving = rows[first].top - CHANNEL if last < first else rows[first].bottom + CHANNEL
+    arriving = leaving
+    edge, lane = source.right, source.right + LANE
+    detour = []
+    fills_row = source.bottom >= rows[first].bottom - 1
+    if abs(last - first) > 1 or (fills_row and target.left < source.left):
+        edge, lane = source.left, source.left - LANE
+    if abs(last - first) > 1:
+        arriving = rows[last].bottom + CHANNEL if last < first else rows[last].top - CHANNEL
+        detour = [(-3.0, leaving), (-3.0, arriving)]
+    entry = [(target.left - LANE, arriving), (target.left - LANE, end), (target.left, end)]
+    return [(edge, start), (lane, start), (lane, leaving), *detour, *entry]

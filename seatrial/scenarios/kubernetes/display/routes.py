@@ -1,0 +1,69 @@
+"""Derive the path of a request through a cluster from a step of the model."""
+
+from seatrial.core.picture import Route
+from seatrial.core.system import Action
+from seatrial.model.kubernetes.api.objects import Lease
+from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
+from seatrial.model.kubernetes.faults import FAULTS
+from seatrial.model.kubernetes.spec import host_of
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
+from seatrial.model.kubernetes.store.state import ETCD, Store
+from seatrial.model.kubernetes.user import User
+from seatrial.model.raft.messages import AppendEntries
+from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in
+
+CLIENT = "kubectl"
+
+
+def route_of(before: Locals, after: Locals, action: Action) -> Route | None:
+    """Return the route of a step. Failures, repairs and lost messages have none."""
+    old, new, message = store_in(before), store_in(after), action.message
+    servers = {str(server_of(index)): f"etcd-{member.id}" for index, member in enumerate(new.members)}
+    users = {str(user.id): CLIENT for user in after if isinstance(user, User) and not host_of(user.id)}
+    names = servers | users
+    involved = [str(process) for process, _ in action.parts]
+    programs = [process for process in involved if process not in {FAULTS, ETCD, *servers}]
+    is_routine = _outcomes(before) == _outcomes(after)
+    if message is not None and message.destination not in involved:
+        return None
+    actor = message.destination if message else next(iter(involved), FAULTS)
+    if message is not None and isinstance(message.payload, Ask):
+        request = message.payload.request
+        is_routine = isinstance(request, Heartbeat) or isinstance(getattr(request, "value", None), Lease)
+        stops = [message.payload.client, message.source, actor, *_members(action, actor, old, new)]
+    elif message is not None:
+        has_entries = isinstance(message.payload, AppendEntries) and message.payload.entries
+        stops = [message.source, actor] if has_entries else [actor]
+    elif action.kind in {"list", "read", "renew"}:
+        apiserver = next((name for name in programs if name.startswith("apiserver")), "")
+        stops = [*programs, *_members(action, apiserver, old, new)]
+    elif action.kind == "propose" and isinstance(old, ReplicatedStore):
+        stops = [*[f"etcd-{item.member}" for item in old.queued if not item.batch][:1], actor]
+    elif action.kind in {"replicate", "elect"} and actor == ETCD:
+        actor = f"etcd-{new.leader}"
+        stops = [actor, *_members(action, actor, old, old)]
+    elif set(involved) == {actor} or action.kind == "submit":
+        stops = [actor]
+    else:
+        return None
+    path = dict.fromkeys(names.get(stop, stop) for stop in stops if stop != ETCD)
+    return Route(path, names.get(actor, actor), is_routine and CLIENT not in path) if path else None
+
+
+def _members(action: Action, apiserver: str, old: Store, new: Store) -> list[str]:
+    """Return the etcd member that gets a request, if the step tells which, and the leader that logs it."""
+    events = [event for process, event in action.parts if process == ETCD]
+    if not events:
+        return []
+    local = new.member(host_of(apiserver))
+    member = getattr(events[0], "member", None) or (local and local.id)
+    if isinstance(old, ReplicatedStore) and isinstance(new, ReplicatedStore):
+        hosts = [next((item.member for item in new.queued if item not in old.queued), member)]
+    else:
+        hosts = [member or new.leader, new.leader if new.leading != old.leading else None]
+    return [f"etcd-{host}" for host in hosts if host]
+
+
+def _outcomes(local_states: Locals) -> list[object]:
+    """Return the results of the cluster's work: the containers on each node, and the rules of each proxy."""
+    return [getattr(local, name, None) for local in local_states for name in ("sandboxes", "backends")]
