@@ -27,8 +27,8 @@ def list_command(
 ) -> int:
     """List the scenarios to start with, or everything with --all.
 
-    With NAME, list the properties and mutants of one scenario (a name or my_module:scenario), or of the
-    scenarios in a module. JSON output is always complete.
+    With NAME, list the properties, mutants and rules of one scenario (a name or my_module:scenario), or of
+    the scenarios in a module. JSON output is always complete.
     """
 
     def text(_: object) -> str:

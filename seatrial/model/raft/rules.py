@@ -11,6 +11,7 @@ from attrs import frozen
 
 from seatrial.core.rule import RulesMeta, rule
 from seatrial.model.raft.answers import why_meaningless
+from seatrial.model.raft.figure_2 import FIGURE_2
 from seatrial.model.raft.messages import AppendEntriesResponse, Payload, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult, majority
 from seatrial.model.raft.state import (
@@ -46,6 +47,7 @@ class Raft(metaclass=RulesMeta):
     batch: int = 1
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
+    __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``
 
     # Cluster membership
 

@@ -2,11 +2,13 @@
 
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from importlib import import_module
+from itertools import groupby
 from textwrap import shorten
 from typing import Any, TypeVar
 
 from seatrial._compat.stored_names import stored_names, stored_rule
 from seatrial.core.encoding import Json
+from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
 from seatrial.render.lines import format_parameters, paragraph, terminal_width
@@ -74,6 +76,7 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
             }
             for test, names in _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
         ],
+        "rules": [] if name is None or len(scenarios) != 1 else _rules(*scenarios.values()),
         "lemmas": [
             {**_named(lemma), "expected": lemma.expected}
             for lemma in (catalogue.lemmas() if name is None else ())
@@ -94,6 +97,26 @@ def _scenarios(name: str | None) -> Mapping[str, Scenario]:
     if name is not None:
         return catalogue.find_scenarios(name)
     return {scenario.name: scenario for scenario in catalogue.scenarios()}
+
+
+def _rules(scenario: Scenario) -> list[dict[str, str]]:
+    """Return the rules of a scenario's protocol, each with the heading under which it is listed."""
+    rules = {} if scenario.protocol is None else rules_of(scenario.protocol)
+    groups = getattr(scenario.protocol, "__rule_groups__", {})
+    headings = {name: heading for heading, names in groups.items() for name in names.split()}
+    headings |= {name: "other" if groups else "all" for name in rules if name not in headings}
+    return [{**_named(rules[name]), "group": heading} for name, heading in headings.items()]
+
+
+def _rule_lines(rules: Sequence[Json]) -> Iterator[str]:
+    if rules:
+        yield "Rules (override them in a subclass, and pass --mutant my_module:MyClass)"
+        for heading, group in groupby(rules, key=lambda rule: rule["group"]):
+            yield f"  {heading}"
+            for rule in group:
+                label = f"    {rule['name']:{NAME_WIDTH - 2}}  "
+                yield from paragraph(rule["sentence"], label, " " * len(label))
+        yield ""
 
 
 def _named(item: Any) -> dict[str, str]:
@@ -167,6 +190,7 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         name_width = max(NAME_WIDTH, *map(len, descriptions))
         yield from (_row(name, description, name_width) for name, description in descriptions.items())
         yield ""
+    yield from _rule_lines(listing["rules"])
     yield "Use `seatrial list SCENARIO` for one scenario, and --verbose for details."
 
 
@@ -186,6 +210,8 @@ def _verbose_lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator
     yield from _grouped("Witnesses", f"{usage} shows how one is reached", witnesses, "{sentence}")
     overrides = "{sentence} Overrides {rule}; violates {killed_by}{cites}"
     yield from _grouped("Mutants", "seatrial check SCENARIO --mutant NAME", listing["mutants"], overrides)
+    if listing["rules"]:
+        yield from ("", *_rule_lines(listing["rules"]))
     for title, command in (("Lemmas", "prove"), ("Tables", "table")):
         if listing[title.lower()]:
             yield f"\n{title} (seatrial {command} NAME)"
