@@ -156,7 +156,8 @@ def view_attributes(view: type[Any], imports: set[str]) -> Iterator[str]:
         yield f"@property\ndef {field.name}(self) -> {annotation}: ..."
     for name, value in inspect.getmembers(view):
         function = value.fget if isinstance(value, property) else value
-        if inspect.isfunction(function) and not name.startswith("_") and name != "project":
+        # Cluster has an in_flight of its own.
+        if inspect.isfunction(function) and not name.startswith("_") and name not in {"project", "in_flight"}:
             parameters, result = signature(function, imports)
             # As in typeshed, "| Any" spares a script that has just elected a leader the test for None.
             result = result.replace("| None", "| Any")

@@ -185,7 +185,7 @@ def cause_of(scenario: Scenario, system: System, violation: Violation) -> BaseEx
     if prop is None or evaluate is None:
         return None
     *_, before, after = [system.initial(), *states_of(system, violation.actions)]
-    arguments = (before.locals, after.locals) if prop.shape is Shape.TRANSITION else (after.locals,)
+    arguments = (before, after) if prop.shape is Shape.TRANSITION else (after,)
     try:
         evaluate(*arguments)
     except Exception as error:  # noqa: BLE001  # the user's code

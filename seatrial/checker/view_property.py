@@ -21,7 +21,8 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
-from seatrial.core.view import ClusterView
+from seatrial.core.system import GlobalState
+from seatrial.core.view import ClusterView, NetworkView, with_messages
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
 from seatrial.objects.inspection.origin import is_user_module
@@ -63,6 +64,7 @@ def view_property(
         None if is_step else _projection(view),  # type: ignore[arg-type]  # a class is hashable
         skips=check.skips if check.preconditions else None,
         source=source,
+        reads_network=issubclass(view, NetworkView) and check.mentions("in_flight"),
     )
 
 
@@ -113,6 +115,22 @@ class ViewCheck:
         reached = filter(inspect.isfunction, self._external.objects.values())
         if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
+        self._refuse_caches()
+
+    def mentions(self, name: str) -> bool:
+        """Return whether the user's code that the function can reach contains a name."""
+        # A test's object leads to all its methods, which the invariant does not call.
+        functions = self._external.objects.values() if self._test is None else self.preconditions
+        classes = type(self._test).__mro__[:-1]
+        roots = (self.function, *filter(inspect.isfunction, functions))
+        bodies = [body for root in roots for body in Body.of(root, classes) if body.is_user_code]
+        return any(name in (*body.code.co_names, *body.code.co_consts) for body in reachable(bodies))
+
+    def _refuse_caches(self) -> None:
+        """Raise WrongUsage if a cache could mistake a view for an equal one with other contents."""
+        for name in filter(self.mentions, self.view._uncompared if self._external.caches else ()):  # noqa: SLF001
+            problem = f"it reads {name}, which == ignores, so its functools cache could be stale; remove that"
+            raise WrongUsage(located(self.name, self.function, problem))
 
     def _count_views(self) -> int:
         parameters = signature(self.function).parameters.values()
@@ -187,7 +205,9 @@ class ViewCheck:
             # pytest.fail and pytest.raises end a test with an exception that is not an Exception.
             raise AssertionError(str(error)).with_traceback(error.__traceback__) from None
 
-    def _view_of(self, local_states: tuple[Any, ...] | ClusterView) -> ClusterView | None:
+    def _view_of(self, local_states: tuple[Any, ...] | GlobalState | ClusterView) -> ClusterView | None:
+        if isinstance(local_states, GlobalState):
+            return with_messages(self._view_of(local_states.locals), local_states.messages)
         if isinstance(local_states, ClusterView):
             return local_states
         parts = tuple(map(self._project, local_states))

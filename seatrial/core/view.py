@@ -9,6 +9,8 @@ from functools import cache
 from typing import Any, ClassVar, Protocol, Self, SupportsIndex, TypeVar, runtime_checkable
 
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
+from seatrial.core.network import order_of
+from seatrial.core.process import Message
 
 T = TypeVar("T")
 
@@ -27,6 +29,9 @@ class ClusterView:
     __slots__ = ("_members",)
 
     _members: Mapping[str, Any]
+
+    _uncompared: ClassVar[tuple[str, ...]] = ()
+    """The fields of the view and of its parts that ``==`` ignores, as released programs expect."""
 
     @staticmethod
     def project(local: Any) -> Hashable:
@@ -58,6 +63,41 @@ class ClusterView:
 
     def __repr__(self) -> str:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
+
+
+class NetworkView(ClusterView):
+    """A view that also shows the messages in flight, once `with_messages` has added them."""
+
+    __slots__ = ("_messages",)
+
+    _messages: Sequence[Message]
+
+    @property
+    def in_flight(self) -> Sequence[Message]:
+        """The messages in flight, in a fixed order, each with ``source``, ``destination`` and ``payload``."""
+        if not hasattr(self, "_messages"):
+            raise WrongUsage(
+                "the messages in flight are not available here; write cluster.in_flight in the property "
+                "itself, and use check, simulate, Cluster or Fuzz"
+            )
+        return InFlight(sorted(self._messages, key=order_of))
+
+
+def with_messages(view: T, messages: Sequence[Message]) -> T:
+    """Add the messages in flight to a new view, if it can show them."""
+    if isinstance(view, NetworkView):
+        object.__setattr__(view, "_messages", messages)  # the record is frozen
+    return view
+
+
+class InFlight(list[Message]):
+    """Messages in flight. Looking for a name or a class among them is an error, and not just false."""
+
+    def __contains__(self, message: object) -> bool:
+        is_found = super().__contains__(message)
+        if not is_found and isinstance(message, str | type):
+            raise WrongUsage(f"{message!r} is not a message; test the .payload of each message in flight")
+        return is_found
 
 
 @runtime_checkable
@@ -247,15 +287,20 @@ def are_colliding_keys(part: Part, other: object) -> bool:
 
 
 def _warn_of_key(part: Part, unmatched: str) -> None:
-    """Warn at the line that has called a special method of the part. An ``error`` filter only shows it."""
-    warning = ModelWarning(
+    """Warn at the line that has called a special method of the part."""
+    warn_without_raising(
         f"a {type(part).__name__} that is used with a set or a dict does not equal {unmatched}; "
-        "to match them, use names on both sides"
+        "to match them, use names on both sides",
+        stacklevel=4,
     )
+
+
+def warn_without_raising(message: str, stacklevel: int) -> None:
+    """Warn of something that a valid program may do, so that an ``error`` filter only shows the warning."""
     try:
-        warnings.warn(warning, stacklevel=4)
+        warnings.warn(message, ModelWarning, stacklevel=stacklevel + 1)
     except ModelWarning:
-        _show_once(str(warning))
+        _show_once(message)
 
 
 @cache

@@ -51,7 +51,7 @@ def test_a_saved_story_replays(deaf_leader, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("blocked", permutations(("n1", "n2", "n3"), 2))
+@pytest.mark.parametrize("blocked", [*permutations(("n1", "n2", "n3"), 2)])
 def test_only_one_direction_is_blocked(blocked):
     cluster = Cluster("raft")
     for name in ("n1", "n2", "n3"):

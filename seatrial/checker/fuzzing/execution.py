@@ -7,6 +7,7 @@ from typing import NamedTuple, Optional
 from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
+from seatrial.core.property import Shape
 from seatrial.core.system import Action, GlobalState
 from seatrial.support.printable import printable
 
@@ -68,6 +69,7 @@ class Execution:
             self._record(self._check_views(node, (None,) * len(node.views)))
         for packet in self.in_flight:
             self._record(table.mask(table.inspector.of_message(packet.value)))
+        self._record(table.mask(table.inspector.of_network(Shape.ALL, self._system.initial())))
 
     def reset_counts(self) -> None:
         """Start counting `taken` and `ever_reached` afresh."""
@@ -201,6 +203,7 @@ class Execution:
         if in_flight is None:
             return None
         before, nodes, sends = self.nodes, effect[0], effect[1]
+        earlier_messages = self.in_flight
         self.nodes, self.in_flight, self.history = nodes, in_flight, (move, self.history)
         self.depth += 1
         self.steps += 1
@@ -210,6 +213,8 @@ class Execution:
             if packet.result is None:
                 packet.result = self.table.mask(self.table.inspector.of_message(packet.value))
             result |= packet.result
+        if self.table.inspector.network_properties:
+            result |= self._check_network(self._state(before, earlier_messages))
         if result & ~(self.reached & self.ever_reached):
             self._record(result)
         return sends
@@ -243,6 +248,13 @@ class Execution:
             values = (tuple([node.value for node in side]) for side in (before, nodes))
             result |= table.mask(table.inspector.of_transition(*values))
         return result
+
+    def _check_network(self, before: GlobalState) -> int:
+        """Evaluate the properties that read the messages in flight."""
+        inspector = self.table.inspector
+        after = self._state(self.nodes, self.in_flight)
+        steps = () if after == before else inspector.of_network(Shape.TRANSITION, before, after)
+        return self.table.mask(steps + inspector.of_network(Shape.ALL, after))
 
     def _check_views(self, node: Node, old_views: tuple[object, ...]) -> int:
         """Evaluate the pair and global properties for which a process looks different now."""

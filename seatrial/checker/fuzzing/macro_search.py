@@ -111,6 +111,8 @@ class _Search:
     ) -> None:
         if system.initial_messages or any(prop.shape is Shape.TRANSITION for prop in properties):
             raise LimitReached(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
+        if any(prop.reads_network for prop in properties):
+            raise LimitReached(UNSUPPORTED.format("properties that read the messages in flight"))
         self.system, self.late, self.abstraction = system, late, abstraction
         self.inspector = Inspector(
             [prop for prop in properties if not prop.is_witness], raise_model_errors=True

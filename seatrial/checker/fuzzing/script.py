@@ -16,6 +16,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Values
 from seatrial.core.process import Event, Message
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.core.view import with_messages
 
 
 class Impossible(NotPossible):
@@ -83,7 +84,7 @@ class ScriptedExecution(ABC):
         found = view.of(self.system.processes, tuple(map(self._project, self._execution.nodes)))
         if found is None:
             raise self.impossible("read the state", "the model has several initial states; take() one first")
-        return found
+        return with_messages(found, self.in_flight)
 
     @property
     def in_flight(self) -> Sequence[Message]:

@@ -26,7 +26,7 @@ from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
 from seatrial.core.system import Action
-from seatrial.core.view import Items, Label, name_of
+from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.support.atomic import write_file
@@ -137,7 +137,7 @@ class Cluster:
     @property
     def in_flight(self) -> Sequence[Message]:
         """The messages in flight, oldest first, each with ``source``, ``destination`` and ``payload``."""
-        return _Messages(self._run.in_flight)
+        return InFlight(self._run.in_flight)
 
     @property
     def steps(self) -> list[str]:
@@ -322,16 +322,6 @@ class Cluster:
     def _repr_svg_(self) -> str | None:
         """Return the figure that Jupyter displays."""
         return figure_of(self.trace)
-
-
-class _Messages(list[Message]):
-    """Messages in flight. Looking for a name or a class among them is an error, and not just false."""
-
-    def __contains__(self, message: object) -> bool:
-        is_found = super().__contains__(message)
-        if not is_found and isinstance(message, str | type):
-            raise WrongUsage(f"{message!r} is not a message; test the .payload of each message in flight")
-        return is_found
 
 
 def _named(value: Any) -> Any:

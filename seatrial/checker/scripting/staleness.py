@@ -54,7 +54,7 @@ class Watcher:
         if not isinstance(value, Part):
             return value
         key = identity_of(value)
-        if key not in self._latest or self._latest[key][0] != value:
+        if key not in self._latest or _differ(self._latest[key][0], value):
             cls: type = value.__class__
             self._latest[key] = value, _proxy_class(cls)(value, self)
         self._fetched_at[key] = self._run.length
@@ -189,7 +189,12 @@ def _unwrap(value: Any) -> Any:
 
 def _is_other_state(value: object, part: Part) -> bool:
     other = _unwrap(value)
-    return isinstance(other, Part) and identity_of(other) == identity_of(part) and other != part
+    return isinstance(other, Part) and identity_of(other) == identity_of(part) and _differ(other, part)
+
+
+def _differ(first: Any, second: Any) -> bool:
+    """Compare two states of a part, including the fields that ``==`` ignores."""
+    return attrs.astuple(first, recurse=False) != attrs.astuple(second, recurse=False)
 
 
 def _owners(site: CallSite, nodes: Iterable[ast.AST], name: str) -> list[Any]:

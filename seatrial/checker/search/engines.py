@@ -28,7 +28,8 @@ class Engine:
     """A search engine and its options.
 
     Attributes:
-        name: One of `NAMES`. A system with a quotient always uses the reference engine.
+        name: One of `NAMES`. A system with a quotient always uses the reference engine, and so does a
+            property that reads the messages in flight.
         workers: The number of threads, and of processes that evaluate expensive steps.
         symmetric: Whether to apply symmetry reduction.
         checkpoint: The directory in which to save progress and spill states.
@@ -61,7 +62,7 @@ class Engine:
         until: str | None = None,
     ) -> Result:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
-        if self.name == REFERENCE or system.quotient is not None:
+        if self._needs_reference(system, properties):
             self._reject_compiled_options()
             with fast_paths(enabled=self.name != REFERENCE):
                 result = reference.search(system, properties, limits, on_progress, until)
@@ -82,7 +83,7 @@ class Engine:
             raise WrongUsage(
                 f"{option} cannot check liveness. Remove it, or select a safety property with --property."
             )
-        if self.name == REFERENCE or system.quotient is not None:
+        if self._needs_reference(system, properties):
             from seatrial.checker.search import graph  # noqa: PLC0415  # NumPy is slow to import
 
             result = self.search(system, properties, limits, on_progress)
@@ -90,6 +91,12 @@ class Engine:
                 return graph.with_graph(result, limits, partial(graph.explore, system))
         result, found = self._load_backend().explore(system, properties, limits, on_progress)
         return _without_placeholder(system, result), found
+
+    def _needs_reference(self, system: System, properties: Sequence[Property]) -> bool:
+        readers = [prop.name for prop in properties if prop.reads_network]
+        if readers and self.symmetric:
+            raise WrongUsage(f"--symmetry cannot check {readers[0]}, which reads in_flight. Remove it.")
+        return self.name == REFERENCE or system.quotient is not None or bool(readers)
 
     def _load_backend(self) -> "CompiledBackend":
         from seatrial.checker.search.backend import CompiledBackend  # noqa: PLC0415  # slow to import

@@ -42,6 +42,7 @@ class Inspector:
     """Applies each property to the values it ranges over. Results are sorted in property order.
 
     Results are memoized, so global states that differ only in their messages share one evaluation.
+    The `network_properties` are an exception: only `of_state`, `of_step` and `of_network` evaluate them.
 
     Searches set `raise_model_errors`, so that a local state that records a model error raises WrongUsage.
     Otherwise it is an ordinary failure, and a stored trace that ends in one still opens.
@@ -49,7 +50,9 @@ class Inspector:
 
     def __init__(self, properties: Sequence[Property], *, raise_model_errors: bool = False) -> None:
         self._raise_model_errors = raise_model_errors
-        self._by_shape = {shape: [prop for prop in properties if prop.shape is shape] for shape in Shape}
+        self.network_properties = [prop for prop in properties if prop.reads_network]
+        others = [prop for prop in properties if not prop.reads_network]
+        self._by_shape = {shape: [prop for prop in others if prop.shape is shape] for shape in Shape}
         self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.include_self]
         self._paired_types = tuple(prop.of for prop in self._by_shape[Shape.PAIR])
         self.has_transitions = bool(self._by_shape[Shape.TRANSITION])
@@ -68,6 +71,8 @@ class Inspector:
         if self._by_shape[Shape.MESSAGE]:
             for message in state.messages:
                 observations += self.of_message(message)
+        if self.network_properties:
+            observations += self.of_network(Shape.ALL, state)
         return self._sorted(observations)
 
     def of_step(self, before: GlobalState, after: GlobalState) -> Observations:
@@ -79,7 +84,15 @@ class Inspector:
                     observations += self.of_local_step(old, new)
         if self.has_transitions:
             observations += self.of_transition(before.locals, after.locals)
+        if self.network_properties and before != after:
+            observations += self.of_network(Shape.TRANSITION, before, after)
         return self._sorted(observations)
+
+    def of_network(self, shape: Shape, *states: GlobalState) -> Observations:
+        """Evaluate the properties of one shape that read the messages in flight."""
+        properties = (prop for prop in self.network_properties if prop.shape is shape)
+        applicable = [prop for prop in properties if not (prop.skips and prop.skips(*states))]
+        return self.evaluate(applicable, (), *states)
 
     def of_transition(self, before: tuple[Local, ...], after: tuple[Local, ...]) -> Observations:
         """Evaluate the properties that take all processes of one class before and after a step."""

@@ -157,7 +157,7 @@ def _kinds(
     if bounds.one_way and bounds.timing is not Timing.ANY:
         raise WrongUsage("one-way cuts need timeouts that can fire at any time; use a scenario such as raft")
     directions = [OneWay(*ends) for link in cuttable for ends in permutations(sorted(link))]
-    links = (*cuttable, *directions) if bounds.one_way else cuttable
+    links: tuple[Link | OneWay, ...] = (*cuttable, *directions) if bounds.one_way else cuttable
     deliver = partial(_deliver, one_way=bounds.one_way)
     yield ActionKind("deliver", "a message arrives", for_message=deliver, urgent=urgent)
     yield ActionKind(

@@ -167,7 +167,7 @@ class KubernetesView(ClusterView):
             case Server():
                 return _server(local)
             case Environment():
-                return _Links(local.cut_links)
+                return _Links(frozenset(local.two_way_cuts))
         return None
 
     @classmethod

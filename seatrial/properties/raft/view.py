@@ -5,16 +5,16 @@ from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
 from typing import Any, ClassVar, Literal, Self, cast, get_args
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.process import replace
 from seatrial.core.view import (
-    ClusterView,
     Items,
     Label,
     Links,
+    NetworkView,
     Part,
     as_member,
     hash_states,
@@ -28,6 +28,9 @@ from seatrial.model.raft.state import Configuration, Entry
 from seatrial.model.raft.store import GET
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
+
+_Progress = tuple[tuple[str, int, int], ...]
+"""The name, nextIndex and matchIndex of each peer of a leader."""
 
 
 class _Role(Label):
@@ -161,6 +164,17 @@ class ServerView(Part):
     learners: tuple[str, ...] = _NOBODY
     snapshot_index: int = 0
     transferee: str | None = None
+    _progress: _Progress = field(default=(), eq=False, alias="_progress")
+
+    @property
+    def next_index(self) -> Mapping[str, int]:
+        """By peer, the index of the next entry that a leader will send. It is empty for other roles."""
+        return {reference_to(peer): index for peer, index, _ in self._progress}
+
+    @property
+    def match_index(self) -> Mapping[str, int]:
+        """By peer, the highest index that a leader knows to be replicated. It is empty for other roles."""
+        return {reference_to(peer): index for peer, _, index in self._progress}
 
     @property
     def is_up(self) -> bool:
@@ -188,21 +202,22 @@ class _Server:
     """The projection of a server. Results are memoized by it, so its hash covers the server's state."""
 
     view: ServerView
+    progress: _Progress
 
     def __hash__(self) -> int:
-        return hash((hash_states([self.view]), *[entry.term for entry in self.view.log]))
+        return hash((hash_states([self.view]), self.progress, *[entry.term for entry in self.view.log]))
 
 
 @frozen
 class _Cuts:
     """The projection of the environment."""
 
-    links: Links = Links()
-    directions: Items[tuple[str, ...]] = Items()
+    links: tuple[tuple[str, ...], ...] = Links()
+    directions: tuple[tuple[str, ...], ...] = Items()
 
 
 @frozen(repr=False)
-class RaftView(ClusterView):
+class RaftView(NetworkView):
     """A Raft cluster. ``view["n1"]`` is a server.
 
     Attributes:
@@ -214,6 +229,8 @@ class RaftView(ClusterView):
 
     _initial_voters: ClassVar[int | None] = None
     """The number of servers in the first configuration, or None for all."""
+
+    _uncompared: ClassVar[tuple[str, ...]] = ("next_index", "match_index", "in_flight")
 
     servers: tuple[ServerView, ...]
     cut_links: tuple[tuple[str, ...], ...] = Links()
@@ -261,7 +278,7 @@ class RaftView(ClusterView):
         if isinstance(local, Clients):
             reads = (item for item in local.operations if item.method == GET)
             return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
-        return _Server(server_view(local)) if hasattr(local, "durable") else None
+        return _Server(server_view(local), _progress_of(local)) if hasattr(local, "durable") else None
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
@@ -340,7 +357,14 @@ def server_view(server: Any) -> ServerView:
         learners=_Names(sorted(map(str, latest.learners))),
         snapshot_index=snapshot.index if isinstance(snapshot, Snapshot) else 0,
         transferee=transferee and str(transferee),
+        _progress=_progress_of(server),
     )
+
+
+def _progress_of(server: Any) -> _Progress:
+    volatile = server.volatile
+    peers = getattr(volatile, "progress", ()) if volatile and volatile.role.value == "leader" else ()
+    return tuple(sorted((str(item.peer), item.next_index, item.match_index) for item in peers))
 
 
 @lru_cache(2**16)

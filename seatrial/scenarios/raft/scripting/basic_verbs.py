@@ -8,6 +8,7 @@ from seatrial.core.faults import Ask, Cut, Environment, Heal, OneWay
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import Action
 from seatrial.core.verbs import Verbs
+from seatrial.core.view import warn_without_raising
 from seatrial.model.raft.events import DoesNotLead, SendAppendEntries
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.snapshots.state import SendSnapshot
@@ -20,6 +21,9 @@ MAX_ELECTIONS = 3
 """Timeouts to try before giving up on electing a server. The first may only teach it the current term, and
 the second may fail because the others have already voted in the next one.
 """
+
+_SCRIPT_LEVEL = 4
+"""The ``stacklevel`` of the line in a script that calls a verb."""
 
 _SWITCHES = {"snapshots": "compactions", "transfer": "transfers"}
 """The parameter that turns off the steps of a feature."""
@@ -52,6 +56,14 @@ class BasicVerbs(Verbs):
         """
         self._running(name, "elect")
         asked = {name, *self._peers(voters, "elect")}
+        server = self._view[name]
+        latest_term = max(other.term for other in self._view.servers)
+        if server.is_leader and server.term < latest_term:
+            warn_without_raising(
+                f"elect does nothing: {name} still leads term {server.term}, although term {latest_term} has "
+                f"begun; to depose it, first call crash('{name}') and restart('{name}'), or settle()",
+                _SCRIPT_LEVEL,
+            )
 
         def is_vote(message: Message) -> bool:
             ends = {message.source, message.destination}
@@ -88,6 +100,9 @@ class BasicVerbs(Verbs):
 
         while sum(self._attempt(action, is_selected) for action in sends):
             self._check_length(start)
+        down = [peer for peer in sorted(ends) if not self._view[peer].is_up]
+        if to is not None and down:
+            warn_without_raising(f"replicate skips {listed(down)}; call restart() first", _SCRIPT_LEVEL)
 
     def send(self, name: str | None = None, to: Collection[str] | None = None) -> None:
         """Make a leader send one message to each server in `to`, or to every peer, and leave it in flight.

@@ -41,6 +41,8 @@ class Invariant:
             raise NotCoveredError(prop, say("it is not a function of the cluster's view"))
         if prop.shape is not Shape.ALL:
             raise NotCoveredError(prop, say("it compares two states"))
+        if prop.reads_network:
+            raise NotCoveredError(prop, say("it reads the messages in flight"))
         self.prop = prop
         self._steps = steps
         self._log_states: Numbering[LogState, LogStateId] = steps.numbers
@@ -126,7 +128,10 @@ class Invariant:
             view = WatchedRaftView(
                 Items([self._view(server, entries, read) for server in renamed]), read=read
             )
-            if not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view):
+            fails = not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view)
+            if read & {"next_index", "match_index"}:
+                raise NotCoveredError(self.prop, say("it reads a leader's next_index or match_index"))
+            if fails:
                 return True, read
             if "value" not in read:
                 break

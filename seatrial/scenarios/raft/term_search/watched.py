@@ -53,7 +53,7 @@ class WatchedEntryView(_Watched, EntryView):
 class WatchedServerView(_Watched, ServerView):
     """A server for an invariant."""
 
-    _fields = frozenset({"role", "term", "vote", "commit_index"})
+    _fields = frozenset({"role", "term", "vote", "commit_index", "next_index", "match_index"})
     _read: set[str] = field(kw_only=True)
 
     def __eq__(self, other: object) -> bool:

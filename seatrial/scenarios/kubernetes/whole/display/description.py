@@ -92,7 +92,9 @@ class FullClusterDescription(KubernetesDescription):
         )
 
     def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
-        links = (link for local in local_states if isinstance(local, Environment) for link in local.cut_links)
+        links = (
+            link for local in local_states if isinstance(local, Environment) for link in local.two_way_cuts
+        )
         return [*super().cuts(local_states), *sorted(links, key=sorted)]
 
     def _for(self, local: Any) -> Description:

@@ -1,0 +1,216 @@
+"""Properties that read a leader's progress or the messages in flight, compared with a brute-force search."""
+
+import warnings
+from functools import lru_cache
+from types import SimpleNamespace
+
+import pytest
+
+from seatrial import CheckFailed, Cluster, ModelWarning, WrongUsage, replay
+from seatrial.checker.case import make_case
+from seatrial.checker.check import check
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.reduced import search_reduced
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
+from seatrial.model.raft.messages import AppendEntriesResponse
+from seatrial.scenarios.raft.term_search.plan import CONTESTED
+
+BOUNDS = {"servers": 2, "terms": 1, "entries": 2, "requests": 2, "losses": 1, "in-flight": 2}
+
+
+def match_is_below_next(cluster):
+    return all(s.match_index[peer] < s.next_index[peer] for s in cluster.servers for peer in s.next_index)
+
+
+def nothing_matches(cluster):
+    return all(index == 0 for server in cluster.servers for index in server.match_index.values())
+
+
+def progress_alone_never_changes(before, after):
+    pairs = zip(before.servers, after.servers, strict=True)
+    return all(old.next_index == new.next_index or old.log != new.log or not old.log for old, new in pairs)
+
+
+def messages_are_not_from_the_future(cluster):
+    return all(message.payload.term <= cluster[message.source].term for message in cluster.in_flight)
+
+
+def _acknowledgements(cluster):
+    return [item for item in getattr(cluster, "in_flight") if type(item.payload) is AppendEntriesResponse]  # noqa: B009
+
+
+def no_acknowledgement_is_in_flight(cluster):
+    return not _acknowledgements(cluster)
+
+
+def no_heartbeat_is_sent(cluster):
+    """A send changes no server."""
+    return not any(getattr(message.payload, "entries", None) == () for message in cluster.in_flight)
+
+
+def sending_changes_a_server(before, after):
+    return before.servers != after.servers or len(after.in_flight) <= len(before.in_flight)
+
+
+def a_step_removes_at_most_one_message(before, after):
+    return len(after.in_flight) >= len(before.in_flight) - 1
+
+
+HOLDING = [match_is_below_next, messages_are_not_from_the_future, a_step_removes_at_most_one_message]
+VIOLATED = [
+    nothing_matches,
+    progress_alone_never_changes,
+    no_acknowledgement_is_in_flight,
+    no_heartbeat_is_sent,
+    sending_changes_a_server,
+]
+
+
+class PlainView:
+    """Reads a state directly, without the views under test."""
+
+    def __init__(self, state):
+        self.in_flight = state.messages
+        self.servers = [self.server(local) for local in state.locals[:-1]]
+        self.names = [local.id for local in state.locals[:-1]]
+
+    def server(self, local):
+        progress = local.volatile.progress
+        return SimpleNamespace(
+            term=local.durable.current_term,
+            log=local.durable.log,
+            rest=(local.durable, local.volatile.role, local.volatile.commit_index),
+            next_index={item.peer: item.next_index for item in progress},
+            match_index={item.peer: item.match_index for item in progress},
+        )
+
+    def __getitem__(self, name):
+        return self.servers[self.names.index(name)]
+
+
+def shortest_violation(prop):
+    system = make_case("raft", BOUNDS).system
+    level = seen = {system.initial()}
+    depth = 0
+    while level:
+        depth += 1
+        steps = [(old, new) for old in level for _, new, exceeded in system.actions(old) if not exceeded]
+        count = prop.__code__.co_argcount
+        if any(old != new and not prop(*map(PlainView, (old, new)[-count:])) for old, new in steps):
+            return depth
+        level = {new for _, new in steps} - seen
+        seen = seen | level
+    return None
+
+
+@pytest.mark.slow_except("no_heartbeat_is_sent")
+@pytest.mark.parametrize("prop", HOLDING + VIOLATED)
+def test_a_search_agrees_with_brute_force(prop):
+    report = check("raft", BOUNDS, properties=[prop])
+    violation = report.result.violation
+    assert (violation and len(violation.actions)) == shortest_violation(prop)
+    assert (violation is None) == (prop in HOLDING)
+    assert violation is None or replay(report.trace).finding
+
+
+@pytest.mark.slow_except("sending_changes_a_server")
+@pytest.mark.parametrize("prop", HOLDING + VIOLATED)
+def test_random_runs_find_the_same_violations(prop):
+    case = make_case("raft", BOUNDS, properties=[prop])
+    simulation = walk(case.system, case.checked, Plan(runs=30, steps=40))
+    assert (simulation.violation is None) == (prop in HOLDING)
+
+
+@pytest.mark.slow_except("nothing_matches")
+@pytest.mark.parametrize("prop", VIOLATED)
+def test_a_story_finds_them_too(prop):
+    def story():
+        cluster = Cluster("raft", properties=[prop])
+        cluster.elect("n1")
+        cluster.send()
+        cluster.request()
+        cluster.settle()
+
+    with pytest.raises(CheckFailed, match=prop.__name__.replace("_", "-")):
+        story()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prop", VIOLATED)
+def test_the_term_search_never_passes_them(prop):
+    case = make_case("raft", {"terms": 1, "requests": 1}, properties=[prop])
+    assert search_reduced(CONTESTED, case, Limits(), ignore_progress).verdict is not Verdict.HOLDS
+
+
+def test_symmetry_is_refused_for_messages():
+    with pytest.raises(WrongUsage, match="which reads in_flight"):
+        check("raft", BOUNDS, properties=[no_heartbeat_is_sent], engine=Engine(symmetric=True))
+
+
+def test_a_computed_name_is_an_error_and_not_an_empty_list():
+    with pytest.raises(WrongUsage, match="not available here"):
+        Cluster("raft", properties=[lambda cluster: not getattr(cluster, "IN_FLIGHT".lower())])
+
+
+@lru_cache
+def _cached_matches(server):
+    return sum(server.match_index.values())
+
+
+def test_a_cache_that_would_conceal_progress_is_refused():
+    with pytest.raises(WrongUsage, match="could be stale"):
+        Cluster("raft", properties=[lambda cluster: _cached_matches(cluster["n1"]) == 0])
+
+
+def test_a_story_reads_current_progress_and_equality_ignores_it():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.request()
+    cluster.replicate(to=["n2"])
+    old = cluster.leader
+    cluster.replicate(to=["n3"])
+    assert cluster.leader.match_index == {"n2": 1, "n3": 1}
+    assert cluster.leader.next_index[cluster["n3"]] == 2
+    assert old == cluster.leader
+    assert cluster["n2"].next_index == {}
+    cluster.send(to=["n2"])
+    assert cluster.view.in_flight == cluster.in_flight != []
+
+
+@pytest.fixture
+def stale_leader():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.elect("n2", voters=["n3"])
+    return cluster
+
+
+def test_electing_the_leader_of_an_old_term_warns_and_the_remedy_works(stale_leader):
+    with pytest.warns(ModelWarning, match="n1 still leads term 1, although term 2 has begun") as caught:
+        stale_leader.elect("n1")
+    assert caught[0].filename == __file__
+    stale_leader.settle()
+    stale_leader.elect("n1")
+    assert (stale_leader.leader.name, stale_leader.leader.term) == ("n1", 3)
+
+
+def test_an_error_filter_does_not_fail_a_released_story(stale_leader):
+    with warnings.catch_warnings(record=True):
+        warnings.simplefilter("error")
+        stale_leader.elect("n1")
+    assert stale_leader["n1"].term == 1
+
+
+def test_electing_the_current_leader_does_not_warn(stale_leader):
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        stale_leader.elect("n2")
+    assert caught == []
+
+
+def test_replicating_to_a_server_that_is_down_warns(stale_leader):
+    stale_leader.crash("n3")
+    with pytest.warns(ModelWarning, match="replicate skips n3"):
+        stale_leader.replicate(to=["n3"])
