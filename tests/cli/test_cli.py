@@ -111,6 +111,7 @@ def test_list_as_json(run: Run) -> None:
         "scenarios",
         "properties",
         "liveness",
+        "rules",
         "promises",
         "claims",
         "mutants",

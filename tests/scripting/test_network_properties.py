@@ -144,9 +144,10 @@ def test_the_term_search_never_passes_them(prop):
     assert search_reduced(CONTESTED, case, Limits(), ignore_progress).verdict is not Verdict.HOLDS
 
 
-def test_symmetry_is_refused_for_messages():
+@pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)])
+def test_options_of_the_compiled_engine_are_refused_for_messages(engine):
     with pytest.raises(WrongUsage, match="which reads in_flight"):
-        check("raft", BOUNDS, properties=[no_heartbeat_is_sent], engine=Engine(symmetric=True))
+        check("raft", BOUNDS, properties=[no_heartbeat_is_sent], engine=engine)
 
 
 def test_a_computed_name_is_an_error_and_not_an_empty_list():

@@ -94,8 +94,9 @@ class Engine:
 
     def _needs_reference(self, system: System, properties: Sequence[Property]) -> bool:
         readers = [prop.name for prop in properties if prop.reads_network]
-        if readers and self.symmetric:
-            raise WrongUsage(f"--symmetry cannot check {readers[0]}, which reads in_flight. Remove it.")
+        if readers and (self.symmetric or self.workers != 1):
+            option = "--symmetry" if self.symmetric else "--workers"
+            raise WrongUsage(f"{option} cannot check {readers[0]}, which reads in_flight. Remove it.")
         return self.name == REFERENCE or system.quotient is not None or bool(readers)
 
     def _load_backend(self) -> "CompiledBackend":
