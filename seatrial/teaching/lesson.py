@@ -14,7 +14,7 @@ from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import document, draw_legend
 from seatrial.render.pictures.hosts import picture_legend
-from seatrial.render.pictures.links import draw_network, networks_of
+from seatrial.render.pictures.links import network_svg, networks_of
 from seatrial.render.pictures.strip import picture_series
 from seatrial.render.svg.panels import moments_svg, with_requests
 from seatrial.support.text import Identifier, say
@@ -47,8 +47,7 @@ class DrawnWalkthrough:
     panels: tuple[Panel, ...]
     by_epoch: bool
     legends: tuple[Markup, ...] = ()
-    note: str = ""
-    """Always empty. Kept for programs of earlier releases."""
+    note: str = ""  # unused; kept for programs of earlier releases
 
 
 def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWalkthrough:
@@ -58,15 +57,12 @@ def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWal
     drawn = [moment.picture for moment in moments if moment.picture is not None]
     if not drawn:
         networks = networks_of(narrative.processes, [(moment.states, moment.cuts) for moment in moments])
-        rings = (
-            _inline(document(draw_network(network), ", ".join(network.names), ENGLISH, has_classes=False))
-            for network in networks
-        )
+        rings = (_inline(network_svg(network, ENGLISH)) for network in networks)
         rows = tuple(Panel(*pair, network=next(rings, None)) for pair in matched)
         return DrawnWalkthrough(rows, walkthrough.by_epoch)
     changes = list(zip(drawn, [None, *drawn], strict=False))
     series = [picture_series(changes, language, has_legend=False) for language in HTML_LANGUAGES]
-    panels = (Panel(*pair, tuple(map(_inline, svgs))) for pair, *svgs in zip(matched, *series, strict=True))
+    panels = (Panel(*pair, tuple(_inline(svgs[at]) for svgs in series)) for at, pair in enumerate(matched))
     legends = (
         document(
             draw_legend(picture_legend(drawn, language), LEGEND_WIDTH),

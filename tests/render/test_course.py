@@ -226,14 +226,11 @@ def test_index_names_both_courses_and_numbers_each_from_one():
 
 
 @pytest.mark.slow
-def test_figure_8_explains_the_lost_check_mark_and_exports_the_papers_labels():
-    files, note = site("figure-8", "election"), "a restarted server loses the mark"
-    assert note in ParsedPage(files["lesson-figure-8.html"]).text
-    assert note not in ParsedPage(files["lesson-election.html"]).text
+def test_figure_8_exports_the_papers_labels():
+    files = site("figure-8", "election")
     assert '<tr class="down">' in files["lesson-figure-8.html"]
     first, second = (words(files[f"lesson-figure-8-{number}.en.svg"]) for number in (1, 2))
     assert "(c)n5hascrashed" in first
-    assert note.replace(" ", "") in first
     assert "(e)Insteadof(d)" in second
     assert "(a)" not in second
 

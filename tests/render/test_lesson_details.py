@@ -41,8 +41,8 @@ def test_row_labels_and_entries_are_translated():
     files = site("retried-writes", "membership")
     assert "clients" in words(files["lesson-retried-writes-1.en.svg"])
     assert "clients" not in words(files["lesson-retried-writes-1.zh-TW.svg"])
-    assert "joint:" in words(files["lesson-membership-1.en.svg"])
-    assert "joint:" not in words(files["lesson-membership-1.zh-TW.svg"])
+    assert "joint:" in words(files["lesson-membership-2.en.svg"])
+    assert "joint:" not in words(files["lesson-membership-2.zh-TW.svg"])
     assert "joint:" not in words(render_in_format(replay("membership"), "svg", "zh-TW"))
     assert "用戶端</span></th>" in files["lesson-retried-writes.html"]
 

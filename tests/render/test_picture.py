@@ -144,7 +144,7 @@ def test_every_scenario_is_drawn_along_a_random_walk() -> None:
         *_, before, after = (scenario.description.picture(state.locals) for state in (states[0], *states))
         svg = picture_svg(after, before)
         assert all(f">{host.name}<" in svg for row in after.rows for host in row), scenario.name
-        assert re.search(r"\d of \d up", svg), scenario.name
+        assert re.search(r"\d of \d (up|members)", svg), scenario.name
 
 
 @pytest.mark.slow

@@ -44,7 +44,7 @@ def test_a_split_is_told_once_and_before_its_effect():
     hosts, facts = drawn(cluster)
     assert {"cp1", "cp2", "cp3", "cp4"} == {name for name, host in hosts.items() if host.is_cut_off}
     assert "with cp2 only" == hosts["cp1"].note
-    assert [split, "etcd has no quorum: 4 of 4 up, but no 3 are linked"] == facts[:2]
+    assert [split, "etcd has no quorum: 2 of 4 members are up and connected"] == facts[:2]
 
 
 def test_each_phase_keeps_its_own_cut():

@@ -1,7 +1,7 @@
 """Rectangular pieces of a figure that know their size, and so can be arranged without overlapping."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
 
@@ -186,13 +186,14 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
     return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
 
 
-def legibility(width: float, height: float) -> tuple[float, float, float]:
-    """Rate a layout of panels by the size of its smallest text.
+def best_layout(layout: Callable[[int], Block], panels: int) -> Block:
+    """Choose the number of columns for text of 11 px at 1280 by 720, and next for 7 pt on paper."""
 
-    The first aim is 11 px on a screen of 1280 by 720, and the second 7 pt at a paper's line width.
-    """
-    on_screen = SMALL * min(1280 / (width + 2 * MARGIN), 720 / (height + FRAME_HEIGHT))
-    return min(on_screen, 11), min(PAPER_WIDTH / width, 0.999), on_screen
+    def legibility(block: Block) -> tuple[float, ...]:
+        on_screen = SMALL * min(1280 / (block.width + 2 * MARGIN), 720 / (block.height + FRAME_HEIGHT))
+        return min(on_screen, 11), -max(round(block.width), PAPER_WIDTH), on_screen
+
+    return max(map(layout, range(1, min(panels, 8) + 1)), key=legibility)
 
 
 def draw_legend(entries: Legend, width: float) -> Block:

@@ -23,18 +23,18 @@ from seatrial.render.pictures.blocks import (
     text,
 )
 from seatrial.render.pictures.measure import text_width
-from seatrial.render.pictures.routes import actor_mark, arrow, draw_routes
+from seatrial.render.pictures.routes import arrow, draw_routes
 from seatrial.render.pictures.states import LogGrid, draw_box, labelled
 from seatrial.render.pictures.zones import PADDING, Column, ZoneGrid
 from seatrial.support.text import Identifier, clauses, say
 
-MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 286, 138, 220
+MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 289, 139.5, 220
 """Limits on the widths of a picture and of a host, so that pictures of different states look alike."""
 
-LANDSCAPE_STRETCH = 1.85
+LANDSCAPE_STRETCH = 2.05
 """A picture that is this much wider has room for two columns of parts in each host."""
 
-GAP, INSET, HEADER = 10, 6, 22
+GAP, INSET, HEADER = 10, 5, 22
 WIRE = 14
 """The length of the wire from a host to the line that joins its row."""
 
@@ -78,7 +78,7 @@ def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple
     routes = [route for picture in pictures for route in picture.routes]
     entries = (
         (any(len(route.stops) > 1 for route in routes), arrow([(0, 4), (26, 4)]), say("request")),
-        (any(route.actor for route in routes), actor_mark(26, 14), say("the component that acts")),
+        (any(route.actor for route in routes), rectangle(26, 14, "actor"), say("acting component")),
         (any(part.stands_out for part in parts), text(STAR, 20, SMALL), first.star),
         (any(host.log for host in hosts), draw_box(Box("", is_final=True)), say("committed entry")),
         ("workload" in shapes, rectangle(26, 14, "part workload", rx=7), first.workload),

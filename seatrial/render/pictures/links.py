@@ -8,7 +8,7 @@ from attrs import frozen
 
 from seatrial.checker.narration.narrative import ProcessView, StateView
 from seatrial.render.language import localize
-from seatrial.render.pictures.blocks import SMALL, Block, cross, line, overlay, rectangle, text
+from seatrial.render.pictures.blocks import SMALL, Block, cross, document, line, overlay, rectangle, text
 from seatrial.support.text import say
 
 Cuts = Sequence[tuple[str, ...]]
@@ -81,6 +81,11 @@ def draw_network(network: Network) -> Block:
         peer.at(x - peer.width / 2, y - peer.height / 2) for peer, (x, y) in zip(peers, points, strict=True)
     )
     return overlay(*links(), *placed).grouped("network")
+
+
+def network_svg(network: Network, language: str) -> str:
+    """Return a network as an SVG file that a page can embed."""
+    return document(draw_network(network), ", ".join(network.names), language, has_classes=False)
 
 
 def network_legend(networks: Sequence[Network], language: str) -> Iterator[tuple[Block, str]]:

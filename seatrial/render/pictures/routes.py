@@ -6,7 +6,7 @@ from itertools import pairwise
 from seatrial.core.picture import Route
 from seatrial.render.pictures.blocks import Area, Block, rectangle, svg_element
 
-LANE, CHANNEL = 9, 6
+LANE, CHANNEL = 8, 6
 """The distances of a vertical line from its component, and of a horizontal line from its row."""
 
 Point = tuple[float, float]
@@ -15,21 +15,16 @@ Point = tuple[float, float]
 def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequence[Area]) -> Iterator[Block]:
     """Yield a mark for each actor and an arrow for each hop. Stops that are not in `areas` are passed."""
     for area in dict.fromkeys(areas[route.actor] for route in routes if route.actor in areas):
-        yield actor_mark(area.right - area.left, area.bottom - area.top).at(area.left, area.top)
+        yield rectangle(area.right - area.left, area.bottom - area.top, "actor", rx=4).at(area.left, area.top)
     paths = ([areas[stop] for stop in route.stops if stop in areas] for route in routes)
     for source, target in dict.fromkeys(hop for path in paths for hop in pairwise(path)):
         yield arrow(_corners(source, target, rows))
 
 
-def actor_mark(width: float, height: float) -> Block:
-    """Draw the frame of the component that acts."""
-    return rectangle(width, height, "actor", rx=4)
-
-
 def arrow(points: Sequence[Point]) -> Block:
     """Draw an arrow whose last segment is horizontal."""
-    (before, _), (x, y) = points[-2:]
-    back = -7 if before < x else 7
+    x, y = points[-1]
+    back = -7 if points[-2][0] < x else 7
     shaft = "L".join(f"{px:.0f} {py:.0f}" for px, py in (*points[:-1], (x + back, y)))
     head = svg_element("path", "tip", d=f"M{x:.0f} {y:.0f}l{back} -4.5v9z")
     return Block(x, y + 4, (svg_element("path", "request", d=f"M{shaft}"), head))

@@ -1,9 +1,8 @@
 """Draw the `Picture` of one state, or a strip of captioned states in the proportions of a slide."""
 
 from collections.abc import Sequence
-from math import ceil
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.core.picture import Picture
 from seatrial.render.language import ENGLISH, localize
@@ -13,9 +12,9 @@ from seatrial.render.pictures.blocks import (
     Block,
     Legend,
     beside,
+    best_layout,
     document,
     draw_legend,
-    legibility,
     overlay,
     rectangle,
     stack,
@@ -23,7 +22,7 @@ from seatrial.render.pictures.blocks import (
 )
 from seatrial.render.pictures.hosts import draw_pictures, picture_legend, picture_width
 
-PADDING = 7
+PADDING = 6
 
 
 @frozen
@@ -79,10 +78,12 @@ def titled(body: Block, entries: Legend, title: str, language: str) -> str:
 
 
 def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
-    """Arrange panels in the number of columns that has the best `legibility`.
+    """Arrange panels in the number of columns that is most legible.
 
     The first panel marks the changes since `initial`.
     """
+    if not any(panel.picture.client in route.stops for panel in panels for route in panel.picture.routes):
+        panels = [evolve(panel, picture=evolve(panel.picture, client="")) for panel in panels]
     width = max(picture_width(panel.picture) for panel in panels)
     titles = [text(localize(panel.caption, language), width, SMALL, "bold") for panel in panels]
 
@@ -105,11 +106,4 @@ def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None =
             rows.append(beside(framed, PADDING))
         return stack(rows, PADDING)
 
-    single = grid(len(panels))
-
-    def rating(columns: int) -> tuple[float, ...]:
-        height = ceil(len(panels) / columns) * (single.height + PADDING)
-        return legibility(columns * (width + 3 * PADDING) - PADDING, height)
-
-    columns = max(range(1, len(panels) + 1), key=rating)
-    return single if columns == len(panels) else grid(columns)
+    return best_layout(grid, len(panels))

@@ -16,7 +16,7 @@ from seatrial.render.pictures.blocks import (
     Block,
     Legend,
     beside,
-    legibility,
+    best_layout,
     overlay,
     rectangle,
     stack,
@@ -28,7 +28,7 @@ from seatrial.render.pictures.states import LogGrid, box_legend, draw_name, draw
 from seatrial.render.pictures.strip import Panel, draw_strip, titled
 from seatrial.render.summary import heading, notes, number_ranges
 from seatrial.render.svg.frame import MIN_WIDTH, framed, symbol, violation_note
-from seatrial.support.text import joined, say
+from seatrial.support.text import Identifier, joined, say
 
 MIN_PANEL_WIDTH, MAX_PANEL_WIDTH = 126, 360
 """The panels of a row share a paper's width, within these limits, unless their logs need more."""
@@ -52,7 +52,7 @@ def summary_svg(summary: Summary, narrative: Narrative, language: str = ENGLISH)
 
 
 def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
-    """Give successive phases that would look the same one panel, with all their headings."""
+    """Give successive phases that would look the same one panel. A later return to it refers back."""
     shown = _shown(narrative, phases)
 
     def look(phase: Phase) -> object:
@@ -62,11 +62,16 @@ def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
         return phase.cuts, [(state.figure or state.summary, state.down) for state in states]
 
     merged = []
-    for _, group in groupby(phases, look):
+    for drawn, group in groupby(phases, look):
         same = list(group)
         steps = tuple(step for phase in same for step in phase.steps)
         title = joined("; ", map(heading, same)) if len(same) > 1 else heading(same[0])
-        merged.append(evolve(same[-1], label="", title=title, steps=steps))
+        states = same[-1].states
+        first = next(phase for phase in phases if look(phase) == drawn)
+        if first is not same[0] and first.label:
+            reference = say("as in ({})", Identifier(first.label))
+            states = tuple(evolve(state, figure=None, summary=reference) for state in states)
+        merged.append(evolve(same[-1], label="", title=title, steps=steps, states=states))
     return merged
 
 
@@ -144,6 +149,7 @@ def _processes(
     networks = networks_of(narrative.processes, [(phase.states, phase.cuts) for phase in phases])
     drawn = [phase.states[index] for phase in phases for index in shown]
     grid = LogGrid.of((state.figure for state in drawn), language)
+    legend = [*box_legend(drawn, language), *network_legend(networks, language)]
     rings = [draw_network(network) for network in networks]
     names = [Block(), *(draw_name(narrative.processes[index].name, language) for index in shown), Block()]
 
@@ -154,7 +160,7 @@ def _processes(
         cuts = () if rings else phrases.partitions(narrative.processes, phase.cuts)
         return [
             text(localize(heading(phase), language), width, SMALL, "bold"),
-            *(_state(phase.states[index], grid, width, language) for index in shown),
+            *(_state(phase.states[index], grid, width, language).grouped("state") for index in shown),
             stack((ring, _remarks(phase, cuts, note, width, language)), PADDING),
         ]
 
@@ -185,9 +191,7 @@ def _processes(
         starts = range(0, len(phases), count)
         return stack((row(range(start, min(start + count, len(phases))), width) for start in starts), PADDING)
 
-    layouts = map(layout, range(1, min(len(phases), MAX_PICTURES) + 1))
-    body = max(layouts, key=lambda block: legibility(block.width, block.height))
-    return body, [*box_legend(drawn, language), *network_legend(networks, language)]
+    return best_layout(layout, len(phases)), legend
 
 
 def _shown(narrative: Narrative, phases: Sequence[Phase]) -> list[int]:

@@ -321,7 +321,9 @@ def _object_names(member: Member) -> list[str]:
 
 
 def _etcd(etcd: EtcdView) -> Fact:
-    health = clauses(etcd.health, say("quorum {}", etcd.quorum))
+    up = sum(member.is_up for member in etcd.members)
+    count = clauses(say("{} of {} up", up, len(etcd.members)), say("quorum {}", etcd.quorum))
+    health = count if up == len(etcd.connected) else etcd.health
     if not etcd.has_quorum:
         return Fact(say("etcd has no quorum: {}", health), is_alarming=True)
     leader = say("leader {}", etcd.leader.name) if etcd.leader else say("no leader")

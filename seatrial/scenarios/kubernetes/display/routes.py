@@ -5,10 +5,11 @@ from seatrial.core.system import Action
 from seatrial.model.kubernetes.api.objects import Lease
 from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
 from seatrial.model.kubernetes.faults import FAULTS
-from seatrial.model.kubernetes.spec import host_of
+from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.network import is_local
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in
 
@@ -30,18 +31,21 @@ def route_of(before: Locals, after: Locals, action: Action) -> Route | None:
     if message is not None and isinstance(message.payload, Ask):
         request = message.payload.request
         is_routine = isinstance(request, Heartbeat) or isinstance(getattr(request, "value", None), Lease)
-        stops = [message.payload.client, message.source, actor, *_members(action, actor, old, new)]
+        # In a whole cluster, a node writes over the connection that it has made through the load balancer.
+        is_remote = host_of(message.source) and not is_local(message.source, host_of(actor))
+        via = BALANCER if is_remote and isinstance(new, ReplicatedStore) else message.source
+        stops = [message.payload.client, via, actor, *_members(action, actor, old, new)]
     elif message is not None:
         has_entries = isinstance(message.payload, AppendEntries) and message.payload.entries
         stops = [message.source, actor] if has_entries else [actor]
-    elif action.kind in {"list", "read", "renew"}:
+    elif action.kind in {"list", "list-cached", "read", "renew"}:
         apiserver = next((name for name in programs if name.startswith("apiserver")), "")
         stops = [*programs, *_members(action, apiserver, old, new)]
     elif action.kind == "propose" and isinstance(old, ReplicatedStore):
         stops = [*[f"etcd-{item.member}" for item in old.queued if not item.batch][:1], actor]
     elif action.kind in {"replicate", "elect"} and actor == ETCD:
-        actor = f"etcd-{new.leader}"
-        stops = [actor, *_members(action, actor, old, old)]
+        leader = f"etcd-{new.leader}"
+        return Route(dict.fromkeys([leader, *_members(action, leader, old, old)]), leader)
     elif set(involved) == {actor} or action.kind == "submit":
         stops = [actor]
     else:

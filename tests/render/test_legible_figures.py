@@ -1,0 +1,203 @@
+"""Figures are legible, their panels differ, and the cluster's picture shows the path of each request."""
+
+import re
+import runpy
+from pathlib import Path
+
+import pytest
+from narratives import TRACES
+from test_browser import Tab, served
+from test_browser import browser as browser  # noqa: PLC0414  # a fixture
+from test_svg import elements, words
+
+from seatrial import Cluster, check
+from seatrial.checker.case import make_case
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.trace.file import load
+from seatrial.checker.trace.replay import replay
+from seatrial.render.formats import render_summary
+from seatrial.render.html.pictures import step_pictures
+from seatrial.teaching.course import load_courses
+from seatrial.teaching.lesson import walkthrough_svg
+
+LINE_WIDTH = 345
+"""The line width of LaTeX's ``article``, in points."""
+
+
+def figure(trace):
+    return render_summary(replay(trace), ["svg"])[0]
+
+
+def smallest_text(svg):
+    """Return the size of the smallest text: in points on paper, and in pixels on a screen of 1280 by 720."""
+    width, height = map(float, re.search(r'viewBox="0 0 (\S+) (\S+)"', svg).groups())
+    size = min(map(float, re.findall(r'font-size="([\d.]+)"', svg)))
+    return size * LINE_WIDTH / width, size * min(1280 / width, 720 / height)
+
+
+def drawings(svg):
+    """Return what each panel draws, without its heading and its remarks."""
+    found = []
+    for panel in elements(svg, "panel"):
+        parts = elements(panel, "picture") or [*elements(panel, "state"), *elements(panel, "network")]
+        assert parts
+        found.append([part.toxml() for part in parts])
+    return found
+
+
+def repeated_panels(svg):
+    drawn = drawings(svg)
+    return [index for index, drawing in enumerate(drawn) if drawing in drawn[:index]]
+
+
+def position(element):
+    """Return the origin of an element in its file."""
+    x, y = 0, 0
+    while element.parentNode is not None:
+        right, down = map(float, re.findall(r"[-\d.]+", element.getAttribute("transform") or "0 0"))
+        x, y, element = x + right, y + down, element.parentNode
+    return x, y
+
+
+def name_at(panel, element, x, y):
+    """Return the text in the smallest box that touches a point, such as "cp1 etcd"."""
+    x, y = x + position(element)[0], y + position(element)[1]
+    for box in (*elements(panel, "part"), *elements(panel, "host")):
+        left, top = position(box)
+        width, height = (float(box.getAttribute(name)) for name in ("width", "height"))
+        if left - 1 <= x <= left + width + 1 and top - 1 <= y <= top + height + 1:
+            hosts = [host for host in elements(panel, "machine") if box in elements(host, "part")]
+            text = box.nextSibling.nextSibling
+            return " ".join(words(item).split()[0] for item in (*hosts, text))
+    raise AssertionError(f"no box at {x}, {y}")
+
+
+def arrows(panel):
+    """Read the two ends of each arrow from its coordinates."""
+    found = set()
+    for shaft, tip in zip(elements(panel, "request"), elements(panel, "tip"), strict=True):
+        starts = (map(float, re.findall(r"-?\d+", item.getAttribute("d"))[:2]) for item in (shaft, tip))
+        found.add(tuple(name_at(panel, shaft, *start) for start in starts))
+    return found
+
+
+def actors(panel):
+    return [name_at(panel, mark, 2, 2) for mark in elements(panel, "actor")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["figure-8", "figure-8-mistake", "leader-dies", "two-members"])
+def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
+    points, pixels = smallest_text(figure(name))
+    assert points >= 7
+    assert pixels >= 11
+
+
+@pytest.mark.deep
+def test_all_built_in_figures():
+    """Long logs and most clusters need more room than a paper has. Their number must not grow."""
+    sizes = {"servers": [], "cluster": []}
+    for path in sorted(TRACES.glob("*/*.json")):
+        svg = figure(str(path))
+        assert [] == repeated_panels(svg), path
+        sizes["cluster" if elements(svg, "picture") else "servers"].append(smallest_text(svg))
+    for kind, most_on_paper, most_on_screen in (("servers", 20, 2), ("cluster", 69, 35)):
+        assert sum(points < 7 for points, _ in sizes[kind]) <= most_on_paper
+        assert sum(pixels < 11 for _, pixels in sizes[kind]) <= most_on_screen
+
+
+@pytest.mark.slow
+def test_figure_8_keeps_the_mark_of_its_first_entry():
+    svg = figure("figure-8")
+    assert words(elements(svg, "heading")[0]).startswith("n2 overwrites")
+    for panel in elements(svg, "panel"):
+        assert ["1:v1"] * 5 == [words(cell) for cell in elements(panel, "cell") if elements(cell, "final")]
+
+
+@pytest.mark.slow
+def test_an_uncommitted_write_tells_panels_apart():
+    report = check("kubernetes-topology", control_planes=4, dead="cp1,cp2", violates="the-pod-runs")
+    svg = figure(report.trace)
+    assert [] == repeated_panels(svg)
+    assert [0, 0, 1, 2] == [words(panel).count("uncommitted write") for panel in elements(svg, "panel")]
+
+
+def test_phases_that_look_the_same_share_a_panel():
+    cluster = Cluster("raft")
+    cluster.phase("elected")
+    cluster.elect("n1")
+    cluster.phase("idle")
+    cluster.crash("n3")
+    cluster.restart("n3")
+    (panel,) = elements(figure(cluster.trace), "panel")
+    assert words(panel).startswith("(a) elected; (b) idle")
+
+
+def test_a_return_to_an_earlier_state_refers_to_its_panel():
+    svg = figure(str(TRACES / "zoo" / "transfer-with-prevote.json"))
+    assert [] == repeated_panels(svg)
+    assert "as in (a)" in words(elements(svg, "panel")[-1])
+
+
+@pytest.mark.slow
+def test_the_path_of_one_kubectl_apply():
+    panels = elements(figure("kubectl-apply"), "panel")
+    write = {("cp1 apiserver", "cp1 etcd"), ("cp1 etcd", "cp2 etcd"), ("cp1 etcd", "cp3 etcd")}
+    assert {("kubectl", "load"), ("load", "cp1 apiserver"), *write} == arrows(panels[0])
+    assert {("cp1 scheduler", "cp1 apiserver"), *write} == arrows(panels[1])
+    assert {("w1 kubelet", "cp1 apiserver"), ("cp1 apiserver", "cp1 etcd")} == arrows(panels[2])
+    expected = ["kubectl", "cp1 scheduler", "w1 kubelet", "w1 kubelet", "cp1 endpoints", "w1 kube-proxy"]
+    assert [[name] for name in expected] == list(map(actors, panels))
+    (lesson,) = (item for item in load_courses(TRACES)[1].lesson if item.name == "kubectl-apply")
+    svg = walkthrough_svg(lesson.title, lesson.watch[0], narrate(replay("kubectl-apply")), "en")
+    assert sum(len(arrows(panel)) for panel in panels) + 1 == svg.count("stroke-linejoin")  # and the legend
+
+
+@pytest.mark.slow
+def test_a_stale_read_does_not_reach_etcd():
+    panel = elements(figure(str(TRACES / "zoo" / "trust-cache-after-restart.json")), "panel")[-1]
+    assert {("w1 kubelet", "cp2 apiserver")} == arrows(panel)
+
+
+@pytest.mark.slow
+def test_requests_of_a_whole_cluster_avoid_a_dead_host():
+    cluster = Cluster("kubernetes-stacked", workers=1, replicas=1)
+    cluster.phase("healthy")
+    cluster.settle()
+    cluster.phase("cp1 dies")
+    cluster.crash("cp1")
+    cluster.settle()
+    cluster.create_pod()
+    cluster.settle()
+    hops = arrows(elements(figure(cluster.trace), "panel")[-1])
+    assert {"load"} == {target for source, target in hops if source in {"kubectl", "w1 kubelet"}}
+    assert not any("cp1" in end for hop in hops for end in hop)
+
+
+@pytest.mark.slow
+def test_a_trace_page_keeps_its_scale():
+    pictures = step_pictures(narrate(replay("kubectl-apply")))
+    assert 1 == len({re.search('viewBox=".*?"', picture.english)[0] for picture in pictures})
+
+
+@pytest.mark.slow
+def test_the_play_page_keeps_its_scale_and_counts_etcd_once(browser, tmp_path):
+    tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
+    scales = set()
+    with served(tab, make_case("kubernetes-stacked", {}, None)) as page:
+        for moves, target in enumerate(("w1", "cp1", "cp2 below"), 1):
+            page.click(f'[data-target="{target}"]')
+            page.wait_for_selector(f"#moves li:nth-child({moves})")
+            scales.add(page.evaluate("document.querySelector('#stage svg').getScreenCTM().a"))
+        assert {"1 of 3"} == set(re.findall(r"\d of 3", page.inner_text("main")))
+    tab.context.close()
+    assert 1 == len(scales)
+
+
+@pytest.mark.slow
+def test_the_membership_lesson_has_two_disjoint_majorities(tmp_path):
+    script = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "two_majorities.py"))
+    cluster = script["story"]()
+    stored = load(TRACES / "course" / "two-majorities.json")
+    assert stored == cluster.save(tmp_path / "trace.json", title=script["TITLE"])
+    assert ["n1", "n1", "n4", "n4", "n4"] == [server.vote for server in cluster.servers]
