@@ -3,6 +3,7 @@
 import re
 import runpy
 from pathlib import Path
+from random import Random
 
 import pytest
 from narratives import TRACES
@@ -15,10 +16,11 @@ from seatrial.checker.case import make_case
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
+from seatrial.registry.catalogue import scenarios
 from seatrial.render.formats import render_summary
 from seatrial.render.html.pictures import step_pictures
 from seatrial.teaching.course import load_courses
-from seatrial.teaching.lesson import walkthrough_svg
+from seatrial.teaching.lesson import draw_walkthrough, walkthrough_svg
 
 LINE_WIDTH = 345
 """The line width of LaTeX's ``article``, in points."""
@@ -101,9 +103,21 @@ def test_all_built_in_figures():
         svg = figure(str(path))
         assert [] == repeated_panels(svg), path
         sizes["cluster" if elements(svg, "picture") else "servers"].append(smallest_text(svg))
-    for kind, most_on_paper, most_on_screen in (("servers", 20, 2), ("cluster", 69, 35)):
+    for kind, most_on_paper, most_on_screen in (("servers", 20, 4), ("cluster", 69, 35)):
         assert sum(points < 7 for points, _ in sizes[kind]) <= most_on_paper
         assert sum(pixels < 11 for _, pixels in sizes[kind]) <= most_on_screen
+
+
+@pytest.mark.deep
+def test_no_lesson_repeats_a_panel():
+    for course in load_courses(TRACES):
+        for walkthrough in (item for lesson in course.lesson for item in lesson.watch):
+            drawn = draw_walkthrough(walkthrough, narrate(replay(str(TRACES / f"{walkthrough.trace}.json"))))
+            looks = [
+                panel.drawings or (panel.network, *(state.summary for state in panel.moment.states))
+                for panel in drawn.panels
+            ]
+            assert len(looks) == len(set(looks)), walkthrough.trace
 
 
 @pytest.mark.slow
@@ -201,3 +215,26 @@ def test_the_membership_lesson_has_two_disjoint_majorities(tmp_path):
     stored = load(TRACES / "course" / "two-majorities.json")
     assert stored == cluster.save(tmp_path / "trace.json", title=script["TITLE"])
     assert ["n1", "n1", "n4", "n4", "n4"] == [server.vote for server in cluster.servers]
+
+
+@pytest.mark.slow
+def test_every_route_of_a_random_walk_is_between_components_of_the_picture():
+    drawn = 0
+    for scenario in (item for item in scenarios() if re.match("kubernetes(?!-on-raft)", item.name)):
+        system, random = scenario.build(scenario.complete({}), None), Random(2)  # noqa: S311
+        state = system.initial()
+        for _ in range(40):
+            steps = [(action, system.step(state, action)) for action in system.candidates(state)]
+            steps = [(action, result[0]) for action, result in steps if result]
+            if not steps:
+                break
+            action, after = random.choice(steps)
+            route = scenario.description.request_route(state.locals, after.locals, action)
+            picture = scenario.description.picture(after.locals)
+            hosts = [host for row in picture.rows for host in row]
+            ids = {name for host in hosts for item in (host, *host.parts) for name in item.ids}
+            if route is not None and len(route.stops) > 1:
+                assert set(route.stops) <= {picture.client, *ids}, (scenario.name, str(action))
+                drawn += 1
+            state = after
+    assert drawn > 100

@@ -72,7 +72,9 @@ def test_replay_and_cite(story, saved, capsys):
     assert f"seatrial replay {saved.name}" in cited.out
 
 
-def test_jupyter_shows_a_panel_for_each_phase(story):
+def test_jupyter_shows_a_panel_for_each_phase_that_changes_the_state(story):
+    assert 2 == story._repr_svg_().count('class="panel"')
+    story.crash("n2")
     assert 3 == story._repr_svg_().count('class="panel"')
     assert "<svg" in Cluster("raft")._repr_svg_()
 

@@ -6,7 +6,7 @@ from itertools import pairwise
 from seatrial.core.picture import Route
 from seatrial.render.pictures.blocks import Area, Block, rectangle, svg_element
 
-LANE, CHANNEL = 8, 6
+LANE, CHANNEL = 8.0, 6.0
 """The distances of a vertical line from its component, and of a horizontal line from its row."""
 
 Point = tuple[float, float]
