@@ -17,7 +17,7 @@ _COMPONENTS.update(
         "implementations": "seatrial.real.catalogue",
         "article": "seatrial.article.catalogue",
         "logs": "seatrial.teaching.logs.answers:cluster_from_logs",
-        "recordings": "seatrial.teaching.running.page:lesson_recording",
+        "recordings": "seatrial.teaching.running.html:lesson_recording",
         "audit": "seatrial.audit.catalogue",
         "examples": "seatrial.examples",
         "notebook": "seatrial.render.formats:notebook_svg",

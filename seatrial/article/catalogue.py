@@ -1,13 +1,14 @@
 """Register the article's claims, scenarios and lemmas with `seatrial.registry.catalogue`."""
 
-from seatrial.article.evidence import lemmas
-from seatrial.core.lemma import Lemma, lemmas_in
-
-LEMMAS: tuple[Lemma, ...] = lemmas_in(lemmas)
+from seatrial.core.lemma import lemmas_in
 
 
 def __getattr__(name: str) -> tuple[object, ...]:
-    """Return `CLAIMS`, or the `SCENARIOS` of all evidence, which ``seatrial list`` omits. Both are lazy."""
+    """Return `LEMMAS`, `CLAIMS`, or the `SCENARIOS` of all evidence, which ``seatrial list`` omits."""
+    if name == "LEMMAS":
+        from seatrial.article.evidence import lemmas  # noqa: PLC0415  # it loads Z3
+
+        return lemmas_in(lemmas)
     if name not in {"CLAIMS", "SCENARIOS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     from seatrial.article.claims import CLAIMS, claim_scenarios  # noqa: PLC0415

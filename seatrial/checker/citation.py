@@ -9,9 +9,11 @@ from urllib.parse import quote
 from attrs import evolve, frozen
 
 from seatrial._compat.migrations import is_former_wording, released_model
+from seatrial.checker.narration.description import Describer
 from seatrial.checker.reproduction import options_of, reproducing_command, search_command
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import find_trace, is_shipped
+from seatrial.checker.trace.link import encode_link, is_link, trace_field
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
     Replay,
@@ -30,7 +32,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import is_from_plugin
 from seatrial.support.printable import printable
-from seatrial.support.text import plural
+from seatrial.support.text import listed, plural
 
 __all__ = ["Citation", "command_of", "make_citation", "options_of", "reproducing_command", "search_command"]
 
@@ -40,14 +42,26 @@ YEAR = 2026
 """The release year from CHANGELOG.md. It is fixed so that citations do not change over time."""
 
 
+MAX_FAULTS, MAX_FAULT_LENGTH = 3, 60
+"""The number and the length of the faults that a title names."""
+
+MAX_WORD = 24
+"""The longest word of a command that is kept on one line, which may be as narrow as a column."""
+
+
 @frozen
 class Citation:
-    """A trace's id, the command that reproduces it, and its citation as plain text and BibTeX."""
+    """A trace's id, the command that reproduces it, and its citation as plain text and BibTeX.
+
+    If it was made with a URL, it has a `link` that plays the trace there, or the reason why it has none.
+    """
 
     id: str
     command: str
     text: str
     bibtex: str
+    link: str | None = None
+    why_no_link: str | None = None
 
 
 def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
@@ -62,8 +76,10 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
         reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
     steps_differ = tuple(_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps))
-    if not trace.steps and is_shipped(trace.id) and not find_trace(trace.id)["steps"]:
-        steps_differ = ()  # long built-in traces store only their actions
+    if not trace.steps and (
+        is_link(str(path)) or (is_shipped(trace.id) and not find_trace(trace.id)["steps"])
+    ):
+        steps_differ = ()  # links and long built-in traces store only their actions
     released = steps_on(released_model, trace) if steps_differ else None
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
         steps_differ = ()  # the same actions had other effects before the model was corrected
@@ -77,9 +93,27 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     author = AUTHOR if is_ours else None  # a trace does not name its author
     credit = f"{author} ({YEAR}). " if author else ""
     source = f"{_program()} <{address}>" if address else _program()
-    text = f"{credit}{title}. Trace {trace.id} of {source}; reproduce with: {command}"
-    bibtex = _bibtex(trace.id, author, title, command, address)
-    return Citation(trace.id, printable(command), printable(text), bibtex)
+    link, why_no_link = None, None
+    try:
+        link = None if address is None else _link(trace, address)
+    except WrongUsage as error:
+        why_no_link = str(error)
+    played = f"Play it at <{link}>. " if link else ""
+    text = f"{credit}{title}. {played}Trace {trace.id} of {source}; reproduce with: {command}"
+    bibtex = _bibtex(trace.id, author, title, command, address, link)
+    return Citation(trace.id, printable(command), printable(text), bibtex, link, why_no_link)
+
+
+def _link(trace: Trace, address: str) -> str:
+    """Return the link that plays a trace on a site. Raises WrongUsage with the reason if there is none."""
+    if "#" in address:
+        raise WrongUsage("the URL already has a part after #; remove that")
+    if is_from_plugin(trace.scenario) or trust_options(trace.scenario, trace.mutant, trace.property_source):
+        raise WrongUsage(
+            "the trace needs your own code; to hand it out as one page, use seatrial replay TRACE --play -o "
+            "page.html for Raft, or else seatrial show TRACE -o page.html"
+        )
+    return address + encode_link({"trace": trace_field(trace.as_json())})
 
 
 def _title(trace: Trace, replayed: Replay) -> str:
@@ -95,8 +129,20 @@ def _title(trace: Trace, replayed: Replay) -> str:
         title = f"A run of {subject} in {steps}: {replayed.finding}"
     else:
         outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
-        title = f"{subject} {outcome} in {steps}: {replayed.finding}"
+        title = f"{subject} {outcome} in {steps}{_faults(replayed)}: {replayed.finding}"
     return f"{trace.title}: {title}" if trace.title else title
+
+
+def _faults(replayed: Replay) -> str:
+    """Return a clause with the first faults of a run, such as ", after the zone a is lost"."""
+    describer = Describer(replayed.scenario)
+    faults = [describer.reword(str(action)) for action in replayed.run if replayed.system.is_fault(action)]
+    named = [fault for fault in faults if len(fault) <= MAX_FAULT_LENGTH][:MAX_FAULTS]
+    if others := len(faults) - len(named):
+        named.append(f"{plural(others, 'other fault')} occur{'s' if others == 1 else ''}")
+    after = f", after {listed(named)}" if others < len(faults) else ""
+    initial = describer.initial_faults(replayed.system)
+    return f"{after} ({initial})" if initial else after
 
 
 def _short_name(reference: str) -> str:
@@ -144,13 +190,16 @@ def _program() -> str:
         return "seatrial"
 
 
-def _bibtex(identifier: str, author: str | None, title: str, command: str, url: str | None) -> str:
+def _bibtex(
+    identifier: str, author: str | None, title: str, command: str, url: str | None, link: str | None
+) -> str:
+    played = f"Play it at {_breakable(link)}. " if link else ""
     fields = {
         **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
         "title": f"{{{_tex(title)}}}",
         "year": str(YEAR),
         "howpublished": f"Trace {identifier} of {_tex(_program())}",
-        "note": f"Reproduce with \\texttt{{{_tex(command)}}}",
+        "note": f"{played}Reproduce with {_breakable(command)}",
     }
     if url:
         fields["url"] = url
@@ -172,6 +221,15 @@ _TEX_ESCAPES = {
     "\n": " ",
     **{char: f"\\{char}" for char in "&%$#_"},
 }
+
+
+def _breakable(text: str) -> str:
+    """Return text in a typewriter font. TeX may end a line within any long word, without a hyphen."""
+    words = []
+    for word in text.split(" "):
+        pieces = re.findall(r".{1,9}[./=]|.{1,8}", word) if len(word) > MAX_WORD else [word]
+        words.append(r"\allowbreak{}".join(map(_tex, pieces)))
+    return f"\\texttt{{{' '.join(words)}}}"
 
 
 def _tex(text: str) -> str:

@@ -14,7 +14,8 @@ from seatrial.checker.case import recorded_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
-from seatrial.checker.trace.library import find_trace, is_shipped, search_results
+from seatrial.checker.trace.library import search_results
+from seatrial.checker.trace.link import is_built_in, is_link
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import trust_options
 from seatrial.core.errors import WrongUsage
@@ -48,13 +49,13 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
 
 def _file_argument(trace: Trace, path: Path | None) -> str:
     """Name a trace for ``seatrial replay``, without the directories that only its author has."""
-    if is_shipped(trace.id):  # the id covers neither the property nor the title
-        shipped = find_trace(trace.id)
-        stored = trace.as_json()
-        if all(shipped.get(key) == stored.get(key) for key in ("property", "title")):
-            return trace.id
+    if is_built_in(trace.as_json()):
+        return trace.id
     if path is None:
         return f"{trace.id}.json"
+    if is_link(str(path)):
+        _, _, link = path.as_posix().partition("#")
+        return quote(f"#{link}")
     if path.is_absolute():
         path = path.relative_to(Path.cwd() if path.is_relative_to(Path.cwd()) else path.parent)
     return quote(f"./{path.as_posix()}" if str(path).startswith("-") else path.as_posix())

@@ -2,12 +2,14 @@
 
 from itertools import chain
 from pathlib import Path
+from shlex import quote
 
 import click
 
 from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.library import SHIPPED
+from seatrial.checker.trace.replay import replay
 from seatrial.cli.options import Output, trace_drivers, trace_modules
 from seatrial.cli.output import write_text
 from seatrial.cli.screen import counted_progress, print_result
@@ -17,12 +19,15 @@ from seatrial.support.text import plural
 from seatrial.teaching.course import find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
+    NOT_LIVE,
     build_play_pages,
     course_trace_files,
     exercise_html,
     gallery_files,
     trace_files,
 )
+from seatrial.teaching.live.pyodide import pyodide_files
+from seatrial.teaching.live.site import write_live
 
 ZOO = "zoo"
 """Subdirectory for the counterexamples of mutation tests."""
@@ -39,6 +44,15 @@ ZOO = "zoo"
 @click.option("--course", metavar="NAME", help="Build only the course with this name.")
 @click.option("--regenerate", is_flag=True, help="Run every mutation test first and save its counterexample.")
 @click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
+@click.option(
+    "--live", is_flag=True, help="Also write pages that run the models in the browser, and play links."
+)
+@click.option(
+    "--pyodide",
+    type=click.Path(path_type=Path),
+    metavar="DIR",
+    help="With --live, take Pyodide from DIR instead of npm.",
+)
 @trace_modules
 @trace_drivers
 def gallery(
@@ -49,12 +63,17 @@ def gallery(
     regenerate: bool,
     play: bool,
     course: str | None = None,
+    live: bool = False,
+    pyodide: Path | None = None,
 ) -> int:
     """Build a static site of traces in DIRECTORY.
 
     The site has a page per trace, an index, and any courses. Each trace is replayed; the exit
     code is 2 if one no longer reproduces.
     """
+    if pyodide is not None and not live:
+        raise WrongUsage("--pyodide applies only to the pages of --live; add --live, or remove --pyodide")
+    python = pyodide_files(pyodide) if live else {}
     if traces is None:
         traces = Path("traces") if regenerate or Path("traces").is_dir() else SHIPPED
     if regenerate:
@@ -72,7 +91,10 @@ def gallery(
         pages, play_urls = build_play_pages(
             traces, drivers=drivers, on_page=on_page, paths=paths if play else ()
         )
-        files = gallery_files(traces, paths, courses, play_urls, drivers, on_page=on_page)
+        urls = NOT_LIVE
+        if live:
+            urls = write_live(directory, python, {path: replay(path, driver=drivers) for path in paths})
+        files = gallery_files(traces, paths, courses, play_urls, drivers, on_page=on_page, live=urls)
         for name, text in chain(pages.items(), files):
             directory.mkdir(exist_ok=True)
             write_text(directory / name, f"{text}\n", is_generated=True)
@@ -80,6 +102,9 @@ def gallery(
             write_text(directory / lesson.exercise_page, f"{exercise_html(lesson)}\n", is_generated=True)
             on_page()
     print_result(f"{plural(len(paths), 'trace')}: {directory / INDEX}")
+    if live:
+        command = f"python -m http.server --bind 127.0.0.1 --directory {quote(str(directory))}"
+        print_result(f"The live pages need a web server. To try them, run: {command}")
     return 0
 
 

@@ -2,13 +2,14 @@
 
 import shlex
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import click
 
 from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.recent import remember
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
 from seatrial.cli.screen import dump, print_coloured, print_result
@@ -27,6 +28,12 @@ if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.bilingual import Caption
 
+
+KNOWN_SUFFIXES = (
+    *(".bib", ".csv", ".docx", ".dot", ".htm", ".html", ".md", ".mmd", ".pptx", ".py", ".rst", ".tex"),
+    *(".eps", ".gif", ".jpeg", ".jpg", ".pdf", ".png", ".svg", ".webp", ".xml"),
+)
+"""The suffixes of files in which nobody expects JSON."""
 
 verbose_option = click.option(
     "--verbose", is_flag=True, help="List every step and change of a trace whose text is abridged."
@@ -74,6 +81,7 @@ def publish(  # noqa: C901  # one branch per format and destination
     """
     if trace is not None or (isinstance(report, dict) and "verdict" in report):
         form = format_of(form, output)
+    remember([report, trace and trace.as_json()])
 
     def render(form: str, *, is_file: bool) -> str | None:
         if form == "json":
@@ -136,6 +144,22 @@ def format_of(form: str | None, output: Path | None) -> str | None:
     """Return the requested format of a trace. An SVG, PDF or PNG file implies a figure."""
     is_figure = output is not None and output.suffix.lower() in {".svg", *IMAGE_SUFFIXES}
     return "svg" if form is None and is_figure else form
+
+
+def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
+    """Return the format for the suffix of a file, or None if it has no known one.
+
+    Raises WrongUsage for a suffix that stands for none of the command's `formats`.
+    """
+    name = "" if output is None else output.name.lower()
+    for suffix in sorted(formats, key=len, reverse=True):
+        if name.endswith(suffix):
+            return formats[suffix]
+    if name.endswith(KNOWN_SUFFIXES):
+        raise WrongUsage(
+            f"this command cannot write {output}; end its name in {', '.join(formats)}, or add --format"
+        )
+    return None
 
 
 def _narrative(trace: Trace) -> "Narrative | None":

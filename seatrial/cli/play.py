@@ -9,13 +9,16 @@ from pathlib import Path
 from threading import Thread
 
 import click
+from attrs import evolve
 
-from seatrial.checker.case import Case, make_case
+from seatrial.checker.case import Case, case_of, make_case, recorded_case
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import recorded_run
 from seatrial.checker.trace.file import Trace, make_trace, serialize
+from seatrial.checker.trace.link import encode_link, is_link
+from seatrial.checker.trace.replay import Replay, replay
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.options import COUNT, Output, language_option, mutant_option
 from seatrial.cli.output import write_text
@@ -24,9 +27,10 @@ from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
-from seatrial.teaching.play import LivePage, play_html
-from seatrial.teaching.running.page import DEFAULT_SERVERS, RunningPage, recording_from
-from seatrial.teaching.running.timeline import SETTINGS, Setup
+from seatrial.teaching.play import LivePage, encode_run, play_html
+from seatrial.teaching.running.html import recording_from
+from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.setup import DEFAULT_SERVERS, SETTINGS, Setup, is_playable
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link
 from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
@@ -105,13 +109,14 @@ def play(  # noqa: PLR0917  # click passes every option by name
             document = serialize(trace_from_link(run, case))
         elif output is None:
             story = None if console is None else LiveStory(case)
-            running = None if setup is None else RunningPage(setup, is_paused=has_logs)
+            running = None if setup is None else RunningPage(setup.checked(), is_paused=has_logs)
             route = STORY_ROUTE if is_story else ""
             with case.checking_determinism():
                 serve(LivePage(case), RUNNING_ROUTE if running else route, html_language, story, running)
             return 0
         elif setup is not None and has_logs:
-            document = recording_from(setup, html_language)
+            script = replay("figure-8") if scenario == FIGURES["figure-8"] else None  # no clock would play it
+            document = recording_from(evolve(setup, script=script), html_language)
         elif is_story:
             with progress_line() as on_progress:
                 depth = events or DEFAULT_DEPTH
@@ -124,6 +129,27 @@ def play(  # noqa: PLR0917  # click passes every option by name
         return 0
     write_text(output, document)
     print_result(f"Wrote the {'page' if run is None else 'trace'} to {output}")
+    return 0
+
+
+def play_trace(replayed: Replay, output: Path | None) -> int:
+    """Serve a trace until Ctrl-C, or write its recording. Raft's plays in the animation."""
+    is_raft = is_playable(replayed)
+    if output is not None:
+        if not is_raft:
+            raise WrongUsage("--play -o records only traces of Raft; use seatrial show TRACE -o page.html")
+        write_text(output, recording_from(Setup.playing(replayed)))
+        print_result(f"Wrote the page to {output}")
+        return 0
+    case = recorded_case(replayed.trace)
+    if replayed.is_earlier_model:
+        case = case_of(replayed.scenario, case.name, case.parameters, case.mutant)
+    steps = f"#0/{encode_run(replayed)}"
+    if is_raft:
+        running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
+        serve(LivePage(case), RUNNING_ROUTE + encode_link({"trace": replayed.trace.id}), None, None, running)
+    else:
+        serve(LivePage(case), steps)
     return 0
 
 
@@ -188,6 +214,8 @@ def trace_from_link(link: str, case: Case) -> Trace:
 
     Raises WrongUsage if the run is impossible, or if its single steps do not end in a violation or witness.
     """
+    if is_link(link):
+        raise WrongUsage("invalid --run: this link holds a timed run; open it, and choose Save as a trace")
     if LINK_PREFIX in link:
         return trace_from_story_link(link, case)
     match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)

@@ -5,11 +5,12 @@ from pathlib import Path
 import click
 from attrs import asdict
 
-from seatrial.checker.case import OLDER_MODEL, case_of, recorded_case
+from seatrial.checker.case import OLDER_MODEL
 from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
 from seatrial.checker.trace.file import SCRIPTED, is_asyncio_failure, load, load_json, read
+from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.replay import Replay, describe_no_violation, replay_on, replay_stored
 from seatrial.cli.options import (
     FORMATS,
@@ -19,8 +20,9 @@ from seatrial.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import format_of, publish, require_text, verbose_option
+from seatrial.cli.output import format_for, format_of, publish, require_text, verbose_option
 from seatrial.cli.screen import print_result
+from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.render import SUMMARY_FORMATS
@@ -32,6 +34,21 @@ from seatrial.support.text import plural, say
 MAX_SLIDE_STEPS = 10
 """A figure of more steps is too tall for a slide."""
 
+SHOW_SUFFIXES = {
+    ".dot": "dot",
+    ".gv": "dot",
+    ".htm": "html",
+    ".html": "html",
+    ".itf.json": "itf",
+    ".json": "json",
+    ".markdown": "markdown",
+    ".md": "markdown",
+    ".mmd": "mermaid",
+    ".py": "pytest",
+    ".txt": "text",
+}
+CITE_SUFFIXES = {".bib": "bibtex", ".json": "json", ".txt": "text"}
+
 
 @click.command("replay")
 @click.argument("trace", type=click.Path(path_type=Path))
@@ -41,7 +58,10 @@ MAX_SLIDE_STEPS = 10
     help="Replay the steps on a real implementation: a built-in driver or a quoted command.",
 )
 @click.option(
-    "--play", "interactive", is_flag=True, help="Open the trace in a browser, to continue from any step."
+    "--play",
+    "interactive",
+    is_flag=True,
+    help="Open the trace in a browser, to continue from any step. With -o, save a Raft trace as an animation.",
 )
 @trace_modules
 @trace_drivers
@@ -68,7 +88,11 @@ def replay_command(
         )
     replayed = replay_stored(read(content, str(trace), (*drivers, real) if real else drivers), str(trace))
     if interactive:
-        return _play(replayed)
+        from seatrial.cli.play import play_trace  # noqa: PLC0415  # it loads the compiled engine
+
+        if real is not None or form is not None:
+            raise WrongUsage("--play shows the model's run as a page; remove --real and --format, or --play")
+        return play_trace(replayed, output)
     if real is not None:
         return _replay_on_real_code(
             replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output
@@ -91,18 +115,6 @@ def _exit_code(replayed: Replay) -> int:
     if replayed.trace.loop is not None:
         return LIVENESS_VIOLATED
     return (Verdict.DEADLOCK if replayed.trace.property == DEADLOCK else Verdict.VIOLATED).exit_code
-
-
-def _play(replayed: Replay) -> int:
-    """Serve the interactive page, positioned at the end of the trace, until Ctrl-C."""
-    from seatrial.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
-    from seatrial.teaching.play import LivePage, encode_run  # noqa: PLC0415
-
-    case = recorded_case(replayed.trace)
-    if replayed.is_earlier_model:
-        case = case_of(replayed.scenario, case.name, case.parameters, case.mutant)
-    serve(LivePage(case), f"#0/{encode_run(replayed)}")
-    return 0
 
 
 def _replay_on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
@@ -182,10 +194,10 @@ def show(
     markdown, mermaid (a sequence diagram), dot (Graphviz), itf (Informal Trace Format), shiviz (a log with
     vector clocks), pytest (a regression test). --lang applies to text, html, svg and markdown.
 
-    A run of a lesson also opens by its name, such as figure-7 or figure-8.
+    With -o, the file's suffix selects the format. A run of a lesson also opens by its name, such as figure-7 or figure-8.
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
-    form = format_of(form, output)
+    form = format_of(form, output) or format_for(output, SHOW_SUFFIXES)
     require_text(form, output, verbose=verbose)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
@@ -235,7 +247,7 @@ def _trace_format(
     if steps is not None and form != "svg":
         raise WrongUsage("--steps selects the steps of a figure; add --format svg, or remove --steps")
     if summary and form is None and output is not None:
-        form = {".md": "markdown", ".txt": "text"}.get(output.suffix.lower(), "json")
+        form = "json"
     if summary and form not in {None, *SUMMARY_FORMATS}:
         raise WrongUsage(f"a summary cannot be written as {form}; use --format text, markdown or svg")
     return form
@@ -250,10 +262,14 @@ def _show_summary(replayed: Replay, form: str, output: Path | None, language: st
 
 @click.command()
 @click.argument("trace", type=click.Path(path_type=Path))
-@click.option("--url", metavar="URL", help="Add the address at which readers find the trace or seatrial.")
+@click.option(
+    "--url",
+    metavar="URL",
+    help="Add the address at which readers find seatrial, and a link that plays the trace there, if that is a site of seatrial gallery --live.",
+)
 @trace_modules
 @trace_drivers
-@report_options(FORMATS)
+@report_options(click.Choice([*FORMATS.choices, "bibtex"]))
 def cite(
     trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None, url: str | None = None
 ) -> int:
@@ -261,6 +277,14 @@ def cite(
 
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
     """
-    citation = make_citation(load(trace, drivers), trace, url)
-    text = f"{citation.id}\n\n  {citation.command}\n\n{citation.text}\n\n{citation.bibtex}"
-    return publish(asdict(citation), lambda _: text, form, output)
+    form = form or format_for(output, CITE_SUFFIXES)
+    cited = load(trace, drivers)
+    citation = make_citation(cited, trace, url)
+    remember([cited.as_json()])
+    if url is not None and citation.link is None:
+        reason = citation.why_no_link
+        print_error(f"warning: the citation has no link, because {reason}")
+    heading = "\n".join(f"  {line}" for line in (citation.command, citation.link) if line)
+    text = f"{citation.id}\n\n{heading}\n\n{citation.text}\n\n{citation.bibtex}"
+    report = asdict(citation, filter=lambda field, value: value is not None and field.name != "why_no_link")
+    return publish(report, lambda _: citation.bibtex if form == "bibtex" else text, form, output)

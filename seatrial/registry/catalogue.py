@@ -250,11 +250,13 @@ def find_listed(name: str) -> Mapping[str, Scenario]:
 
 
 def _lookup(name: str, *catalogues: ModuleType) -> Mapping[str, Scenario]:
-    word, found = name.partition("-")[0], list[Scenario]()
-    for module in catalogues:
+    for module in reversed(catalogues):  # a later one overrides an earlier one
         by_word = getattr(module, "SCENARIOS_OF", None)
-        found += getattr(module, "SCENARIOS", ()) if by_word is None else by_word.get(word, tuple)()
-    return {scenario.name: scenario for scenario in found if scenario.name == name}
+        word, _, _ = name.partition("-")
+        for scenario in getattr(module, "SCENARIOS", ()) if by_word is None else by_word.get(word, tuple)():
+            if scenario.name == name:
+                return {name: scenario}
+    return {}
 
 
 @cache

@@ -44,6 +44,12 @@ def to_bilingual(text: str | Bilingual | None, *arguments: object) -> Bilingual:
     return Bilingual(english, translated(english, CHINESE) if english else None)
 
 
+def text_pair(text: str) -> list[str]:
+    """Return a text in English and in Chinese, for a script to choose from."""
+    pair = to_bilingual(text)
+    return [pair.english, pair.chinese or pair.english]
+
+
 def bilingual_sentence(text: str, names: frozenset[str] = frozenset()) -> Bilingual:
     """Translate a text and capitalize the English, unless it starts with one of `names`."""
     pair = to_bilingual(text)

@@ -31,8 +31,8 @@ def test_{name}() -> None:
 '''
 
 
-def trace_pytest(replayed: Replay) -> str:
-    """Return a test that passes now, and fails once the trace shows something else."""
+def trace_pytest(replayed: Replay, name: str | None = None) -> str:
+    """Return a test that passes now, and fails once the trace shows something else. `name` replaces its id."""
     trace, reproduces = replayed.trace, replayed.finding is not None
     notice = "" if reproduces else f" {current_outcome(trace.property, replayed.kind, replayed.why_gone)}"
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
@@ -64,7 +64,7 @@ def trace_pytest(replayed: Replay) -> str:
         there=reproduces,
         other=not reproduces,
         trace=_literal(content),
-        name=trace.id.lower().replace("-", "_"),
+        name=name or trace.id.lower().replace("-", "_"),
         once=once_fixed if reproduces else "To expect it again",
         sentence=_escape_docstring(
             f"{trace.scenario}{with_mutant}{outcome} in {plural(len(trace.actions), 'step')}.{notice}"

@@ -3,19 +3,22 @@
 Everything is imported lazily, so that checking Raft does not load Kubernetes, Z3 or the translations.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from seatrial.core.scenario import Scenario
 
 
-def _raft() -> tuple[Scenario, ...]:
+def _raft() -> Iterator[Scenario]:
+    """Yield the common scenarios before the others are imported."""
+    from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS  # noqa: PLC0415
+
+    yield from RAFT_SCENARIOS
     from seatrial.scenarios.raft.extensions import EXTENSIONS  # noqa: PLC0415
     from seatrial.scenarios.raft.liveness_scenarios import LIVENESS_SCENARIOS  # noqa: PLC0415
     from seatrial.scenarios.raft.operations import OPERATIONS  # noqa: PLC0415
-    from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS  # noqa: PLC0415
 
-    return (*RAFT_SCENARIOS, *LIVENESS_SCENARIOS, *OPERATIONS, *EXTENSIONS)
+    yield from (*LIVENESS_SCENARIOS, *OPERATIONS, *EXTENSIONS)
 
 
 def combined_scenario(name: str) -> Scenario | None:
@@ -39,7 +42,7 @@ def _kubernetes() -> tuple[Scenario, ...]:
     return SCENARIOS
 
 
-SCENARIOS_OF: Mapping[str, Callable[[], tuple[Scenario, ...]]] = {
+SCENARIOS_OF: Mapping[str, Callable[[], Iterable[Scenario]]] = {
     "raft": _raft,
     "ongaro": _ongaro,
     "kubernetes": _kubernetes,

@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from urllib.parse import quote
 
-from attrs import frozen
+from attrs import evolve, frozen
 from cattrs import structure
 from cattrs.errors import BaseValidationError
 
@@ -59,6 +59,20 @@ MAX_NARROW_ENTRIES = 5
 
 
 @frozen
+class Live:
+    """The pages that run a model in the browser: their URLs by title, and the player's URL by trace id.
+
+    The URL for a trace is followed by the number of a step.
+    """
+
+    pages: Mapping[str, str]
+    players: Mapping[str, str]
+
+
+NOT_LIVE = Live({}, {})
+
+
+@frozen
 class GalleryEntry:
     """A trace in the gallery. `topic` is the heading it is listed under."""
 
@@ -66,8 +80,8 @@ class GalleryEntry:
     name: str
     narrative: Narrative
     claim: Caption | None = None
-    play: tuple[str, str] | None = None
-    """The URL of the trace's play page, and its encoded run."""
+    play: tuple[str, str | None] | None = None
+    """The URL of the trace's play page, and its encoded run unless that page is `Live`."""
 
     @property
     def page(self) -> str:
@@ -152,6 +166,7 @@ def gallery_files(
     drivers: Collection[str],
     *,
     on_page: Callable[[], None],
+    live: Live = NOT_LIVE,
 ) -> Iterator[tuple[str, str]]:
     """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index."""
     _check_page_names(traces, paths)
@@ -163,6 +178,8 @@ def gallery_files(
         for name in names:
             if name not in entries:
                 entry = _load_entry(files[name], traces, captions, play_urls, drivers)
+                if entry.narrative.id in live.players:
+                    entry = evolve(entry, play=(live.players[entry.narrative.id], None))
                 entries[name] = entry
                 yield entry.page, trace_html(entry.narrative, INDEX, entry.claim, play=entry.play)
                 on_page()
@@ -177,7 +194,7 @@ def gallery_files(
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
-    yield INDEX, index_html(entries.values(), courses=courses)
+    yield INDEX, index_html(entries.values(), courses=courses, live=live)
 
 
 def _check_page_names(traces: Path, paths: Iterable[Path]) -> None:
@@ -294,7 +311,11 @@ def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progres
 
 
 def index_html(
-    entries: Iterable[GalleryEntry], lessons: Sequence[Lesson] = (), *, courses: Sequence[Course] = ()
+    entries: Iterable[GalleryEntry],
+    lessons: Sequence[Lesson] = (),
+    *,
+    courses: Sequence[Course] = (),
+    live: Live = NOT_LIVE,
 ) -> str:
     """Render the index: courses, mutants in catalogue order, other traces. `lessons` form one more course."""
     rank = {mutant.name: number for number, mutant in enumerate(zoo_entries())}
@@ -309,6 +330,7 @@ def index_html(
         to_bilingual(title),
         assets=("gallery.css", "gallery.js"),
         courses=[course for course in (Course(tuple(lessons)), *courses) if course.lesson],
+        live=live.pages,
         sections=sections,
         introduction=introduction,
         count=count,

@@ -5,7 +5,7 @@ Many states share a picture, and pictures share most of their lines. Each is sto
 
 from collections.abc import Hashable, Sequence
 from itertools import groupby
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from seatrial._compat.hooks import picture_of
 from seatrial.checker.case import Case
@@ -17,7 +17,9 @@ from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import document, draw_legend, stack
 from seatrial.render.pictures.hosts import draw_pictures, picture_legend
 from seatrial.render.pictures.strip import PADDING
-from seatrial.teaching.transition_table import TransitionTable, reachable_rows
+
+if TYPE_CHECKING:
+    from seatrial.teaching.transition_table import TransitionTable
 
 MAX_STATES, MAX_ROWS, MAX_PICTURES = 2_000_000, 50_000, 2_000
 """Limits on the states to search, their combinations of local states, and the distinct pictures."""
@@ -44,7 +46,7 @@ def _draw(picture: Picture, language: str) -> str:
 
 
 def tabulate_pictures(
-    case: Case, table: TransitionTable, max_states: int, on_progress: ProgressCallback
+    case: Case, table: "TransitionTable", max_states: int, on_progress: ProgressCallback
 ) -> dict[str, Json] | None:
     """Return the pictures of all reachable states, or None if there are none or too many.
 
@@ -52,6 +54,8 @@ def tabulate_pictures(
     node for the next process, and for the last process to an index into ``drawings``. A drawing has a list of
     indices into ``lines`` for each language.
     """
+    from seatrial.teaching.transition_table import reachable_rows  # noqa: PLC0415  # stories need no NumPy
+
     if initial_picture(case) is None:
         return None
     rows = reachable_rows(table, Limits(states=min(max_states, MAX_STATES)), on_progress)

@@ -4,10 +4,8 @@ A static page embeds the bounded model's transition table and needs no server. F
 correct protocol, to show where the two differ. A `LivePage` is unbounded and fetches transitions on demand.
 """
 
-from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any
-from zlib import compress
 
 from attrs import frozen
 from numpy import base_repr
@@ -23,8 +21,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Property
 from seatrial.render.bilingual import Bilingual, to_bilingual
-from seatrial.render.html.page import render
-from seatrial.support.printable import display_json
+from seatrial.render.html.page import pack_data, render
 from seatrial.support.text import say
 from seatrial.teaching.encoding import StringTable, TableEncoder
 from seatrial.teaching.lazy_table import LazyTable
@@ -111,7 +108,7 @@ def _page(
         goal=goal,
         live=live,
         story_url=story_url,
-        packed=b64encode(compress(display_json(data).encode(), 9)).decode(),
+        packed=pack_data(data),
     )
 
 

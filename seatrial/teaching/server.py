@@ -20,7 +20,7 @@ class PageServer(ThreadingHTTPServer):
     """Serves `page()` on GET and passes JSON POST bodies to `respond`.
 
     It listens on loopback only. The URL contains a secret token, and the Host header is checked to prevent
-    DNS rebinding.
+    DNS rebinding. A request that another site's page makes is refused.
     """
 
     daemon_threads = True
@@ -71,10 +71,13 @@ class _Handler(BaseHTTPRequestHandler):
             self._send(HTTPStatus.OK, "application/json", response)
 
     def _authorize(self) -> bool:
-        if self.headers.get("Host") == self.server.host and self.path in self.server.pages:
-            return True
-        self.send_error(HTTPStatus.NOT_FOUND)
-        return False
+        if self.headers.get("Host") != self.server.host or self.path not in self.server.pages:
+            self.send_error(HTTPStatus.NOT_FOUND)
+            return False
+        if self.headers.get("Origin") not in {None, f"http://{self.server.host}"}:
+            self.send_error(HTTPStatus.FORBIDDEN)
+            return False
+        return True
 
     def _send(self, status: HTTPStatus, content_type: str, text: str) -> None:
         body = text.encode()

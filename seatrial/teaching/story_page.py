@@ -5,28 +5,23 @@ Both describe a state to ``story.js`` in the same way.
 """
 
 import shlex
-from base64 import b64encode
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import Any
-from zlib import compress
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Self
 
 from attrs import evolve
 
-from seatrial.checker.case import Case
+from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
-from seatrial.checker.sequences import graph_of
 from seatrial.checker.trace.file import serialize
 from seatrial.core.console import SETTLE, Call, Console, Control
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
 from seatrial.core.picture import Route
-from seatrial.render.bilingual import to_bilingual
-from seatrial.render.html.page import render
-from seatrial.support.printable import display_json
+from seatrial.registry.catalogue import find_scenario
+from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching.picture_table import draw_bilingual
-from seatrial.teaching.play import Goal
 from seatrial.teaching.story import (
     Story,
     encode_move,
@@ -36,8 +31,11 @@ from seatrial.teaching.story import (
     story_header,
 )
 
+if TYPE_CHECKING:
+    from seatrial.teaching.play import Goal
+
 DEFAULT_DEPTH = 2
-ASSETS = ("unpack.js", "format.js", "links.js", "pictures.js", "story.js", "story.css")
+ASSETS = ("unpack.js", "format.js", "links.js", "pictures.js", "connection.js", "story.js", "story.css")
 
 
 class LiveStory:
@@ -48,9 +46,15 @@ class LiveStory:
         self._console = require_console(case)
         self._stories: dict[tuple[str, ...], Story] = {}
 
-    def html(self, language: str | None = None) -> str:
-        """Render the page."""
-        return _page(self._case, {}, language)
+    @classmethod
+    def of(cls, scenario: str) -> Self:
+        """Return the page that ``seatrial play`` opens for a scenario without options."""
+        return cls(make_case(scenario, find_scenario(scenario).play_parameters))
+
+    def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
+        """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""
+        data = {} if site is None else {"site": site, "first": self.respond({"moves": []})}
+        return _page(self._case, data, language)
 
     def respond(self, request: Any) -> dict[str, Any]:
         """Return the state after some ``moves``, or what the page ``wants``: its ``trace`` or its ``steps``.
@@ -105,7 +109,7 @@ def story_html(
     *,
     depth: int = DEFAULT_DEPTH,
     categories: Sequence[str] = ("host", "zone", "partition"),
-    goal: Goal | None = None,
+    goal: "Goal | None" = None,
     given: Collection[str] = (),
     on_progress: ProgressCallback = ignore_progress,
 ) -> str:
@@ -113,6 +117,8 @@ def story_html(
 
     With a `goal`, the player is to find a smallest outage. Raises WrongUsage if there is none.
     """
+    from seatrial.checker.sequences import graph_of  # noqa: PLC0415  # a live page needs no search
+
     console_type = require_console(case)
     graph = graph_of(case, depth, categories, given, on_progress)
     for state in graph.states:
@@ -180,7 +186,9 @@ def _command(case: Case) -> str:
     return shlex.join(words)
 
 
-def _page(case: Case, data: dict[str, Any], language: str | None, goal: Goal | None = None) -> str:
+def _page(case: Case, data: dict[str, Any], language: str | None, goal: "Goal | None" = None) -> str:
+    from seatrial.render.html.page import pack_data, render  # noqa: PLC0415  # a browser needs no Jinja
+
     data = {**data, "header": story_header(case), "opening": statements(require_console(case).opening)}
     return render(
         "story.html.jinja",
@@ -191,7 +199,8 @@ def _page(case: Case, data: dict[str, Any], language: str | None, goal: Goal | N
         case=case,
         goal=goal,
         depth=data.get("depth"),
-        packed=b64encode(compress(display_json(data).encode(), 9)).decode(),
+        is_site="site" in data,
+        packed=pack_data(data),
     )
 
 
@@ -215,9 +224,3 @@ def _encode_control(control: Control) -> dict[str, Any]:
 
 def _sentence(events: Iterable[str]) -> list[str]:
     return text_pair(joined("; ", events))
-
-
-def text_pair(text: str) -> list[str]:
-    """Return a text in English and in Chinese, for a script to choose from."""
-    pair = to_bilingual(text)
-    return [pair.english, pair.chinese or pair.english]

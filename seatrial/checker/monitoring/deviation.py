@@ -112,7 +112,9 @@ def return_type(method: Any, owner: type) -> Any:
 
 def find_type_error(value: Any, expected: Any) -> str | None:
     """Describe a type error in a value or one of its fields, or return None."""
-    # Imported lazily, because only mutants need it.
+    if type(value) is expected and expected in {bool, int}:
+        return None
+    # Imported lazily, because it is slow to import.
     from typeguard import CollectionCheckStrategy, ForwardRefPolicy, TypeCheckError, check_type  # noqa: PLC0415
 
     # A mutant may add its own records to a set, for example to count a vote twice.

@@ -4,15 +4,17 @@ A script runs on a system without bounds. But a budget also decides which action
 ``crashes=0`` there is none for a crash. So budgets start high, and double when a script uses one up.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.script import without_bounds as without_bounds  # noqa: PLC0414  # released here
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
 from seatrial.core.scenario import Scenario
-from seatrial.core.system import GlobalState, System
+from seatrial.core.system import Action, GlobalState, System
 
 Values = Mapping[str, int | None]
 
@@ -73,6 +75,24 @@ def fitting(case: Case, system: System, states: Sequence[GlobalState]) -> list[V
         minimums[IN_FLIGHT] = max(*counts, counts[-1] + capacity)
     smallest = raised(case, case.parameters, minimums)
     return [smallest, raised(case, smallest, dict.fromkeys(budgets, 1))]
+
+
+def least_case(
+    given: Case, wide: Case, build: Callable[[Values], Case], run: Sequence[Action]
+) -> tuple[Case, tuple[Action, ...], bool]:
+    """Return the case with the least budgets for a run of `wide`, its actions, and if they exceed a bound.
+
+    `given` has the user's own parameters, and `build` returns the case for others.
+    """
+    states = states_of(wide.system, run)
+    for values in (*fitting(given, wide.system, states), wide.parameters):
+        case = build(values)
+        actions = follow(case.system, run)
+        followed = states_of(case.system, actions)
+        if len(actions) == len(run) and (not actions or followed[-1] == states[-1]):
+            break
+    results = map(case.system.step, followed, actions)
+    return case, actions, any(result and result[1] for result in results)
 
 
 def _dashed(name: str) -> str:

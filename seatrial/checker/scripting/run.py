@@ -12,11 +12,10 @@ from seatrial.checker.scripting.bounds import (
     INITIAL_BUDGET,
     Values,
     budgets_of,
-    fitting,
+    least_case,
     raised,
     usage,
 )
-from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import NotPossible
@@ -131,12 +130,4 @@ class Run(ScriptedExecution):
 
     def recorded(self) -> tuple[Case, tuple[Action, ...], bool]:
         """Return the case with the least budgets for this run, its actions, and if they exceed a bound."""
-        states = states_of(self.system, self.actions)
-        for values in (*fitting(self.given, self.case.system, states), self.case.parameters):
-            case = self._case_for(values)
-            actions = follow(case.system, self.actions)
-            followed = states_of(case.system, actions)
-            if len(actions) == len(self.actions) and (not actions or followed[-1] == states[-1]):
-                break
-        results = map(case.system.step, followed, actions)
-        return case, actions, any(result and result[1] for result in results)
+        return least_case(self.given, self.case, self._case_for, self.actions)

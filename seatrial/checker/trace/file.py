@@ -10,6 +10,7 @@ from base64 import b32encode
 from collections.abc import Collection, Mapping, Sequence
 from functools import cache
 from hashlib import sha256
+from os.path import isfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, get_args
 
@@ -22,6 +23,7 @@ from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.library import find_trace, is_trace_id, is_trace_name, named_traces
+from seatrial.checker.trace.link import decode_link, is_link, linked_trace
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.encoding import Json, encode
@@ -189,7 +191,12 @@ def is_asyncio_failure(content: Json) -> bool:
 
 
 def load_json(path: Path) -> Json:
-    """Return the JSON of a file, or of the trace with a cited id."""
+    """Return the JSON of a file, or of the trace with a cited id or link."""
+    if is_link(path.as_posix()) and not isfile(path):  # noqa: PTH113  # a link may be too long for a name
+        fields = decode_link(path.as_posix())
+        if "trace" not in fields or "moves" in fields:
+            raise WrongUsage("this link holds a played run; open it in a browser, and choose Save as a trace")
+        return linked_trace(fields["trace"])
     try:
         is_cited = (is_trace_id(str(path)) or is_trace_name(str(path))) and not path.is_file()
         content = find_trace(str(path)) if is_cited else json.loads(read_text(path))

@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from seatrial._compat.stored_names import current_property
+from seatrial.checker.trace.recent import recent_file
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.support.files import read_text
@@ -46,7 +47,8 @@ def find_trace(identifier: str) -> Json:
     """Return the JSON of the trace with an id or a name. Raises WrongUsage if there is none."""
     if is_trace_name(identifier):
         return json.loads(read_text(named_traces()[identifier]))
-    wanted, known_ids = identifier.strip().upper(), []
+    wanted = identifier.strip().upper()
+    known_ids = [*_shipped_files()]
     for content in _candidates(wanted):
         if isinstance(content, dict) and isinstance(content.get("id"), str):
             if content["id"] == wanted:
@@ -54,14 +56,14 @@ def find_trace(identifier: str) -> Json:
             known_ids.append(content["id"])
     hint = "".join(f" (did you mean {near}?)" for near in closest_match(wanted, known_ids, cutoff=0.8)[:1])
     raise WrongUsage(
-        f"the trace {wanted} is neither built in nor in {TRACES}/{hint}; give the path of its file, "
+        f"the trace {wanted} is neither built in nor in {TRACES}/{hint}, and no recent command printed it; give the path of its file, "
         "or run the command in its citation"
     )
 
 
 def is_shipped(identifier: str) -> bool:
     """Return whether a trace is built in, so that its id opens anywhere."""
-    return identifier in _shipped_ids()
+    return identifier in _shipped_files()
 
 
 @cache
@@ -81,18 +83,19 @@ def traces_in(file: Path) -> list[Json]:
     return [*map(json.loads, text.splitlines() if file.suffix == ".jsonl" else [text])]
 
 
-def _shipped() -> Iterator[Json]:
+@cache
+def _shipped_files() -> Mapping[str, Path]:
+    """Return the first file with each built-in trace. Parsing all of them would take much longer."""
+    files: dict[str, Path] = {}
     for file in (*sorted(SHIPPED.glob("*/**/*.json")), CLAIM_EVIDENCE, QUESTION_EVIDENCE, RETIRED):
-        yield from traces_in(file)
+        for identifier in re.findall(rb'"id": ?"(ST-\w{10})"', file.read_bytes()):
+            files.setdefault(identifier.decode(), file)
+    return files
 
 
 def _candidates(identifier: str) -> Iterator[Json]:
-    yield from _shipped()
-    for directory in (".", TRACES):
+    if is_shipped(identifier):
+        yield from traces_in(_shipped_files()[identifier])
+    for file in (Path(f"{identifier}.json"), Path(TRACES, f"{identifier}.json"), recent_file(identifier)):
         with suppress(OSError, ValueError, RecursionError):
-            yield json.loads(read_text(Path(directory, f"{identifier}.json")))
-
-
-@cache
-def _shipped_ids() -> frozenset[str]:
-    return frozenset(content["id"] for content in _shipped())
+            yield json.loads(read_text(file))

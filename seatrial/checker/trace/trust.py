@@ -72,11 +72,22 @@ def _outermost(reference: str) -> tuple[str, str]:
     return module, path.partition(".")[0]
 
 
+def is_own_name(name: str) -> bool:
+    """Return whether a scenario's or mutant's name refers to no driver, and to no module but our models."""
+    module, separator, _ = current_reference(name).partition(":")
+    return "@" not in name and (not separator or _is_model_module(module))
+
+
+def _is_model_module(module: str) -> bool:
+    if not _MODEL_MODULE.fullmatch(module):
+        return False
+    path = Path(__file__).parents[3].joinpath(*module.split("."))
+    return path.with_suffix(".py").is_file() or (path / "__init__.py").is_file()
+
+
 def _is_available(module: str) -> bool:
-    if _MODEL_MODULE.fullmatch(module):
-        path = Path(__file__).parents[3].joinpath(*module.split("."))
-        if path.with_suffix(".py").is_file() or (path / "__init__.py").is_file():
-            return True
+    if _is_model_module(module):
+        return True
     if module not in sys.modules:
         scenarios()  # imports the catalogues of installed plugins
     return sys.modules.get(module) is not None

@@ -8,6 +8,7 @@ from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from hashlib import sha256
 from typing import Any
+from zlib import compress
 
 from markupsafe import Markup
 
@@ -15,6 +16,7 @@ from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.bilingual import Bilingual, Caption
 from seatrial.render.html.view import Page, frame_data
 from seatrial.render.templating import environment, read
+from seatrial.support.printable import display_json
 
 
 def trace_html(
@@ -22,7 +24,7 @@ def trace_html(
     index: str | None = None,
     claim: Caption | None = None,
     language: str | None = None,
-    play: tuple[str, str] | None = None,
+    play: tuple[str, str | None] | None = None,
 ) -> str:
     """Render a trace.
 
@@ -31,7 +33,8 @@ def trace_html(
         index: URL of an index page to link back to.
         claim: The statement that the trace decides. Other properties are then hidden.
         language: ``en`` or `CHINESE`. None uses the browser's language.
-        play: The URL of a play page and the encoded run, to link each step to.
+        play: The URL of a play page and the encoded run, to link each step to. Without a run, the URL
+            is followed by the number of the step.
     """
     page = Page(narrative, claim, play)
     data = page.data(read("script.js"))
@@ -55,19 +58,24 @@ def render(
     assets: Sequence[str] = (),
     *,
     allow_fetch: bool = False,
+    allow_frames: bool = False,
     **context: Any,
 ) -> str:
     """Render a template, with a content security policy that allows only its own style and script.
 
-    `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests.
+    `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests and workers.
+    `allow_frames` lets the page show the page of a trace in a frame, which inherits the policy.
     """
     style, script = (
         "\n".join(read(name) for name in (base, *assets) if name.endswith(suffix))
         for base, suffix in (("style.css", ".css"), ("script.js", ".js"))
     )
     policy = content_policy(style, script)
+    if allow_frames:
+        policy = policy.replace("style-src", f"frame-src blob:; style-src '{_hash(read('style.css'))}'")
+        policy = policy.replace("script-src", f"script-src '{_hash(read('script.js'))}'")
     if allow_fetch:
-        policy += "; connect-src 'self'"
+        policy += "; worker-src 'self'; connect-src 'self'"
     return (
         environment()
         .get_template(template)
@@ -81,6 +89,11 @@ def render(
             **context,
         )
     )
+
+
+def pack_data(data: Mapping[str, Any]) -> str:
+    """Return the data of a play page as ``unpack.js`` reads it."""
+    return b64encode(compress(display_json(data).encode(), 9)).decode()
 
 
 def content_policy(style: str, script: str) -> str:

@@ -26,7 +26,7 @@ class Page:
     """The values that ``trace.html.jinja`` renders."""
 
     def __init__(
-        self, narrative: Narrative, claim: Caption | None = None, play: tuple[str, str] | None = None
+        self, narrative: Narrative, claim: Caption | None = None, play: tuple[str, str | None] | None = None
     ) -> None:
         self.narrative, self.claim, self.play = narrative, claim, play
         self.names = frozenset(process.id for process in narrative.processes)

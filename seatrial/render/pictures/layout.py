@@ -5,7 +5,6 @@ from itertools import accumulate, pairwise
 from math import hypot
 
 from attrs import evolve
-from rich.cells import cell_len
 
 from seatrial.checker.narration.narrative import Flight, Moment, StateView
 from seatrial.render.pictures.diagram import (
@@ -22,6 +21,7 @@ from seatrial.render.pictures.diagram import (
     flights_of,
     lanes_of,
 )
+from seatrial.render.pictures.measure import cell_count
 from seatrial.support.printable import printable
 
 LOST_FRACTION = 0.6
@@ -63,7 +63,7 @@ class _Layout:
         self.lane_width: dict[str, float] = {}
         self.width = size.gutter
         for process in self.shown:
-            lane = max(size.lane, max(map(cell_len, _wrap_name(printable(process.name)))) * size.letter)
+            lane = max(size.lane, max(map(cell_count, _wrap_name(printable(process.name)))) * size.letter)
             lane = self.lane_width[process.id] = min(lane, size.max_lane)
             self.lane_x[process.id] = round(self.width + lane / 2, 1)
             self.width += lane

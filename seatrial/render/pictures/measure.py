@@ -40,6 +40,12 @@ def text_width(text: str, size: float, *, is_bold: bool = False) -> float:
     return size * fsum(_character_width(character, BOLD_FACTOR if is_bold else 1) for character in text)
 
 
+def cell_count(text: str) -> int:
+    """Return the width of a text in a monospaced font, in which a Chinese character takes two cells."""
+    spacing = (character for character in text if not unicodedata.combining(character))
+    return sum(2 if unicodedata.east_asian_width(character) in {"W", "F"} else 1 for character in spacing)
+
+
 def _character_width(character: str, weight: float) -> float:
     if character.isascii():
         return _ASCII_WIDTHS.get(character, 0.64) * weight

@@ -1,6 +1,13 @@
 // Hides the gallery entries that do not match every filter, and any section left empty.
 (() => {
   "use strict";
+  // A citation links to the site itself, and the player opens it.
+  const forward = () => {
+    const player = document.querySelector("#live a");
+    if (player && /^#v\d/.test(location.hash)) location.replace(player.href + location.hash);
+  };
+  addEventListener("hashchange", forward);
+  forward();
   const entries = Array.from(document.querySelectorAll(".pieces > li"));
   const filters = Array.from(document.querySelectorAll(".filters [data-by]"));
   const matches = (entry) => filters.every((filter) => {

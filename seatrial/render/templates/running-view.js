@@ -1,29 +1,40 @@
-// Draws the frames of a running cluster. See `seatrial.teaching.running.frames`. A recording has no `onMove`.
+// Draws the frames of one run. See `seatrial.teaching.running.frames`. A recording has no `onMove`.
 // Controls are updated in place, so that they keep the focus and can be clicked while the cluster runs.
-const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capitalize }, onMove) => {
+const createRunningView = ({ names, longestTimeout, properties, script }, formatter, { onMove, onInspect, isInspecting }) => {
   const RADIUS = 58;
-  const MIN_COLUMNS = 12;
+  const { gettext, isChinese, capitalize } = formatter;
   const query = (selector) => document.querySelector(selector);
   const localize = (pair) => pair[Number(isChinese())];
   const position = (name) => {
     const angle = (2 * Math.PI * names.indexOf(name)) / names.length;
     return [232 * Math.sin(angle), -204 * Math.cos(angle)];
   };
-  const createControl = (attributes, ...children) => {
-    const shape = createShape("g", { ...attributes, role: onMove ? "button" : "img" }, createShape("title", {}), ...children);
-    if (!onMove) return shape;
-    shape.tabIndex = 0;
+  const degrees = (ends) => {
+    const [[x1, y1], [x2, y2]] = ends.map(position);
+    return (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  };
+  // A point between two servers, in the lane of that direction.
+  const along = (ends, share) => {
+    const [[x1, y1], [x2, y2]] = ends.map(position);
+    const length = Math.hypot(x2 - x1, y2 - y1);
+    const margin = (RADIUS + 20) / length;
+    const ahead = margin + (1 - 2 * margin) * share;
+    const aside = 12 / length;
+    return `${x1 + (x2 - x1) * ahead - (y2 - y1) * aside} ${y1 + (y2 - y1) * ahead + (x2 - x1) * aside}`;
+  };
+  const createControl = (subject, attributes, ...children) => {
+    const shape = createShape("g", { ...attributes, role: "button", tabindex: 0 }, createShape("title", {}), ...children);
     shape.onpointerdown = (event) => shape.setPointerCapture(event.pointerId); // a message moves on during a click
-    shape.onclick = (event) => onMove((event.shiftKey && shape.shiftMove) || shape.move);
-    shape.onkeydown = (event) => {
-      if (event.key !== "Enter" && event.key !== " ") return;
+    shape.onclick = (event) => (isInspecting() ? onInspect(subject) : onMove((event.shiftKey && shape.shiftMove) || shape.move));
+    shape.oncontextmenu = (event) => {
       event.preventDefault();
-      shape.onclick(event);
+      onInspect(subject);
     };
+    shape.onkeydown = (event) => event.key === "Enter" && shape.onclick(event);
     return shape;
   };
   const setControl = (shape, state, verb, move) => {
-    const label = onMove ? `${verb} ${state}` : state;
+    const label = `${isInspecting() ? gettext("Inspect:") : verb} ${state}`;
     shape.setAttribute("aria-label", label);
     shape.firstChild.textContent = label;
     shape.move = move;
@@ -37,30 +48,39 @@ const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capi
     drawn.set(part, JSON.stringify([isChinese(), value]));
     return previous !== drawn.get(part);
   };
+  const has = (list, ends) => list.some((other) => other.join() === ends.join());
+  const isCut = (frame, ends) => has(frame.cuts, ends.toSorted());
 
   const links = names.flatMap((name, index) => names.slice(index + 1).map((peer) => {
-    const [[x1, y1], [x2, y2]] = [name, peer].map(position);
+    const ends = [name, peer];
+    const [[x1, y1], [x2, y2]] = ends.map(position);
     const lines = ["target", "body"].map((kind) => createShape("line", { class: kind, x1, y1, x2, y2 }));
-    return { ends: [name, peer], shape: createControl({}, ...lines, createShape("text", { x: (x1 + x2) / 2, y: (y1 + y2) / 2 }, "✕")) };
+    const barriers = [ends, ends.toReversed()].map((direction) => {
+      const transform = `translate(${along(direction, 0.4)}) rotate(${degrees(direction)})`;
+      return { direction, shape: createShape("path", { class: "barrier", d: "M-26 0h40m-11-8l11 8l-11 8M20-11v22", transform }) };
+    });
+    const cross = createShape("text", { x: (x1 + x2) / 2, y: (y1 + y2) / 2 }, "✕");
+    return { ends, barriers, shape: createControl({ ends }, {}, ...lines, cross, ...barriers.map(({ shape }) => shape)) };
   }));
   const nodes = names.map((name) => {
     const timer = createShape("circle", { class: "timer", r: RADIUS + 7, pathLength: 1, transform: "rotate(-90)" });
-    const texts = [{ y: -29, class: "server-name" }, { y: -1 }, { y: 22 }, { y: 41, class: "tally" }].map((attributes) => createShape("text", attributes));
-    const shape = createControl({ transform: `translate(${position(name)})`, "data-server": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts);
+    const texts = [{ y: -31, class: "server-name" }, { y: -4 }, { y: 18 }, { y: 39, class: "tally" }].map((attributes) => createShape("text", attributes));
+    const shape = createControl({ server: name }, { transform: `translate(${position(name)})`, "data-server": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts);
     return { name, shape, timer, texts, prompt: createElement("button"), isolate: createElement("button") };
   });
   const packets = new Map();
-  query("#cluster").append(...[...links, ...nodes].map(({ shape }) => shape));
+  query("#cluster").replaceChildren(...[...links, ...nodes].map(({ shape }) => shape));
   query("#logs").style.setProperty("--rows", names.length + 1);
-  if (onMove) query("#server-buttons").append(...nodes.flatMap(({ prompt, isolate }) => [prompt, isolate]));
+  query("#server-buttons").replaceChildren(...(onMove ? nodes.flatMap(({ prompt, isolate }) => [prompt, isolate]) : []));
 
   const drawServer = ({ name, role, term, vote, votes }, { shape, texts, prompt, isolate }, cuts) => {
     const [kind] = role;
     const lines = [name, localize(role), gettext("term {}", term)];
-    const tally = kind === "candidate" ? "●".repeat(votes).padEnd(names.length, "○") : "";
+    const isCandidate = kind.endsWith("candidate");
+    const tally = isCandidate ? "●".repeat(votes).padEnd(names.length, "○") : "";
     [...lines, tally].forEach((line, index) => setText(texts[index], line));
     shape.dataset.role = kind;
-    const state = [...lines, localize(vote)].filter(Boolean).join(", ");
+    const state = [...lines, isCandidate ? gettext("{} of {} votes", votes, names.length) : localize(vote)].filter(Boolean).join(", ");
     if (kind === "down") setControl(shape, state, gettext("Restart:"), ["restart", name]);
     else setControl(shape, state, gettext("Crash:"), ["crash", name]);
     const setButton = (button, text, move) => {
@@ -76,44 +96,53 @@ const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capi
     setButton(isolate, isIsolated ? gettext("Reconnect") : gettext("Isolate"), ["toggle-links", name, ...peers]);
     isolate.disabled = !peers.length;
   };
-  const drawLink = ({ ends, shape }, cuts) => {
-    const isCut = cuts.some((cut) => cut.join() === ends.join());
-    shape.dataset.cut = isCut;
-    setControl(shape, ends.join("–"), isCut ? gettext("Reconnect") : gettext("Cut:"), ["toggle-links", ...ends]);
+  const drawLink = ({ ends, barriers, shape }, frame) => {
+    const isBlocked = barriers.map((barrier) => barrier.shape.classList.toggle("blocked", has(frame.oneWay, barrier.direction)));
+    const isBroken = isCut(frame, ends) || isBlocked.every(Boolean);
+    shape.dataset.cut = isCut(frame, ends);
+    setControl(shape, ends.join("–"), isBroken ? gettext("Reconnect") : gettext("Cut:"), ["toggle-links", ...ends]);
   };
   const drawLogs = (servers) => {
-    const length = Math.max(MIN_COLUMNS, ...servers.map(({ log }) => log.length));
-    const row = (heading, cell) => createElement("tr", {}, heading, ...Array.from({ length }, (_, index) => cell(index)));
-    const entry = ({ log, commit }, index) => {
-      if (index >= log.length) return createElement("span");
-      const box = withEpoch(createElement("span", {}, log[index]), log[index]);
-      box.dataset.committed = index < commit;
-      return box;
-    };
-    const column = (text) => createElement("th", { scope: "col" }, text);
-    query("#log-table").replaceChildren(
-      row(column(gettext("index")), (index) => column(index + 1)),
-      ...servers.map((server) => row(createElement("th", { scope: "row" }, server.name), (index) => createElement("td", {}, entry(server, index)))),
-    );
-    if (hasChanged("length", length)) query("#log-scroller").scrollLeft = length > MIN_COLUMNS ? query("#log-table").offsetWidth : 0;
+    query("#log-table").replaceChildren(...renderLogs(servers, formatter, onInspect));
+    const length = Math.max(...servers.map(({ log }) => log.length));
+    if (hasChanged("length", length)) query("#log-scroller").scrollLeft = query("#log-table").offsetWidth;
   };
-  const drawStatus = (events, violations) => {
-    const violated = Object.keys(violations);
-    const lines = events.length ? events.map(localize) : [gettext("When a ring runs out, that server starts an election.")];
-    if (violated.length) lines.splice(0, lines.length, localize(violations[violated[0]]), lines[0]);
-    query("#said").replaceChildren(...lines.map((line, index) => createElement("p", { ariaHidden: String(index > 0) }, capitalize(line))));
-    const properties = document.querySelectorAll("[data-property]");
-    properties.forEach((item) => item.classList.toggle("violated", item.dataset.property in violations));
+  // While a script plays, its steps are the headlines, and its outcome comes last.
+  const headlines = (frame, events) => {
+    const lines = events.map(localize);
+    const [violation] = Object.values(frame.violations);
+    const ending = frame.step === script?.steps && script.ending;
+    if (ending) {
+      const isRepeated = ending.loop !== null && ending.loop < script.steps;
+      const detail = isRepeated ? gettext("Steps {} to {} repeat forever.", ending.loop + 1, script.steps) : lines[0];
+      return { lines: [localize(ending.text), detail], isViolation: ending.isViolation };
+    }
+    if (violation && frame.step === null) return { lines: [localize(violation), lines[0]], isViolation: true };
+    if (lines.length) return { lines, isViolation: false };
+    return { lines: [frame.step === null ? gettext("When a ring runs out, that server starts an election.") : gettext("The initial state")], isViolation: false };
+  };
+  const drawStatus = (frame, events) => {
+    const { lines, isViolation } = headlines(frame, events);
+    query("#said").replaceChildren(...lines.filter(Boolean).map((line, index) => createElement("p", { ariaHidden: String(index > 0) }, capitalize(line))));
+    query("#said p").classList.toggle("violated", isViolation);
+    const cited = isViolation && frame.step !== null ? [script.ending.property] : [];
+    const violated = [...new Set([...cited, ...Object.keys(frame.violations)])];
+    query("#checks ul").replaceChildren(...properties.map((name) => createElement("li", { className: violated.includes(name[0]) ? "violated" : "" }, localize(name))));
     const summary = query("#checks summary");
-    summary.textContent = violated.length ? `✕ ${gettext("Violated in this run: {}", violated.join(", "))}` : `✓ ${gettext("{} properties checked, none violated so far", properties.length)}`;
-    [summary, query("#said p")].forEach((element) => element.classList.toggle("violated", violated.length > 0));
+    summary.textContent = violated.length ? `✕ ${gettext("Violated in this run: {}", violated.join(", "))}` : `✓ ${gettext("{} safety properties checked, none violated so far", properties.length)}`;
+    summary.classList.toggle("violated", violated.length > 0);
+  };
+  const createPacket = ({ ends, look: [kind, symbol], text }) => {
+    const arrow = createShape("path", { class: "arrow", d: "M13-11L29 0L13 11z", transform: `rotate(${degrees(ends)})` });
+    const circles = [createShape("circle", { class: "target", r: 10 }), createShape("circle", { class: "body", r: 16 })];
+    return createControl({ message: text[0] }, { class: `packet ${kind}` }, arrow, ...circles, createShape("text", {}, symbol));
   };
   const drawPackets = (flights, messages) => {
     const gone = new Set(packets.keys());
     flights.forEach(([number, start, due]) => {
-      const { ends, look: [kind, symbol], text } = messages[number];
+      const { ends, text } = messages[number];
       const [id] = text;
-      const shape = packets.get(id)?.shape ?? createControl({ class: `packet ${kind}` }, createShape("circle", { class: "target", r: 10 }), createShape("circle", { class: "body", r: 16 }), createShape("text", {}, symbol));
+      const shape = packets.get(id)?.shape ?? createPacket(messages[number]);
       if (!gone.delete(id)) query("#cluster").append(shape);
       setControl(shape, localize(text), gettext("Drop:"), ["lose", id]);
       shape.shiftMove = ["duplicate", id];
@@ -132,10 +161,10 @@ const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capi
       const servers = frame.servers.map((number) => stretch.servers[number]);
       const events = frame.events.map((number) => stretch.events[number]);
       servers.forEach((server, index) => drawServer(server, nodes[index], frame.cuts));
-      links.forEach((link) => drawLink(link, frame.cuts));
+      links.forEach((link) => drawLink(link, frame));
       drawPackets(frame.flights, stretch.messages);
-      if (hasChanged("logs", servers.map(({ log, commit }) => [log, commit]))) drawLogs(servers);
-      if (hasChanged("status", [events, frame.violations])) drawStatus(events, frame.violations);
+      if (hasChanged("logs", servers.map(({ log, values, committed, compacted, progress }) => [log, values, committed, compacted, progress]))) drawLogs(servers);
+      if (hasChanged("status", [events, frame.violations, frame.step])) drawStatus(frame, events);
     },
     // With reduced motion, rings change only with the frame, and messages stand still.
     drawMotion: (frame, time, isReduced) => {
@@ -144,14 +173,10 @@ const createRunningView = ({ names, longestTimeout }, { gettext, isChinese, capi
         timer.setAttribute("stroke-dasharray", `${left / longestTimeout} 1`);
       });
       packets.forEach(({ shape, ends, start, due }) => {
-        const [[x1, y1], [x2, y2]] = ends.map(position);
-        const length = Math.hypot(x2 - x1, y2 - y1);
-        const margin = (RADIUS + 20) / length;
-        const isCut = frame.cuts.some((cut) => ends.every((end) => cut.includes(end)));
-        const progress = Math.min(isReduced ? 0.7 : (time - start) / (due - start), isCut ? 0.4 : 1);
-        const along = margin + (1 - 2 * margin) * progress;
-        const aside = 10 / length; // opposite directions have their own lanes
-        shape.setAttribute("transform", `translate(${x1 + (x2 - x1) * along - (y2 - y1) * aside} ${y1 + (y2 - y1) * along + (x2 - x1) * aside})`);
+        const isBlocked = isCut(frame, ends) || has(frame.oneWay, ends);
+        const progress = Math.min(isReduced && frame.step === null ? 0.7 : ((isReduced ? frame.time : time) - start) / (due - start), isBlocked ? 0.4 : 1);
+        shape.setAttribute("transform", `translate(${along(ends, progress)})`);
+        shape.classList.toggle("undelivered", frame.step !== null && due > script.steps * script.stepTime); // the script never needs it
       });
     },
   };

@@ -1,4 +1,4 @@
-// The player of a running cluster. It holds one stretch of frames; the server has the rest of the run.
+// The player of a running cluster. It holds one stretch of frames; Python has the rest of the run.
 // Times are the model's, in microseconds. See `seatrial.teaching.running.page`.
 (async () => {
   "use strict";
@@ -7,45 +7,60 @@
   const REFILL = 150 * MS;
   const REWIND = 25 * MS;
   const LONGEST_TICK = 250; // real milliseconds, so that a hidden tab does not jump ahead
+  const ADDRESS_INTERVAL = 500; // real milliseconds; browsers limit how often an address may change
   const query = (selector) => document.querySelector(selector);
   const packed = await decompress(query("#packed").textContent);
-  const isLive = !packed.recording;
+  const { isLive, site } = packed;
   const formatter = createFormatter(JSON.parse(query("#narrative").textContent).messages, []);
-  const { gettext, isChinese } = formatter;
+  const { gettext, isChinese, capitalize } = formatter;
   const localize = (pair) => pair[Number(isChinese())];
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  let run;
-  let mutant;
-  let stretch = packed.recording;
+  const send = connect(site, formatter);
+  let details; // of the run on the screen: its servers, mutant and script
+  let view;
+  let run; // Python's number for it. Until there is one, the stretch is a recording.
+  let connecting;
+  let link; // its address, without the time
+  let stretch;
   let frame;
   let time = 0;
-  let furthest = stretch?.end ?? 0;
+  let furthest = 0;
+  let seed = 1;
+  let subject; // of the inspector
+  let steps = [];
   let isPaused = packed.isPaused || reducedMotion.matches || window.parent !== window; // a frame may be out of view
 
-  const notify = (text) => query("#notice").replaceChildren(text);
-  const post = async (wants, details = {}) => {
-    const answer = await fetch("", { method: "POST", body: JSON.stringify({ wants, run, time, ...details }) }).catch(() => null);
-    if (answer === null) throw new Error(gettext("The server for this page has stopped. Run the command again."));
-    if (!answer.ok) throw new Error(answer.status === 409 ? await answer.text() : answer.statusText);
-    return answer.json();
+  const notify = (text) => query("#notice").replaceChildren(capitalize(text));
+  const post = async (wants, more = {}) => {
+    await connecting;
+    return send({ wants, run, time, ...more });
   };
   const countViolations = ({ violations }) => Object.keys(violations).length;
+  const isAtEnd = () => time === stretch.end && (stretch.isLast || !isLive);
   const load = async (start) => {
-    if (isLive) stretch = await post("frames", { time: start });
+    if (run) stretch = await post("frames", { time: start });
   };
   const seek = async (target) => {
     await load(target);
     time = Math.min(target, stretch.end);
   };
+  const writeAddress = () => {
+    if (!link || location.hash === `${link}/time=${time}`) return;
+    try { history.replaceState(null, "", `${link}/time=${time}`); } catch { /* the next attempt will succeed */ }
+  };
 
   // Work runs in order. The clock waits for the player's commands, so that each applies to the frame on the screen.
   let queue = Promise.resolve();
   let commands = 0;
+  const report = (error) => {
+    isPaused = true;
+    notify(error.message);
+  };
+  const loadSteps = async () => {
+    steps = run && isPaused && subject?.server ? (await post("steps", subject)).steps : [];
+  };
   const enqueue = (work) => {
-    queue = queue.then(work).catch((error) => {
-      isPaused = true;
-      notify(error.message);
-    }).then(() => stretch && drawAll());
+    queue = queue.then(work).then(loadSteps).catch(report).then(() => stretch && drawAll());
     return queue;
   };
   const command = (work) => async (...values) => {
@@ -59,23 +74,102 @@
     if (refusal) notify(localize(refusal));
     else furthest = time;
     await load(time);
+    link = null; // in case the run has outgrown a link
+    ({ link } = await post("link"));
   };
   const makeMove = command(sendMove);
-  const startOver = command(async () => {
-    if (isLive) {
-      const choice = query("#mutant");
-      try {
-        ({ run } = await post("start", { mutant: choice.value || null }));
-        mutant = choice.value;
-      } finally {
-        choice.value = mutant;
-      }
-      furthest = 0;
-    }
-    await seek(0);
+  const inspect = command((chosen) => {
+    subject = chosen;
+    isPaused ||= Boolean(chosen);
   });
-  const togglePause = command(() => {
-    if (!isLive && time === stretch.end) time = 0;
+  const isInspecting = () => !isLive || query("#inspect").ariaPressed === "true";
+
+  // Opening a run
+  const show = (opened) => {
+    details = opened;
+    subject = null;
+    stretch = opened.recording;
+    time = Math.min(opened.time ?? 0, stretch.end);
+    furthest = opened.script ? opened.script.steps * opened.script.stepTime : isLive ? 0 : stretch.end;
+    view = createRunningView(opened, formatter, { onMove: isLive ? makeMove : null, onInspect: inspect, isInspecting });
+    query("main").hidden = false;
+  };
+  const showPage = (page) => {
+    const src = URL.createObjectURL(new Blob([page], { type: "text/html" }));
+    document.body.replaceChildren(createElement("iframe", { src, title: document.title, allow: "fullscreen" }));
+    document.querySelector("iframe").focus();
+    isPaused = true;
+    stretch = null;
+    link = null;
+  };
+  const ask = async (address) => {
+    const answer = await send({ wants: "open", link: address });
+    if (answer.refusal) throw new Error(localize(answer.refusal));
+    return answer;
+  };
+  const open = async (address) => {
+    const opened = await ask(address);
+    if (opened.page) {
+      showPage(opened.page);
+      return;
+    }
+    const recording = await send({ wants: "frames", run: opened.run, time: opened.time });
+    ({ run, link } = opened);
+    connecting = null;
+    show({ ...opened, recording });
+    if (opened.link.includes("/moves=")) furthest = time;
+  };
+  // A static site has the recordings of its traces, which play while Python loads.
+  const findPreview = async (address) => {
+    if (!address) return packed;
+    const [, id, unit, amount] = address.match(/^#v1\/trace=([\w-]+)(?:\/(step|time)=(\d+))?$/) ?? [];
+    if (!Object.hasOwn(site.previews, id)) return null;
+    if (site.previews[id].endsWith(".html")) {
+      location.replace(site.previews[id]);
+      return new Promise(() => {});
+    }
+    const preview = await fetch(site.previews[id]).then((answer) => answer.json()).catch(() => null);
+    return preview && { ...preview, time: Number(amount ?? 0) * (unit === "step" ? preview.script.stepTime : 1) };
+  };
+  const openAddress = command(async () => {
+    const { hash } = location;
+    isPaused ||= /\/(time|step)=/.test(hash);
+    const preview = site && await findPreview(hash);
+    if (!preview) {
+      await open(hash);
+      return;
+    }
+    run = null;
+    link = null;
+    show(preview);
+    const attempt = ask(hash).then((opened) => {
+      if (connecting === attempt) ({ run, link } = opened);
+    });
+    connecting = attempt;
+    attempt.then(() => enqueue(() => load(time)), (error) => notify(error.message));
+  });
+  const openLink = (address, isToPlay) => command(async () => {
+    query("#bugs").close();
+    await open(address);
+    if (isToPlay) isPaused = reducedMotion.matches;
+  })();
+  const plant = (mutant) => {
+    seed += 1;
+    return openLink(`#v1/mutant=${encodeURIComponent(mutant)}/seed=${seed}`, Boolean(details.script));
+  };
+  const showBug = (id) => openLink(`#v1/trace=${id}`, true);
+  const startOver = () => {
+    if (!link) return isLive && run ? plant(details.mutant ?? "") : command(() => seek(0))();
+    return details.script ? openLink(link.split("/").slice(0, 2).join("/"), false) : plant(details.mutant ?? "");
+  };
+
+  // Playing
+  const takeOver = command(async () => {
+    await sendMove(["take-over"]);
+    isPaused = false;
+  });
+  const togglePause = command(async () => {
+    if (isPaused && isAtEnd()) await seek(0);
     isPaused = !isPaused;
   });
   const pauseAt = command((target) => {
@@ -83,38 +177,60 @@
     return seek(Math.max(0, target()));
   });
   const advance = () => pauseAt(() => stretch.frames.find((later) => later.time > time)?.time ?? stretch.end);
-  const rewind = () => pauseAt(() => time - REWIND);
+  const rewind = () => pauseAt(() => (frame.step === null ? time - REWIND : (Math.ceil(time / details.script.stepTime) - 1) * details.script.stepTime));
   const save = command(async (kind) => {
     const { name, text } = await post(kind);
     createElement("a", { download: name, href: URL.createObjectURL(new Blob([text])) }).click();
     notify(gettext("Saved as {}", name));
   });
   const request = command(async () => {
-    const leaders = frame.servers.map((number) => stretch.servers[number]).filter(({ role }) => role[0] === "leader");
-    const [newest] = leaders.sort((first, second) => second.term - first.term);
-    if (newest) await sendMove(["request", newest.name]);
+    const leader = newestLeader(frame.servers.map((number) => stretch.servers[number]));
+    if (leader) await sendMove(["request", leader.name]);
     else notify(gettext("There is no leader to take the request."));
   });
 
   // Drawing
-  const view = createRunningView(packed, formatter, isLive ? makeMove : null);
+  const hint = () => {
+    const caption = frame.step !== null && details.script.captions.findLast(([start]) => start < Math.max(frame.step, 1));
+    if (caption) return capitalize(localize(caption[1]));
+    if (details.mutant || details.script || !isLive) return localize(details.about);
+    return gettext("Click a server to crash it, a link to cut it, or a message to drop it.");
+  };
+  const drawInspector = () => {
+    const content = subject ? renderInspector(subject, steps, frame, stretch, formatter, isLive && isPaused ? makeMove : null) : [];
+    query("#subject").replaceChildren(...content);
+    query("#inspector").hidden = !content.length;
+  };
   const draw = () => {
     const previous = frame;
     frame = stretch.frames.findLast((earlier) => earlier.time <= time);
-    if (frame !== previous) view.drawFrame(frame, stretch);
+    if (frame !== previous) {
+      view.drawFrame(frame, stretch);
+      drawInspector();
+      query("#hint").textContent = hint();
+      if (isLive) query("#take-over").hidden = frame.step === null;
+    }
     view.drawMotion(frame, time, reducedMotion.matches);
     furthest = Math.max(furthest, time);
     query("#time").max = Math.ceil(furthest / MS);
     query("#time").value = Math.ceil(time / MS);
-    query("#clock").textContent = `${Math.ceil(time / MS)} ms`;
+    query("#clock").textContent = frame.step === null ? `${Math.ceil(time / MS)} ms` : gettext("step {} of {}", frame.step, details.script.steps);
+  };
+  const drawMutant = () => {
+    const choice = query("#mutant");
+    const mutant = details.mutant ?? "";
+    choice.options[0].textContent = gettext("Correct Raft");
+    if (!Array.from(choice.options).some(({ value }) => value === mutant)) choice.append(createElement("option", { disabled: Boolean(details.script) }, mutant));
+    choice.value = mutant;
+    query("#show-me").hidden = !choice.selectedOptions[0].dataset.trace;
   };
   const drawAll = () => {
     frame = null;
     draw();
     query("#pause").textContent = isPaused ? gettext("Play") : gettext("Pause");
-    if (!isLive) return;
-    query("#mutant option").textContent = gettext("Correct Raft");
-    query("#hint").textContent = mutant ? localize(packed.mutants[mutant]) : gettext("Click a server to crash it, a link to cut it, or a message to drop it.");
+    query("#subtitle").textContent = [details.script && localize(details.script.title), isLive ? null : details.mutant].filter(Boolean).map((text) => ` · ${text}`).join("");
+    if (isLive) drawMutant();
+    if (isPaused) writeAddress();
   };
   let lastTick = 0;
   let isRefilling = false;
@@ -123,38 +239,75 @@
     lastTick = now;
     requestAnimationFrame(tick);
     if (isPaused || commands || !stretch) return;
-    const violating = stretch.frames.find((later) => countViolations(later) > countViolations(frame));
+    const violating = stretch.frames.find((later) => later.step === null && countViolations(later) > countViolations(frame));
     time = Math.min(violating?.time ?? stretch.end, time + Math.round(elapsed * PACE * query("#speed").value));
     draw();
-    if (frame === violating || (!isLive && time === stretch.end)) pauseAt(() => time);
-    if (isLive && !isRefilling && stretch.end - time < REFILL) {
+    if (frame === violating || isAtEnd()) pauseAt(() => time);
+    if (run && !isRefilling && !stretch.isLast && stretch.end - time < REFILL) {
       isRefilling = true;
       enqueue(() => load(time)).then(() => { isRefilling = false; });
     }
   };
 
   // Input
-  const buttons = { pause: togglePause, advance, again: startOver, request, split: () => makeMove(["split-vote"]), "save-trace": () => save("trace"), "save-test": () => save("test") };
-  Object.entries(buttons).forEach(([id, action]) => query(`#${id}`)?.addEventListener("click", action));
-  query("#mutant")?.addEventListener("change", startOver);
+  const toggleInspecting = () => {
+    query("#inspect").ariaPressed = String(!isInspecting());
+    return inspect(null);
+  };
+  const buttons = {
+    pause: togglePause,
+    advance,
+    again: startOver,
+    request,
+    split: () => makeMove(["split-vote"]),
+    inspect: toggleInspecting,
+    "close-inspector": () => inspect(null),
+    "take-over": takeOver,
+    "show-me": () => showBug(query("#mutant").selectedOptions[0].dataset.trace),
+    "list-bugs": () => query("#bugs").showModal(),
+    "close-bugs": () => query("#bugs").close(),
+    "save-trace": () => save("trace"),
+    "save-test": () => save("test"),
+  };
+  Object.entries(buttons).forEach(([id, action]) => query(`#${id}`)?.addEventListener("click", () => details && action()));
+  query("#mutant")?.addEventListener("change", ({ target }) => plant(target.value));
+  query("#bugs")?.addEventListener("click", ({ target }) => {
+    const { trace, mutant } = target.closest("button")?.dataset ?? {};
+    if (trace) showBug(trace);
+    if (mutant) plant(mutant);
+  });
   let dragged;
   query("#time").addEventListener("input", ({ target }) => {
     dragged = target.value * MS;
     pauseAt(() => dragged);
   });
-  const keys = { " ": togglePause, ArrowRight: advance, PageDown: advance, ArrowLeft: rewind, PageUp: rewind };
+  // These keys work wherever the last click has left the focus. Enter presses a button, and the up and down arrows choose in a menu.
+  const keys = {
+    " ": togglePause,
+    ArrowRight: advance,
+    PageDown: advance,
+    ArrowLeft: rewind,
+    PageUp: rewind,
+    Home: () => pauseAt(() => 0),
+    End: () => pauseAt(() => furthest),
+    Escape: () => inspect(null),
+  };
+  const isForPlayer = (event) => {
+    const isScrolling = event.key.startsWith("Arrow") && event.target.matches("#log-scroller:focus-visible");
+    return stretch && keys[event.key] && !isScrolling && !query("#bugs")?.open && !event.altKey && !event.metaKey && !event.ctrlKey;
+  };
   document.addEventListener("keydown", (event) => {
-    const isTaken = event.target.matches(event.key === " " ? "button, select, summary" : "input, select, #log-scroller");
-    if (!keys[event.key] || isTaken || event.defaultPrevented || event.altKey || event.metaKey || event.ctrlKey) return;
+    if (!isForPlayer(event)) return;
     event.preventDefault();
     keys[event.key]();
   });
+  document.addEventListener("keyup", (event) => isForPlayer(event) && event.preventDefault()); // Firefox presses a button then
   const followLink = () => {
-    if (isLive && /^#\d\//.test(location.hash)) location.replace(`./${location.hash}`);
-    if (isLive && location.hash.startsWith("#story/")) location.replace(`story${location.hash}`);
+    if (!site && /^#\d\//.test(location.hash)) location.replace(`./${location.hash}`);
+    else if (!site && location.hash.startsWith("#story/")) location.replace(`story${location.hash}`);
+    else if (query("iframe")) location.reload();
+    else openAddress();
   };
-  addEventListener("hashchange", followLink);
-  followLink();
   if (window.parent !== window) { // embedded in a lesson, whose settings apply
     query("header").hidden = true;
     addEventListener("storage", ({ key, newValue }) => {
@@ -163,6 +316,12 @@
     });
   }
   new MutationObserver(() => enqueue(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
-  await startOver();
+  if (isLive) {
+    addEventListener("hashchange", followLink);
+    setInterval(writeAddress, ADDRESS_INTERVAL);
+    followLink();
+  } else {
+    enqueue(() => show(packed));
+  }
   requestAnimationFrame(tick);
 })();

@@ -274,7 +274,10 @@ const fitLecture = () => {
     }
     slider.value = String(current);
     root.classList.toggle("over", current === last);
-    if (narrative.play) query("#try").href = `${narrative.play[0]}#0/${narrative.play[1].split(".").slice(0, current).join(".")}`;
+    if (narrative.play) {
+      const [url, run] = narrative.play;
+      query("#try").href = run === null ? `${url}${current}` : `${url}#0/${run.split(".").slice(0, current).join(".")}`;
+    }
     for (const [name, off] of [["first", current === 0], ["back", current === 0], ["on", current === last], ["end", current === last]]) {
       query(`#${name}`).disabled = off;
     }

@@ -12,12 +12,8 @@
   let current; // a state, with the controls that led to it in `path` and its predecessor in `parent`
 
   const movesOf = (path) => path.map((control) => control.move);
-  const post = async (path, wants) => {
-    const answer = await fetch("", { method: "POST", body: JSON.stringify({ moves: movesOf(path), wants }) }).catch(() => null);
-    if (answer === null) throw new Error(gettext("The server for this page has stopped. Run the command again."));
-    if (!answer.ok) throw new Error((await answer.text()).split("\n")[0]);
-    return answer.json();
-  };
+  const send = connect(packed.site, formatter);
+  const post = (path, wants) => send({ moves: movesOf(path), wants });
   const lookUp = (path) => {
     const { to, events } = path.at(-1) ?? { to: 0 };
     const { picture, controls, ...state } = packed.states[to];
@@ -135,7 +131,7 @@
   // Input
   const loadFromUrl = () => {
     const { hash } = location;
-    if (isLive && /^#\d\//.test(hash)) {
+    if (isLive && !packed.site && /^#\d\//.test(hash)) {
       location.replace(`./${hash}`); // a link to single steps
       return;
     }
@@ -154,5 +150,9 @@
   document.addEventListener("keydown", (event) => { if (event.key === "ArrowLeft" && !event.altKey && !event.metaKey) undo(); });
   new MutationObserver(handler(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
   addEventListener("hashchange", loadFromUrl);
+  if (packed.first && location.hash.length <= PREFIX.length) { // shown while Python loads
+    current = { ...packed.first, path: [] };
+    draw();
+  }
   loadFromUrl();
 })();

@@ -1,104 +1,162 @@
-"""Describe a stretch of a timed run to ``running.js``."""
+"""Describe a timed run, and stretches of it, to ``running.js``."""
 
 from typing import Any
 
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.core.process import Message
 from seatrial.model.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
+    PreVoteResponse,
+    RequestPreVote,
     RequestVote,
     RequestVoteResponse,
 )
-from seatrial.model.raft.state import Server
-from seatrial.support.text import say
-from seatrial.teaching.running.timeline import Moment, Pending, Timeline
-from seatrial.teaching.story_page import text_pair
+from seatrial.model.raft.service import messages as service
+from seatrial.model.raft.snapshots.state import InstallSnapshot, SnapshotServer
+from seatrial.model.raft.state import Configuration, Server
+from seatrial.model.raft.transfer.state import TimeoutNow
+from seatrial.registry.catalogue import find_mutant
+from seatrial.render.bilingual import text_pair
+from seatrial.support.text import as_typed, say
+from seatrial.teaching.running.timeline import STEP, Moment, Timeline
+from seatrial.teaching.running.timers import ELECTION_TIMEOUT, Timer
+
+
+def encode_run(timeline: Timeline) -> dict[str, Any]:
+    """Return what stays the same during a run. `ending` is the outcome of its script, if that is complete."""
+    case = timeline.case
+    steps = max(moment.step or 0 for moment in timeline.moments)
+    about = case.scenario.summary
+    if case.mutant is not None:
+        mutant, _ = find_mutant(case.scenario, case.mutant)
+        about = mutant.description if mutant.protocol.__doc__ else ""  # else it describes the protocol
+    run = {
+        "names": [server.id for server in timeline.last.servers],
+        "longestTimeout": max(ELECTION_TIMEOUT),
+        "properties": [text_pair(prop.name) for prop in case.scenario.properties if not prop.is_witness],
+        "mutant": case.mutant,
+        "about": text_pair(about),
+        "script": None,
+    }
+    if (script := timeline.setup.script) is None:
+        return run
+    trace = script.trace
+    ending = None
+    if (
+        script.finding
+        and trace.property != SCRIPTED
+        and (case.mutant, steps) == (trace.mutant, len(script.run))
+    ):
+        text = text_pair(timeline.describer.reword(script.finding))
+        is_violation = not script.is_witness and not script.undetermined
+        ending = {"text": text, "property": trace.property, "isViolation": is_violation, "loop": trace.loop}
+    captions = [[caption.start, text_pair(caption.text)] for caption in trace.captions]
+    title = text_pair(trace.title or as_typed(trace.id))
+    details = {"title": title, "steps": steps, "stepTime": STEP, "captions": captions, "ending": ending}
+    return {**run, "script": details}
 
 
 def encode_stretch(timeline: Timeline, start: int, end: int) -> dict[str, Any]:
-    """Return the frames between two times. They refer to server states, messages and events by number."""
-    indexes = range(timeline.index_at(start), timeline.index_at(end) + 1)
-    moments = {timeline.moments[index].time: timeline.moments[index] for index in indexes}
+    """Return the frames between two times. They refer to server states, messages and events by number.
+
+    A stretch `isLast` if a script ends with it.
+    """
+    is_last = timeline.last.step is not None and timeline.last.time <= end
+    if is_last:
+        end = timeline.last.time
+    moments = {moment.time: moment for moment in timeline.between(min(start, end), end)}
+    names = {server.id for server in timeline.last.servers}
     servers: dict[Server, int] = {}
     messages: dict[Message, int] = {}
+    events: dict[str, int] = {}
     frames = [
         {
             "time": time,
+            "step": moment.step,
             "servers": [servers.setdefault(server, len(servers)) for server in moment.servers],
-            "timers": dict(_timer(item) for item in moment.pending if item.entry.action.kind == "time-out"),
+            "timers": _election_timers(moment),
             "flights": [
                 [messages.setdefault(message, len(messages)), item.start, item.due]
                 for item in moment.pending
-                if (message := item.entry.action.message)
+                if isinstance(message := item.cause, Message)
+                and {message.source, message.destination} <= names
             ],
-            "cuts": sorted(map(sorted, moment.cuts)),
-            "events": moment.notable,
+            "cuts": timeline.describer.cuts(moment.state.locals),
+            "oneWay": [list(ends) for ends in timeline.environment(moment.state).one_way_cuts],
+            "events": [events.setdefault(event, len(events)) for event in moment.notable],
             "violations": {item.prop.name: text_pair(item.message) for item in moment.violations},
         }
         for time, moment in moments.items()
     ]
-    notable = sorted({index for moment in moments.values() for index in moment.notable})
     return {
         "end": end,
+        "isLast": is_last,
         "frames": frames,
-        "servers": [_encode_server(server) for server in servers],
+        "servers": [_encode_server(timeline, server) for server in servers],
         "messages": [_encode_message(message) for message in messages],
-        "events": {
-            index: text_pair(_event(timeline.moments[index - 1], timeline.moments[index]))
-            for index in notable
-        },
+        "events": [text_pair(timeline.describer.reword(event)) for event in events],
     }
 
 
-def _timer(item: Pending) -> tuple[str, int]:
-    server, _ = item.entry.action.parts[-1]
-    return server, item.due
+def _election_timers(moment: Moment) -> dict[str, int]:
+    """Return when each ring runs out. A server that may not start an election has none."""
+    return {
+        item.cause.server: item.due
+        for item in moment.pending
+        if isinstance(item.cause, Timer) and item.cause.name == "election"
+        if item.due - item.start >= min(ELECTION_TIMEOUT)
+    }
 
 
-def _encode_server(server: Server) -> dict[str, Any]:
+def _encode_server(timeline: Timeline, server: Server) -> dict[str, Any]:
     volatile = server.volatile
     vote = server.durable.voted_for
+    view = timeline.describer.state(server.id, server, server)
+    assert view.figure is not None, "Raft draws every server"
+    log = server.durable.log
     return {
         "name": server.id,
-        "role": text_pair(say(str(volatile.role)) if volatile else say("down")),
+        "role": text_pair(view.figure.role),
         "term": server.durable.current_term,
         "vote": text_pair(say("voted for {}", vote) if vote else ""),
         "votes": len(volatile.votes_granted) if volatile else 0,
         "commit": volatile.commit_index if volatile else 0,
-        "log": [entry.term for entry in server.durable.log],
+        "log": [entry.term for entry in log],
+        "values": ["cfg" if isinstance(entry.value, Configuration) else str(entry.value) for entry in log],
+        "committed": [box.is_final for box in view.figure.boxes],
+        "compacted": server.snapshot.index if isinstance(server, SnapshotServer) else 0,
+        "progress": {
+            item.peer: [item.next_index, item.match_index]
+            for item in sorted(volatile.progress if volatile else (), key=lambda item: item.peer)
+        },
+        "fields": [[text_pair(field.name), text_pair(field.value)] for field in view.fields],
     }
 
 
 def _encode_message(message: Message) -> dict[str, Any]:
-    match message.payload:
-        case RequestVote():
-            look = ("vote", "?")
-        case RequestVoteResponse(vote_granted=granted):
-            look = ("vote reply", "✓" if granted else "✕")
+    ends = [message.source, message.destination]
+    return {"ends": ends, "look": _look(message.payload), "text": text_pair(str(message))}
+
+
+def _look(payload: object) -> tuple[str, str]:  # noqa: PLR0911  # one return for each kind of message
+    """Return the CSS classes and the symbol of a message."""
+    match payload:
+        case RequestVote() | RequestPreVote():
+            return "vote", "?"
+        case RequestVoteResponse(vote_granted=granted) | PreVoteResponse(vote_granted=granted):
+            return "vote reply", "✓" if granted else "✕"
+        case TimeoutNow():
+            return "vote", "!"
         case AppendEntries(entries=entries):
-            look = ("append", f"+{len(entries)}" if entries else "♥")
+            return "append", f"+{len(entries)}" if entries else "♥"
         case AppendEntriesResponse(success=success):
-            look = ("append reply", "✓" if success else "✕")
+            return "append reply", "✓" if success else "✕"
+        case InstallSnapshot():
+            return "append", "S"
+        case service.Heartbeat() | service.LeaseRequest() | service.ReadIndexRequest():
+            return "append", "R"
+        case service.HeartbeatResponse() | service.LeaseGrant() | service.ReadIndexResponse():
+            return "append reply", "R"
         case _:
-            raise TypeError(f"cannot draw {message}")
-    return {"ends": [message.source, message.destination], "look": look, "text": text_pair(str(message))}
-
-
-def _event(before: Moment, after: Moment) -> str:
-    assert after.action is not None, "only steps are notable"
-    if after.action.kind in {"cut", "heal"}:
-        (link,) = before.cuts ^ after.cuts
-        return say("{} cannot reach {}" if link in after.cuts else "{} can reach {} again", *sorted(link))
-    for old, new in zip(before.servers, after.servers, strict=True):
-        if old == new or old.volatile is None or new.volatile is None:
-            continue
-        term = new.durable.current_term
-        if new.leads() and not old.leads():
-            return say("{} wins the election of term {}", new.id, term)
-        if after.action.kind == "time-out":
-            return say("{} times out and asks for votes in term {}", new.id, term)
-        if new.volatile.role is not old.volatile.role:
-            return say("{} becomes a follower in term {}", new.id, term)
-        if new.volatile.commit_index > old.volatile.commit_index:
-            return say("{} commits its log up to index {}", new.id, new.volatile.commit_index)
-    return str(after.action)
+            raise TypeError(f"cannot draw {payload}")

@@ -2,15 +2,18 @@
 
 from collections.abc import Iterator, Sequence
 
-from seatrial.core.faults import ENVIRONMENT, Cut, Heal
-from seatrial.core.process import Event
+from seatrial.core.faults import Cut, Heal, Link, OneWay
+from seatrial.core.process import ProcessId
 from seatrial.core.system import Action
-from seatrial.model.raft.events import ClientRequest, Crash, ElectionTimeout, Restart
 from seatrial.model.raft.quorum import majority
-from seatrial.model.raft.state import Server, ServerId, Value
+from seatrial.model.raft.state import Server
 from seatrial.support.text import say
-from seatrial.teaching.running.timeline import MAX_REQUESTS, Moment, Timeline
-from seatrial.teaching.timing.raft_time import RaftClock
+from seatrial.teaching.running.setup import MAX_REQUESTS
+from seatrial.teaching.running.timeline import Moment, Timeline
+from seatrial.teaching.running.timers import Choices
+
+TAKE_OVER = "take-over"
+"""The move that only leaves a script, so that the clock decides what happens next."""
 
 
 def make_move(timeline: Timeline, time: int, move: Sequence[str]) -> str | None:
@@ -18,41 +21,65 @@ def make_move(timeline: Timeline, time: int, move: Sequence[str]) -> str | None:
 
     If it is not possible, return the reason and change nothing. Raises LookupError for an unknown move.
     """
-    index = timeline.index_at(time)
-    moment = timeline.moments[index]
-    if move[0] == "request" and moment.state.locals[-1].requests >= MAX_REQUESTS:
+    (moment,) = timeline.between(time, time)
+    if timeline.environment(moment.state).requests < MAX_REQUESTS:
+        timeline.allow_request(moment.state)
+    elif move[0] == "request":
         return say("A run takes at most {} requests. Rewind or start over.", MAX_REQUESTS)
-    actions = list(_actions(timeline.clock, moment, move))
-    if not actions or timeline.system.step(moment.state, actions[0]) is None:
+    steps = list(_steps(timeline, moment, move))
+    is_possible = bool(steps) and any(timeline.system.step(moment.state, action) for action in steps[0])
+    if not is_possible and move[0] != TAKE_OVER:
         return say("That move is not possible here.")
-    del timeline.moments[index + 1 :]
-    for action in actions:
-        timeline.take(action, time)
+    timeline.interrupt(time)
+    timeline.moves.append((time, move))
+    for choices in steps:
+        for action in choices:
+            if timeline.take(action, time):
+                break
     return None
 
 
-def _actions(clock: RaftClock, moment: Moment, move: Sequence[str]) -> Iterator[Action]:
-    request = ClientRequest(Value(f"v{moment.state.locals[-1].requests + 1}"))
-    events = {"crash": Crash(), "restart": Restart(), "time-out": ElectionTimeout(), "request": request}
+def possible_steps(timeline: Timeline, moment: Moment, server: str) -> list[Action]:
+    """Return every step that a server can take, other than receiving a message."""
+    actions = timeline.timers.owned(server, *(kind.name for kind in timeline.system.kinds))
+    return [action for action in actions if timeline.system.step(moment.state, action)]
+
+
+def _steps(timeline: Timeline, moment: Moment, move: Sequence[str]) -> Iterator[Choices]:
+    cuts = timeline.environment(moment.state).cut_links
     match move:
-        case [kind, name] if kind in events:
-            yield clock.action(ServerId(name), events[kind])
+        case ["crash" | "restart" | "time-out" | "request" as kind, name]:
+            yield timeline.timers.owned(name, kind)
+        case ["take", name, text]:
+            yield [action for action in possible_steps(timeline, moment, name) if str(action) == text]
         case ["lose" | "duplicate" as kind, text]:
-            yield from (
-                clock.message_action(kind, item) for item in moment.state.messages if str(item) == text
-            )
+            messages = dict.fromkeys(message for message in moment.state.messages if str(message) == text)
+            yield from (timeline.timers.on_message(message, kind) for message in messages)
         case ["toggle-links", name, *peers]:
-            links = [frozenset((ServerId(name), ServerId(peer))) for peer in peers]
-            intact = [link for link in links if link not in moment.cuts]
-            changes = map(Cut, intact) if intact else map(Heal, links)
-            yield from (clock.action(ENVIRONMENT, change) for change in changes)
+            links = [frozenset((ProcessId(name), ProcessId(peer))) for peer in peers]
+            blocked = timeline.blocked(moment.state)
+            intact = [link for link in links if sum(set(ends) == link for ends in blocked) < 2]
+            directions = timeline.environment(moment.state).one_way_cuts
+            broken = [cut for cut in (*links, *directions) if cut in cuts and frozenset(cut) in links]
+            yield from (_toggle(timeline, link, is_cut=not intact) for link in intact or broken)
+        case ["toggle-direction", source, destination]:
+            direction = OneWay(ProcessId(source), ProcessId(destination))
+            yield _toggle(timeline, direction, is_cut=direction in cuts)
         case ["split-vote"]:
-            yield from (clock.action(name, event) for name, event in _split_vote(moment.servers))
+            yield from (timeline.timers.owned(name, kind) for name, kind in _split_vote(moment.servers))
+        case [kind] if kind == TAKE_OVER:
+            return
         case _:
             raise LookupError(move)
 
 
-def _split_vote(servers: Sequence[Server]) -> Iterator[tuple[ServerId, Event]]:
+def _toggle(timeline: Timeline, link: Link | OneWay, *, is_cut: bool) -> Choices:
+    event = Heal(link) if is_cut else Cut(link)
+    kinds = (kind for kind in timeline.system.kinds if kind.name in {"cut", "heal"})
+    return [action for kind in kinds for action in kind.static if action.parts[0][1] == event]
+
+
+def _split_vote(servers: Sequence[Server]) -> Iterator[tuple[str, str]]:
     """Make so many servers candidates of one term that the remaining votes cannot elect any of them."""
     voters = majority(len(servers)) - 2
     if voters < 0:
@@ -61,7 +88,7 @@ def _split_vote(servers: Sequence[Server]) -> Iterator[tuple[ServerId, Event]]:
     term = max(server.durable.current_term for server in servers) + 1
     for server in running[voters:]:
         if server.leads():  # a leader has no election timer
-            yield server.id, Crash()
-            yield server.id, Restart()
+            yield server.id, "crash"
+            yield server.id, "restart"
         for _ in range(server.durable.current_term, term):
-            yield server.id, ElectionTimeout()
+            yield server.id, "time-out"

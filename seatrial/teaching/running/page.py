@@ -1,124 +1,140 @@
-"""The page of a running cluster: served, or as a recording that plays offline."""
+"""Answer the requests of a running cluster's page, on a server or in the browser."""
 
-from base64 import b64encode
 from itertools import count
 from typing import Any
-from zlib import compress
 
 from attrs import evolve
 
-from seatrial.checker.trace.file import serialize
-from seatrial.core.errors import WrongUsage
-from seatrial.render.bilingual import to_bilingual
-from seatrial.render.html.page import render
+from seatrial.checker.trace.file import read, serialize
+from seatrial.checker.trace.link import damaged_link, decode_link, linked_trace
+from seatrial.checker.trace.replay import Replay, replay_stored
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.render.bilingual import text_pair
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
-from seatrial.support.printable import display_json
-from seatrial.support.text import say
-from seatrial.teaching.running.frames import encode_stretch
-from seatrial.teaching.running.moves import make_move
-from seatrial.teaching.running.saving import source_until, story_until
-from seatrial.teaching.running.timeline import ELECTION_TIMEOUT, Setup, Timeline
-from seatrial.teaching.story_page import text_pair
-from seatrial.teaching.timing.clock import MS, SECOND
+from seatrial.teaching.running.address import FIRST_SEED, follow_link, link_of
+from seatrial.teaching.running.frames import encode_run, encode_stretch
+from seatrial.teaching.running.moves import make_move, possible_steps
+from seatrial.teaching.running.setup import Setup, is_playable
+from seatrial.teaching.running.timeline import Timeline
+from seatrial.teaching.timing.clock import MS
 
-ASSETS = ("unpack.js", "format.js", "links.js", "running-view.js", "running.js", "running.css")
-DEFAULT_SERVERS = 5
-FIRST_SEED = 1
 LOOKAHEAD = 300 * MS
 MAX_RUNS = 16
 
+# The imports within methods keep Jinja and the stories out of the time that a browser needs to start.
+
 
 class RunningPage:
-    """A served page. Each tab has its own run, and the least recently used run is forgotten."""
+    """A page with runs from one `setup`. Each tab has its own, and the least recently used is forgotten.
 
-    def __init__(self, setup: Setup, *, is_paused: bool = False) -> None:
-        self._initial = Timeline(setup, FIRST_SEED)
+    A link can name the `trace` by its id, even if it needs the user's code. `links` has the URLs of the pages
+    of single steps and of verbs.
+    """
+
+    def __init__(
+        self,
+        setup: Setup,
+        *,
+        is_paused: bool = False,
+        trace: Replay | None = None,
+        links: tuple[str, str] = ("./", "story"),
+    ) -> None:
+        self._setup = setup
         self._is_paused = is_paused
+        self._trace = trace
+        self._links = links
+        self._numbers = count(1)
         self._seeds = count(FIRST_SEED)
-        self._runs: dict[int, Timeline] = {}
-        self._mutants = {test.mutant.name: text_pair(test.mutant.description) for test in RAFT_TESTS}
+        self._runs: dict[int, tuple[Timeline, str | None]] = {}  # each with the trace field of its link
+        self._mutants = [test.mutant.name for test in RAFT_TESTS]
         if setup.mutant is not None:
-            self._mutants.setdefault(setup.mutant, text_pair(""))
+            self._mutants.append(setup.mutant)
 
     def html(self, language: str | None = None) -> str:
         """Render the page."""
-        data = {"mutants": self._mutants, "isPaused": self._is_paused}
-        return _page(self._initial, say("Play {}", "Raft"), data, language)
+        from seatrial.teaching.running.html import served_html  # noqa: PLC0415
+
+        return served_html(language, *self._links, is_paused=self._is_paused)
 
     def respond(self, request: Any) -> dict[str, Any]:
-        """Start a run with a ``mutant``, or return what the page ``wants`` of a ``run`` at some ``time``.
+        """Begin a run from a ``mutant`` or a ``link``, or return what the page ``wants`` of a ``run``.
 
         Raises LookupError, TypeError or ValueError for a malformed request.
         """
         if request["wants"] == "start":
-            return {"run": self._start(request["mutant"])}
+            if request["mutant"] not in {None, *self._mutants}:  # any other name could import a module
+                raise LookupError(request["mutant"])
+            setup = evolve(self._setup, mutant=request["mutant"])
+            return {"run": self._add(Timeline(setup, next(self._seeds)), None)}
+        if request["wants"] == "open":
+            try:
+                return self._open(str(request["link"]))
+            except WrongUsage as error:
+                return {"refusal": text_pair(error.args[0])}
         if request["run"] not in self._runs:
-            raise WrongUsage("this run has made room for newer ones; start over")
-        timeline = self._runs.pop(request["run"])
-        self._runs[request["run"]] = timeline
+            raise WrongUsage("this run has made room for newer ones; reload the page")
+        self._runs[request["run"]] = self._runs.pop(request["run"])
         time = request["time"]
         if not isinstance(time, int) or time < 0:
             raise ValueError(time)
-        if timeline.last.pending and time > timeline.last.time + 10 * SECOND:  # bounds a request's work
-            raise ValueError(time)
-        match request["wants"]:
-            case "frames":
-                return encode_stretch(timeline, time, time + LOOKAHEAD)
-            case "move":
-                refusal = make_move(timeline, time, request["move"])
-                return {"refusal": refusal and text_pair(refusal)}
-            case "trace":
-                trace = story_until(timeline, time).trace
-                return {"name": f"{trace.id}.json", "text": serialize(trace)}
-            case "test":
-                return {"name": "test_story.py", "text": source_until(timeline, time)}
-            case unknown:
-                raise LookupError(unknown)
+        return _answer(*self._runs[request["run"]], time, request)
 
-    def _start(self, mutant: str | None) -> int:
-        if mutant is not None and mutant not in self._mutants:  # any other name could import a module
-            raise LookupError(mutant)
-        seed = next(self._seeds)
-        self._runs[seed] = Timeline(evolve(self._initial.setup, mutant=mutant), seed)
+    def _open(self, link: str) -> dict[str, Any]:
+        """Return the run of a link. A trace that is not Raft's gets a ``page`` instead."""
+        fields = decode_link(link) if link else {}
+        field = fields.get("trace")
+        if field is None:
+            mutant = fields.get("mutant", self._setup.mutant) or None
+            if mutant not in {None, *self._mutants}:
+                raise unknown_name("mutant", str(mutant), self._mutants)
+            setup = evolve(self._setup, mutant=mutant)
+        elif "mutant" in fields:
+            raise damaged_link()
+        else:
+            replayed = self._replay(field)
+            if not is_playable(replayed):
+                from seatrial.teaching.running.html import linked_page  # noqa: PLC0415
+
+                return {"page": linked_page(replayed, link)}
+            setup = Setup.playing(replayed)
+        timeline, time = follow_link(setup, fields)
+        details = {"link": link_of(timeline, field), "time": time, **encode_run(timeline)}
+        return {"run": self._add(timeline, field), **details}
+
+    def _replay(self, field: str) -> Replay:
+        if self._trace is not None and self._trace.trace.id == field:
+            return self._trace
+        return replay_stored(read(linked_trace(field), "the link"), "the link")
+
+    def _add(self, timeline: Timeline, field: str | None) -> int:
+        number = next(self._numbers)
+        self._runs[number] = (timeline, field)
         if len(self._runs) > MAX_RUNS:
             del self._runs[next(iter(self._runs))]
-        return seed
+        return number
 
 
-def recording_from(setup: Setup, language: str | None = None) -> str:
-    """Render an offline page on which a cluster runs undisturbed."""
-    timeline = Timeline(setup, FIRST_SEED)
-    data = {"recording": encode_stretch(timeline, 0, 2 * SECOND), "isPaused": True}
-    return _page(timeline, say("Play {}", "Raft"), data, language)
+def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> dict[str, Any]:
+    match request["wants"]:
+        case "frames":
+            return encode_stretch(timeline, time, time + LOOKAHEAD)
+        case "move":
+            refusal = make_move(timeline, time, request["move"])
+            return {"refusal": refusal and text_pair(refusal)}
+        case "link":
+            return {"link": link_of(timeline, field)}
+        case "steps":
+            (moment,) = timeline.between(time, time)
+            texts = dict.fromkeys(map(str, possible_steps(timeline, moment, request["server"])))
+            return {"steps": [text_pair(text) for text in texts]}
+        case "trace":
+            from seatrial.teaching.running.saving import trace_until  # noqa: PLC0415
 
+            trace = trace_until(timeline, time)
+            return {"name": f"{trace.id}.json", "text": serialize(trace)}
+        case "test":
+            from seatrial.teaching.running.saving import source_until  # noqa: PLC0415
 
-def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
-    """Implement `seatrial.teaching.recordings.recording_html`."""
-    title, moves, end = {
-        "election": (say("An election"), {}, 450),
-        "failover": (say("A failover"), {"request": 300, "crash": 440, "restart": 800}, 1000),
-    }[name]
-    timeline = Timeline(Setup({"servers": DEFAULT_SERVERS}), FIRST_SEED)
-    elected = timeline.moments[timeline.index_at(300 * MS)]
-    (leader,) = (server.id for server in elected.servers if server.leads())
-    for kind, time in moves.items():
-        make_move(timeline, time * MS, [kind, leader])
-    data = {"recording": encode_stretch(timeline, 0, end * MS), "isPaused": True}
-    return _page(timeline, title, data, language, lesson_url)
-
-
-def _page(timeline: Timeline, title: str, data: dict[str, Any], language: str | None, back: str = "") -> str:
-    names = [server.id for server in timeline.last.servers]
-    data = {**data, "names": names, "longestTimeout": max(ELECTION_TIMEOUT)}
-    return render(
-        "running.html.jinja",
-        to_bilingual(title),
-        language=language,
-        assets=ASSETS,
-        allow_fetch="recording" not in data,
-        is_live="recording" not in data,
-        mutants=data.get("mutants"),
-        case=timeline.case,
-        lesson_url=back,
-        packed=b64encode(compress(display_json(data).encode(), 9)).decode(),
-    )
+            return {"name": "test_story.py", "text": source_until(timeline, time)}
+        case unknown:
+            raise LookupError(unknown)

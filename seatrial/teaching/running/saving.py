@@ -1,21 +1,43 @@
 """Save a timed run as a trace or as a test. Neither needs the clock."""
 
-from contextlib import suppress
 from itertools import pairwise
 from textwrap import indent
 from typing import Any
 
-from seatrial.checker.fuzzing.execution import Violated
+from attrs import evolve
+
+from seatrial.checker.scripting.bounds import least_case
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace.file import SCRIPTED, Trace
+from seatrial.checker.trace.replay import replay
 from seatrial.core.console import Call
+from seatrial.core.faults import Cut, OneWay
 from seatrial.core.network import Messages
 from seatrial.core.system import Action
+from seatrial.render.regression_test import trace_pytest
 from seatrial.scenarios.raft.display.console import RaftConsole
-from seatrial.teaching.running.timeline import Setup, Timeline
+from seatrial.teaching.running.timeline import Timeline
 from seatrial.teaching.story import Story, statements
 
 
-def story_until(timeline: Timeline, time: int) -> Story:
-    """Repeat a run on a `Cluster` up to any violation, without the heartbeats that changed nothing."""
+def trace_until(timeline: Timeline, time: int) -> Trace:
+    """Return the whole run up to a time, as a trace of its newest violation, if it has any."""
+    script = timeline.setup.script
+    moment = timeline.moments[timeline.index_at(time)]
+    if script is not None and moment.step == len(script.run):
+        return script.trace
+    actions = _actions_until(timeline, time)
+    given = timeline.setup.build(_settings(timeline, actions))
+    case, taken, is_unbounded = least_case(given, timeline.case, timeline.setup.build, actions)
+    violation = Violation(SCRIPTED, "", taken)
+    if moment.violations:
+        newest = moment.violations[0]
+        violation = Violation(newest.prop.name, newest.message, taken)
+    return evolve(case.trace_of(violation), unbounded=is_unbounded)
+
+
+def _actions_until(timeline: Timeline, time: int) -> list[Action]:
+    """Return the steps of a run, without the heartbeats that changed nothing."""
     actions: list[Action] = []
     lengths: dict[Messages, int] = {}  # of the run, at each state of the network since the last other change
     end = timeline.index_at(time) + 1
@@ -23,28 +45,48 @@ def story_until(timeline: Timeline, time: int) -> Story:
         if after.action is None:
             continue
         actions.append(after.action)
-        if (before.servers, before.cuts) != (after.servers, after.cuts):
+        if after.changed_at == after.time:
             lengths.clear()
         length = lengths.setdefault(after.state.messages, len(actions))
         if length < len(actions):
             del actions[length:]
             lengths = {messages: earlier for messages, earlier in lengths.items() if earlier <= length}
-    story = Story(timeline.setup.scenario, **_keywords(timeline.setup))
-    with suppress(Violated):
-        for action in actions:
-            story.run.take_first([action], str(action))
-    return story
+    return actions
 
 
-def _keywords(setup: Setup) -> dict[str, Any]:
-    settings = {name.replace("-", "_"): value for name, value in setup.settings.items()}
-    return {**settings, "in_flight": None, "mutant": setup.mutant}
+def _settings(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
+    """Return the parameters of a run that are no budgets."""
+    settings = dict(timeline.setup.settings)
+    if timeline.case.parameters.get("in-flight", 0) is None:
+        settings["in-flight"] = None
+    events = [action.parts[0][1] for action in actions]
+    if any(isinstance(event, Cut) and isinstance(event.link, OneWay) for event in events):
+        settings["one-way"] = 1
+    return settings
+
+
+def story_until(timeline: Timeline, time: int) -> Story:
+    """Repeat a run on a `Cluster`, which stops at the first violation."""
+    actions = _actions_until(timeline, time)
+    story = Story(timeline.setup.scenario, **_keywords(timeline, actions))
+    return story.after(Call("take", (str(action),)) for action in actions)
+
+
+def _keywords(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
+    settings = {name.replace("-", "_"): value for name, value in _settings(timeline, actions).items()}
+    return {**settings, "mutant": timeline.setup.mutant}
 
 
 def source_until(timeline: Timeline, time: int) -> str:
-    """Return a pytest file that repeats a run, and asserts its violation or its last state."""
-    story = story_until(timeline, time)
-    arguments = ", ".join(f"{name}={value!r}" for name, value in _keywords(timeline.setup).items())
+    """Return a pytest file that repeats a run, and asserts its violation or its last state.
+
+    It is a story, unless the run began as a trace or goes on after a violation.
+    """
+    actions = _actions_until(timeline, time)
+    story = story_until(timeline, time) if timeline.setup.script is None else None
+    if story is None or len(story.steps) < len(actions):
+        return trace_pytest(replay(trace_until(timeline, time)), "story") + "\n"
+    arguments = ", ".join(f"{name}={value!r}" for name, value in _keywords(timeline, actions).items())
     lines = [f'cluster = Cluster("{timeline.setup.scenario}", {arguments})']
     lines += statements(Call("take", (step,)) for step in story.steps)
     if story.run.violation is None:

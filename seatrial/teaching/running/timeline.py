@@ -1,42 +1,49 @@
-"""A timed run of Raft that can be extended, rewound and interrupted. Times are in microseconds."""
+"""A timed run of Raft that can be extended, rewound and interrupted. Times are in microseconds.
+
+A delay depends only on the seed, on what is delayed, and on the time of the last change. So the seed and the
+player's moves determine a run, and a cluster in which nothing changes repeats itself exactly. Such idle time
+is not stored, and takes no time to skip.
+"""
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import permutations
 from random import Random
-from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.case import make_case
+from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.script import without_bounds
+from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.inspection import Inspector, Observation
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
+from seatrial.core.faults import ENVIRONMENT, Environment
+from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState
-from seatrial.model.raft.events import ElectionTimeout, SendAppendEntries
-from seatrial.model.raft.state import Server, ServerId
-from seatrial.teaching.timing.clock import MS, ScheduledAction
-from seatrial.teaching.timing.raft_time import RaftClock
+from seatrial.model.raft.state import Server
+from seatrial.support.text import say
+from seatrial.teaching.running.events import describe_event
+from seatrial.teaching.running.setup import Setup
+from seatrial.teaching.running.timers import (
+    ELECTION_TIMEOUT,
+    PERIOD,
+    RETRY,
+    TIMERS,
+    TRANSIT,
+    Choices,
+    Timer,
+    Timers,
+    servers_in,
+)
+from seatrial.teaching.timing.clock import MS, Span
 
-ELECTION_TIMEOUT = (150 * MS, 300 * MS)  # Raft paper §5.2
-HEARTBEAT = 75 * MS
-TRANSIT = (18 * MS, 24 * MS)  # slow for a network, so that the eye can follow
+STEP = 45 * MS
+"""The time between the steps of a script."""
 
-MAX_REQUESTS = 500
-"""The model needs an action for each request in advance."""
-
-SETTINGS = frozenset({"servers", "batch", "down"})
-"""The parameters that apply to a timed run. The others bound a search."""
-
-
-@frozen
-class Setup:
-    """Parameters and a mutant for a scenario of plain Raft, and the steps to take before the clock starts."""
-
-    settings: Mapping[str, Any]
-    mutant: str | None = None
-    prefix: tuple[Action, ...] = ()
-    scenario: str = "raft"
+MAX_MOMENTS = 20_000
+"""Bounds the memory of a run that never becomes idle, and the work of opening a link."""
 
 
 @frozen
@@ -45,15 +52,19 @@ class Pending:
 
     start: int
     due: int
-    entry: ScheduledAction
+    cause: Message | Timer
 
 
 @frozen
 class Moment:
     """The cluster after a step.
 
-    `violations` has the first one of each property so far, and `notable` the indexes of the last few steps
-    that were not routine. Both begin with the newest.
+    Attributes:
+        violations: The first one of each property so far, beginning with the newest.
+        notable: Sentences for the last few steps that were not routine, beginning with the newest.
+        changed_at: The time of the last move, or of the last step that changed a process.
+        step: The number of the script's steps so far, unless the clock has taken over.
+        is_idle: Whether the last `PERIOD` repeats from here until the next moment that is stored.
     """
 
     time: int
@@ -61,135 +72,235 @@ class Moment:
     pending: tuple[Pending, ...] = ()
     action: Action | None = None
     violations: tuple[Observation, ...] = ()
-    notable: tuple[int, ...] = ()
+    notable: tuple[str, ...] = ()
+    changed_at: int = 0
+    step: int | None = None
+    is_idle: bool = False
 
     @property
     def servers(self) -> list[Server]:
-        return [local for local in self.state.locals if isinstance(local, Server)]
+        return servers_in(self.state)
 
-    @property
-    def cuts(self) -> frozenset[frozenset[str]]:
-        return frozenset(self.state.locals[-1].cut_links)
+    def later(self, delay: int) -> "Moment":
+        """Return the same situation at a later time."""
+        pending = tuple(Pending(item.start + delay, item.due + delay, item.cause) for item in self.pending)
+        return evolve(self, time=self.time + delay, pending=pending, action=None, is_idle=False)
 
 
 class Timeline:
     """The moments of a run, which continues after a violation to show its consequences."""
 
     def __init__(self, setup: Setup, seed: int) -> None:
-        faults = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 1)
-        given = {**setup.settings, **faults, "requests": MAX_REQUESTS, "in-flight": None}
         self.setup = setup
-        self.case = make_case(setup.scenario, given, setup.mutant)
-        self.system = without_bounds(self.case.system)
-        self.clock = RaftClock(self.system, ELECTION_TIMEOUT, TRANSIT, TRANSIT)
+        self.seed = seed
+        self.moves: list[tuple[int, Sequence[str]]] = []
+        self._use(setup.widest_case())
+        self.describer = Describer(self.case.scenario)
         self._inspector = Inspector([prop for prop in self.case.checked if not prop.is_witness])
-        self._random = Random(seed)  # noqa: S311  # not used for security
-        first = Moment(0, self.system.initial())
-        timers = [timer for server in first.servers for timer in self._first_timers(server)]
-        self.moments = [evolve(first, pending=self._schedule((), timers, 0))]
-        prefix = follow(self.system, setup.prefix)
-        if len(prefix) < len(setup.prefix):
-            raise WrongUsage(f"{setup.mutant} cannot take the steps to these logs; choose another mutant")
-        for action in prefix:
+        self.moments = [Moment(0, self.system.initial())]
+        if setup.script is not None:
+            self._play(follow(self.system, setup.script.run))
+            return
+        for action in follow(self.system, setup.checked().prefix):
             self.take(action, 0)
-        if not self.last.violations:
-            self.moments[-1] = evolve(self.last, notable=())
+        notable = self.last.notable if self.last.violations else ()
+        self.moments[-1] = self._with_clock(evolve(self.last, pending=(), notable=notable))
+
+    def _use(self, case: Case) -> None:
+        self.case = case
+        self.system = without_bounds(case.system)
+        self.timers = Timers(self.system)
+
+    def allow_request(self, state: GlobalState) -> None:
+        """Build a model with more requests, if a state has used up those of this one."""
+        allowed = self.case.parameters.get("requests")
+        if allowed and self.environment(state).requests >= allowed:
+            with suppress(WrongUsage):
+                self._use(self.setup.build({**self.case.parameters, "requests": 2 * allowed}))
 
     @property
     def last(self) -> Moment:
         return self.moments[-1]
 
+    def environment(self, state: GlobalState) -> Environment:
+        """Return the counters and the cut links of a state."""
+        local_states = dict(zip(self.system.processes, state.locals, strict=True))
+        environment: Environment = local_states.get(ENVIRONMENT, Environment())
+        return environment
+
+    def blocked(self, state: GlobalState) -> set[tuple[str, ...]]:
+        """Return the (source, destination) of each direction in which no message passes."""
+        both_ways = (ends for link in self.describer.cuts(state.locals) for ends in permutations(link))
+        return {*both_ways, *map(tuple, self.environment(state).one_way_cuts)}
+
+    # Reading
+
     def index_at(self, time: int) -> int:
-        """Run until a time, if that is still to come, and return the index of the moment that holds then."""
-        while self.last.pending and self.last.pending[0].due <= time:
-            first = self.last.pending[0]
-            actions = filter(None, (first.entry.action, first.entry.fallback))
-            if not any(self.take(action, first.due) for action in actions):  # a former leader's heartbeat
-                self.moments.append(
-                    evolve(self.last, time=first.due, action=None, pending=self.last.pending[1:])
-                )
+        """Run until a time, if that is still to come, and return the index of the last moment up to then."""
+        while self.last.step is None and not self.last.is_idle and _is_due(self.last, time):
+            if len(self.moments) >= MAX_MOMENTS:
+                message = "a run ends after {} steps, not counting idle time; rewind or start over"
+                raise WrongUsage(say(message, f"{MAX_MOMENTS:,}"))
+            self.moments += self._next_steps(self.last)
+            if self._repeats():
+                self.moments[-1] = evolve(self.last, is_idle=True)
+        return self._index(time)
+
+    def between(self, start: int, end: int) -> list[Moment]:
+        """Return the moment that holds at `start`, and those that follow up to `end`."""
+        first = self.index_at(start)
+        stored = self.moments[first : self.index_at(end) + 1]
+        limits = [*(moment.time for moment in stored[1:]), end]
+        moments: list[Moment] = []
+        for moment, limit in zip(stored, limits, strict=True):
+            moments += self._idle_time(moment, start, limit) if moment.is_idle else [moment]
+        return moments[bisect_right(moments, start, key=lambda moment: moment.time) - 1 :]
+
+    def _index(self, time: int) -> int:
         return bisect_right(self.moments, time, key=lambda moment: moment.time) - 1
+
+    def _repeats(self) -> bool:
+        if self.last.time - PERIOD <= self.last.changed_at:
+            return False
+        earlier = self.moments[self._index(self.last.time - PERIOD)].later(PERIOD)
+        return (earlier.time, earlier.pending) == (self.last.time, self.last.pending)
+
+    def _idle_time(self, idle: Moment, start: int, end: int) -> list[Moment]:
+        """Skip whole periods up to `start`, and return the moments from there until `end`."""
+        periods = max(0, start - idle.time) // PERIOD
+        moments = [idle.later(periods * PERIOD)]
+        while _is_due(moments[-1], end):
+            moments += self._next_steps(moments[-1])
+        return moments
+
+    # Changing
+
+    def interrupt(self, time: int) -> None:
+        """Forget all that follows a time, and leave any script, so that the player can move."""
+        del self.moments[self.index_at(time) + 1 :]
+        self.moves = [(earlier, move) for earlier, move in self.moves if earlier <= time]
+        if self.last.is_idle:
+            self.moments += self._idle_time(self.last, time, time)
+        moment = evolve(self.last, time=time, action=None, changed_at=time, step=None)
+        if self.last.step is not None:  # each message goes on from where it is, at the usual speed
+            flights = []
+            for item in moment.pending:
+                if isinstance(item.cause, Message):
+                    start = time - TRANSIT[1] * (time - item.start) // (item.due - item.start)
+                    flights.append(Pending(start, start + TRANSIT[1], item.cause))
+            moment = self._with_clock(evolve(moment, pending=tuple(flights)))
+        self.moments.append(moment)
 
     def take(self, action: Action, time: int) -> bool:
         """Append a step and check the properties. Return False if the step is not possible."""
-        before = self.last
+        after = self._after(evolve(self.last, time=time), action)
+        if after is not None:
+            self.moments.append(after)
+        return after is not None
+
+    def _after(self, before: Moment, action: Action) -> Moment | None:
         result = self.system.step(before.state, action)
         if result is None:
-            return False
+            return None
         state = result[0]
-        if sum(isinstance(local, Server) for local in state.locals) < len(before.servers):
+        if len(servers_in(state)) < len(before.servers):  # a mutant's rule has raised an exception
             reasons = "; ".join(item.message for item in self._inspector.of_state(state))
-            raise WrongUsage(f"the run cannot continue: {reasons}")  # a mutant's rule has raised an exception
-        remaining = [
-            item for item in before.pending if action not in {item.entry.action, item.entry.fallback}
-        ]
-        pending = self._schedule(remaining, self._consequences(action), time)
+            raise WrongUsage(f"the run cannot continue: {reasons}")
         found = (*self._inspector.of_step(before.state, state), *self._inspector.of_state(state))
         known = {item.prop.name for item in before.violations}
-        violations = {item.prop.name: item for item in found if item.prop.name not in known}
-        after = Moment(
-            time, state, pending, action, (*violations.values(), *before.violations), before.notable
+        violations: dict[str, Observation] = {}
+        for item in found:
+            if item.prop.name not in known:
+                violations.setdefault(item.prop.name, item)
+        event = describe_event(before.state, action, state)
+        if violations and event is None:
+            event = str(action)
+        has_changed = event is not None or servers_in(state) != before.servers
+        after = evolve(
+            before,
+            state=state,
+            action=action,
+            violations=(*violations.values(), *before.violations),
+            notable=before.notable if event is None else (event, *before.notable[:2]),
+            changed_at=before.time if has_changed else before.changed_at,
         )
-        if violations or action.kind == "time-out" or _outline(before) != _outline(after):
-            after = evolve(after, notable=(len(self.moments), *before.notable[:2]))
-        self.moments.append(after)
-        return True
+        return self._scheduled(after, self.timers.resets(before.state, action, state))
 
-    def _schedule(
-        self, pending: Iterable[Pending], entries: Iterable[ScheduledAction], time: int
-    ) -> tuple[Pending, ...]:
-        queue = {item.entry.action: item for item in pending}
-        for entry in entries:
-            if entry.wait is None:
-                queue.pop(entry.action, None)
-            elif entry.name is not None or entry.action not in queue:  # the network is a set
-                low, high = entry.wait
-                delay = low + int(self._random.random() * (high - low + 1))
-                queue[entry.action] = Pending(time, time + delay, entry)
-        return tuple(sorted(queue.values(), key=lambda item: item.due))
+    def _next_steps(self, before: Moment) -> list[Moment]:
+        """Return the moments after the next message has arrived, or the next timer has run out."""
+        first = before.pending[0]
+        moments = [evolve(before, time=first.due, action=None, pending=before.pending[1:])]
+        for choices in self.timers.when_due(first.cause, before.state, self._heard(before, first.cause)):
+            results = (self._after(moments[-1], action) for action in choices)
+            if after := next(filter(None, results), None):
+                moments.append(after)
+        if len(moments) > 1:
+            return moments[1:]
+        is_election = isinstance(first.cause, Timer) and first.cause.name == "election"
+        return [self._scheduled(moments[0], {first.cause: (RETRY, RETRY)} if is_election else {})]
 
-    def _consequences(self, action: Action) -> Iterator[ScheduledAction]:
-        """Add restarts and replication to the studies' clock."""
-        for part in self.system.parts(self.last.state, action):
-            if part.outcome is None or not isinstance(part.local, Server):
-                continue
-            server = part.outcome.local
-            yield from self.clock(part.process, part.local, part.event, part.outcome)
-            if part.local.volatile is None:
-                yield from self._first_timers(server)
-            if isinstance(part.event, SendAppendEntries):
-                yield self._send(server, part.event.peer, HEARTBEAT)
-            elif server.leads():
-                yield from (self._send(server, peer, 0) for peer in _peers_to_update(part.local, server))
+    def _heard(self, moment: Moment, cause: Message | Timer) -> frozenset[str]:
+        if not isinstance(cause, Timer) or cause.name != "quorum":
+            return frozenset()
+        cut_off = {end for ends in self.blocked(moment.state) if cause.server in ends for end in ends}
+        return frozenset(server.id for server in moment.servers if server.volatile) - cut_off - {cause.server}
 
-    def _first_timers(self, server: Server) -> Iterator[ScheduledAction]:
-        if server.leads():
-            for peer in sorted(progress.peer for progress in server.running().progress):
-                yield self._send(server, peer, MS)
-        elif server.volatile:
-            action = self.clock.action(server.id, ElectionTimeout())
-            yield ScheduledAction(action, ELECTION_TIMEOUT, name=("election", server.id))
+    def _with_clock(self, moment: Moment) -> Moment:
+        """Start the timers. Leaders send at once."""
+        timers = self.timers.running(moment.state)
+        return self._scheduled(moment, {timer: (MS, MS) for timer in timers if timer.name == "send"})
 
-    def _send(self, leader: Server, peer: ServerId, wait: int) -> ScheduledAction:
-        action = self.clock.action(leader.id, SendAppendEntries(peer))
-        return ScheduledAction(action, (wait, wait), name=("heartbeat", leader.id, peer))
+    def _scheduled(self, moment: Moment, resets: Mapping[Message | Timer, Span]) -> Moment:
+        """Give each message and timer of a state a due time, unless it has one that is not reset."""
+        kept = {item.cause: item for item in moment.pending if item.cause not in resets}
+        pending = []
+        for cause in (*dict.fromkeys(moment.state.messages), *self.timers.running(moment.state)):
+            if cause not in kept:
+                low, high = resets.get(cause, TIMERS[cause.name][1] if isinstance(cause, Timer) else TRANSIT)
+                share = Random(f"{self.seed} {moment.changed_at} {cause}").random()  # noqa: S311  # no secret
+                kept[cause] = Pending(moment.time, moment.time + low + int(share * (high - low + 1)), cause)
+            pending.append(kept[cause])
+        return evolve(moment, pending=tuple(sorted(pending, key=lambda item: item.due)))
+
+    # Scripts
+
+    def _play(self, actions: Choices) -> None:
+        """Take the steps of a script at an even pace. A step that makes a rule fail cannot be drawn."""
+        self.moments = [evolve(self.last, step=0)]
+        for number, action in enumerate(actions, start=1):
+            before = evolve(self.last, time=number * STEP, step=number)
+            try:
+                after = self._after(before, action)
+            except WrongUsage:
+                after = evolve(before, action=None)
+            assert after is not None, "the script was followed on this system"
+            sent = [message for message in after.state.messages if message not in before.state.messages]
+            sentence = str(action)
+            if after.action is not None:
+                sentence = self.describer.delivery(action, self.system, before.state, after.state, sent)
+            self.moments.append(evolve(after, notable=(sentence, *before.notable[:2])))
+        flights: dict[Message | Timer, Pending] = {}
+        for number, moment in enumerate(self.moments):
+            flights = {item.cause: item for item in self._scripted_pending(moment, actions, flights)}
+            self.moments[number] = evolve(moment, pending=tuple(flights.values()))
+
+    def _scripted_pending(
+        self, moment: Moment, actions: Choices, earlier: Mapping[Message | Timer, Pending]
+    ) -> Iterator[Pending]:
+        """Let each message arrive, and each election timer run out, at the step that the script gives it."""
+        steps = [(number * STEP, action) for number, action in enumerate(actions, start=1)]
+        future = [(time, action) for time, action in steps if time > moment.time]
+        for message in dict.fromkeys(moment.state.messages):
+            halfway_at_end = 2 * len(actions) * STEP - moment.time + STEP
+            due = next((time for time, action in future if action.message == message), halfway_at_end)
+            is_under_way = message in earlier and earlier[message].due > moment.time
+            yield earlier[message] if is_under_way else Pending(moment.time, due, message)
+        for server in moment.servers:
+            timeouts = self.timers.owned(server.id, "time-out")
+            due = next((time for time, action in future if action in timeouts), 0)
+            if due and server.volatile and not server.leads():
+                yield Pending(due - ELECTION_TIMEOUT[1], due, Timer("election", server.id))
 
 
-def _peers_to_update(before: Server, leader: Server) -> Iterator[ServerId]:
-    """Yield all peers after an election or a request, and a peer that has answered but is still behind."""
-    log = leader.durable.log
-    for progress in sorted(leader.running().progress, key=lambda progress: progress.peer):
-        is_catching_up = progress != before.progress_of(progress.peer) and progress.next_index <= len(log)
-        if not before.leads() or log != before.durable.log or is_catching_up:
-            yield progress.peer
-
-
-def _outline(moment: Moment) -> object:
-    """Return the parts of a state whose change is worth a line on the page."""
-    return moment.cuts, [
-        (
-            server.volatile and server.volatile.role,
-            server.leads() and (len(server.durable.log), server.running().commit_index),
-        )
-        for server in moment.servers
-    ]
+def _is_due(moment: Moment, time: int) -> bool:
+    return bool(moment.pending) and moment.pending[0].due <= time

@@ -1,0 +1,134 @@
+"""Read and write links: the part of an address that holds a trace or a played run.
+
+A link is ``#v1`` followed by ``/name=value`` fields; see ``docs/reference/formats.md``. It is data from a
+stranger, so it can name only the models and mutants of seatrial itself.
+"""
+
+import json
+import re
+import zlib
+from base64 import b64decode, urlsafe_b64encode
+from collections.abc import Mapping
+from urllib.parse import quote, unquote
+
+from seatrial.checker.trace.library import find_trace, is_shipped, is_trace_id
+from seatrial.checker.trace.trust import is_own_name
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import say
+
+VERSION = 1
+
+FIELDS = frozenset({"trace", "mutant", "start", "seed", "moves", "time", "step"})
+
+MAX_LENGTH = 32_000
+"""The most characters in a link. Every current browser accepts an address of that length."""
+
+MAX_UNPACKED_BYTES = 2_000_000
+"""Bounds the memory that a compressed field can take."""
+
+
+def is_link(text: str) -> bool:
+    """Return whether a text is an address with a link, of any version."""
+    return re.search(r"#v\d+/", text) is not None
+
+
+def damaged_link() -> WrongUsage:
+    """Return the error for a link that was cut off or edited."""
+    return WrongUsage(say("this link is damaged or incomplete; copy the whole link again"))
+
+
+def encode_link(fields: Mapping[str, object]) -> str:
+    """Return the link with these fields. Raises WrongUsage if it is too long."""
+    parts = (f"{name}={quote(str(value), safe=':')}" for name, value in fields.items())
+    link = "/".join([f"#v{VERSION}", *parts])
+    _check_length(link)
+    return link
+
+
+def decode_link(address: str) -> dict[str, str]:
+    """Return the fields of the link in an address. Raises WrongUsage if it cannot be read."""
+    _, _, link = address.partition("#")
+    _check_length(link)
+    version, *parts = link.split("/")
+    if not re.fullmatch(r"v\d{1,4}", version):
+        raise damaged_link()
+    if version != f"v{VERSION}":
+        message = "this link has format {}, but this release reads only v{}; use a newer seatrial"
+        raise WrongUsage(say(message, version, VERSION))
+    fields: dict[str, str] = {}
+    for part in parts:
+        name, separator, value = part.partition("=")
+        if not separator or name not in FIELDS or name in fields:
+            raise damaged_link()
+        fields[name] = unquote(value)
+    return fields
+
+
+def _check_length(link: str) -> None:
+    if len(link) > MAX_LENGTH:
+        message = "a link holds at most {} characters, and this run needs more; share it as a trace file"
+        raise WrongUsage(say(message, f"{MAX_LENGTH:,}"))
+
+
+def pack(content: Json) -> str:
+    """Return the value of a field that holds JSON. The checksum of zlib reveals any damage to it."""
+    data = json.dumps(content, separators=(",", ":")).encode()
+    if len(data) > MAX_UNPACKED_BYTES:
+        raise WrongUsage(say("this run is too long for a link; share it as a trace file"))
+    return urlsafe_b64encode(zlib.compress(data, 9)).decode().rstrip("=")
+
+
+def unpack(value: str) -> Json:
+    """Return the JSON in a field. Raises WrongUsage if it is damaged."""
+    stream = zlib.decompressobj()
+    padding = "=" * (-len(value) % 4)
+    try:
+        compressed = b64decode(value + padding, altchars="-_", validate=True)
+        content = json.loads(stream.decompress(compressed, MAX_UNPACKED_BYTES))
+    except (ValueError, RecursionError, zlib.error) as error:
+        raise damaged_link() from error
+    if not stream.eof or stream.unused_data:
+        raise damaged_link()
+    return content
+
+
+def trace_field(content: Mapping[str, Json]) -> str:
+    """Return the field for the JSON of a trace: the id of a built-in one, or else all but its `steps`.
+
+    Raises WrongUsage if the trace needs code that is not part of seatrial.
+    """
+    _check_names(content)
+    if is_built_in(content):
+        return str(content["id"])
+    return pack({**content, "steps": []})
+
+
+def is_built_in(content: Mapping[str, Json]) -> bool:
+    """Return whether the id of a trace opens this very trace anywhere. An id does not cover every field."""
+    if not is_shipped(content["id"]):
+        return False
+    shipped = find_trace(content["id"])
+    return all(shipped.get(key) == content.get(key) for key in ("property", "title", "loop"))
+
+
+def linked_trace(field: str) -> Json:
+    """Return the JSON of the trace in a field. Raises WrongUsage if there is none, or it is not allowed."""
+    if is_shipped(field):
+        return find_trace(field)
+    if is_trace_id(field):
+        message = "this release has no built-in trace {}; check that the link is complete"
+        raise WrongUsage(say(message, field))
+    content = unpack(field)
+    if not isinstance(content, dict) or "trace" in content:  # a report would hide the names that it uses
+        raise damaged_link()
+    _check_names(content)
+    return content
+
+
+def _check_names(content: Mapping[str, Json]) -> None:
+    for key in ("scenario", "mutant", "property_source"):
+        name = content.get(key)
+        if name is not None and (key == "property_source" or not is_own_name(str(name))):
+            message = "a link can name only the models, mutants and properties of seatrial, not {}"
+            raise WrongUsage(say(message, str(name)))

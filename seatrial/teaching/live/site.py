@@ -1,0 +1,85 @@
+"""Write the directory of a gallery that holds the live pages, Python, and the recordings of its traces."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from hashlib import sha256
+from pathlib import Path
+from urllib.parse import quote
+
+from seatrial.checker.trace.link import encode_link, is_built_in, trace_field
+from seatrial.checker.trace.replay import Replay
+from seatrial.core.errors import WrongUsage
+from seatrial.render.templating import read
+from seatrial.support.atomic import write_file, write_generated
+from seatrial.support.printable import display_json
+from seatrial.support.text import say
+from seatrial.teaching.gallery import Live
+from seatrial.teaching.live.bundle import STANDARD_LIBRARY
+from seatrial.teaching.live.bytecode import compiled_bundle
+from seatrial.teaching.live.worker import CLUSTERS, RAFT
+from seatrial.teaching.running.html import record, site_html
+from seatrial.teaching.running.setup import Setup, is_playable
+from seatrial.teaching.story_page import LiveStory
+
+DIRECTORY = "live"
+PLAYER = f"{RAFT}.html"
+"""The page that opens links. The gallery's index forwards them to it."""
+
+BUNDLE = "seatrial.bin"
+
+
+def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Live:
+    """Write the live pages into a gallery, and return their URLs for its other pages.
+
+    Raises WrongUsage if that fails, or would replace a file of the user's.
+    """
+    directory = gallery / DIRECTORY
+    try:
+        directory.mkdir(parents=True, exist_ok=True)
+        if any(directory.iterdir()) and not (directory / PLAYER).exists():
+            raise WrongUsage(
+                f"{directory} exists, and seatrial did not write it; move it, or choose another directory"
+            )
+        for name, content in _files(pyodide, traces):
+            write = write_generated if name.endswith(".html") else write_file
+            write(directory / name, content)
+    except OSError as error:
+        raise WrongUsage(
+            f"{directory} cannot be written: {error.strerror}; choose another directory"
+        ) from error
+    players = {}
+    for replayed in filter(is_playable, traces.values()):
+        with suppress(WrongUsage):  # it needs the user's code
+            link = encode_link({"trace": trace_field(replayed.trace.as_json()), "step": ""})
+            players[replayed.trace.id] = f"{DIRECTORY}/{PLAYER}{link}"
+    pages = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
+    for scenario in CLUSTERS:
+        pages[say("Break a Kubernetes cluster: {}", scenario)] = f"{DIRECTORY}/{scenario}.html"
+    return Live(pages, players)
+
+
+def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Iterator[tuple[str, bytes]]:
+    """Yield the name and the content of each file, beginning with the `PLAYER`, which marks them as ours.
+
+    A built-in trace of the gallery is shown before Python has loaded: as a recording, or on its own page.
+    """
+    bundle = compiled_bundle(pyodide)
+    files = {name: content for name, content in pyodide.items() if name != STANDARD_LIBRARY}
+    files |= {BUNDLE: bundle, "worker.js": read("worker.js").encode()}
+    previews = {}
+    for path, replayed in traces.items():
+        trace = replayed.trace
+        if is_built_in(trace.as_json()) and is_playable(replayed):
+            previews[trace.id] = f"{trace.id}.json"
+            files[previews[trace.id]] = display_json(record(Setup.playing(replayed))).encode()
+        elif is_built_in(trace.as_json()):
+            previews[trace.id] = f"../{quote(path.stem)}.html"
+    site = {
+        "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
+        "bytes": len(bundle),
+    }
+    links = {say("All traces"): "../index.html"}
+    yield PLAYER, site_html({**site, "scenario": RAFT, "previews": previews}, links).encode()
+    for scenario in CLUSTERS:
+        yield f"{scenario}.html", LiveStory.of(scenario).html(site={**site, "scenario": scenario}).encode()
+    yield from files.items()

@@ -1,0 +1,97 @@
+"""Render the page of a running cluster: for a server, for a static site, or as a recording."""
+
+from collections.abc import Mapping
+from shlex import quote
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.trace.library import SHIPPED, traces_in
+from seatrial.checker.trace.replay import Replay
+from seatrial.render.bilingual import to_bilingual
+from seatrial.render.html.page import pack_data, render, trace_html
+from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
+from seatrial.support.text import say
+from seatrial.teaching.running.address import FIRST_SEED
+from seatrial.teaching.running.frames import encode_run, encode_stretch
+from seatrial.teaching.running.moves import make_move
+from seatrial.teaching.running.setup import DEFAULT_SERVERS, Setup
+from seatrial.teaching.running.timeline import Timeline
+from seatrial.teaching.timing.clock import MS, SECOND
+
+ASSETS = (
+    "unpack.js",
+    "format.js",
+    "links.js",
+    "connection.js",
+    "running-view.js",
+    "running-logs.js",
+    "running-inspector.js",
+    "running.js",
+    "running.css",
+)
+
+RECORDED_TIME = 2 * SECOND
+
+
+def record(setup: Setup) -> dict[str, Any]:
+    """Return a whole script, or else the beginning of an undisturbed run, for a page without Python."""
+    timeline = Timeline(setup, FIRST_SEED)
+    end = RECORDED_TIME if setup.script is None else timeline.last.time
+    return {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end)}
+
+
+def recording_from(setup: Setup, language: str | None = None) -> str:
+    """Render an offline page with the recording of a setup."""
+    return _page({**record(setup), "isPaused": True}, say("Play {}", "Raft"), language, {})
+
+
+def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
+    """Implement `seatrial.teaching.recordings.recording_html`."""
+    title, moves, end = {
+        "election": (say("An election"), {}, 450),
+        "failover": (say("A failover"), {"request": 300, "crash": 440, "restart": 800}, 1000),
+    }[name]
+    timeline = Timeline(Setup({"servers": DEFAULT_SERVERS}), FIRST_SEED)
+    (elected,) = timeline.between(300 * MS, 300 * MS)
+    (leader,) = (server.id for server in elected.servers if server.leads())
+    for kind, time in moves.items():
+        make_move(timeline, time * MS, [kind, leader])
+    data = {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end * MS), "isPaused": True}
+    return _page(data, title, language, {say("Back to the lesson"): lesson_url})
+
+
+def served_html(language: str | None, steps_url: str, story_url: str, *, is_paused: bool) -> str:
+    """Render the page whose runs a server computes."""
+    links = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
+    return _page({"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links)
+
+
+def site_html(site: Mapping[str, Any], links: Mapping[str, str]) -> str:
+    """Render the page whose runs Python computes in the browser. ``connection.js`` reads `site`."""
+    data = {**record(Setup({"servers": DEFAULT_SERVERS})), "isLive": True, "isPaused": False, "site": site}
+    return _page(data, say("Play {}", "Raft"), None, links)
+
+
+def linked_page(replayed: Replay, link: str) -> str:
+    """Render the trace in a link as a diagram. Its command needs no search, which a browser cannot run."""
+    return trace_html(evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}"))
+
+
+def _page(data: Mapping[str, Any], title: str, language: str | None, links: Mapping[str, str]) -> str:
+    is_live = data.get("isLive", False)
+    mutants = [test.mutant for test in RAFT_TESTS] if is_live else []
+    bugs = [(mutant, traces_in(SHIPPED / "zoo" / f"{mutant.name}.json")[0]["id"]) for mutant in mutants]
+    return render(
+        "running.html.jinja",
+        to_bilingual(title),
+        language=language,
+        assets=ASSETS,
+        allow_fetch=is_live,
+        allow_frames=is_live,
+        is_live=is_live,
+        bugs=bugs,
+        links={text: url for text, url in links.items() if url},
+        packed=pack_data(data),
+    )

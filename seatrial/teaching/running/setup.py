@@ -1,0 +1,96 @@
+"""The start of a timed run, and the model that allows the player's moves from there."""
+
+from collections.abc import Mapping
+from typing import Any, Self
+
+from attrs import field, frozen
+
+from seatrial.checker.case import Case, case_of, make_case
+from seatrial.checker.start import follow
+from seatrial.checker.trace.replay import Replay
+from seatrial.core.errors import WrongUsage
+from seatrial.core.system import Action
+from seatrial.model.raft.state import Server
+from seatrial.registry.catalogue import find_scenario
+from seatrial.scenarios.raft.display.description import RaftDescription
+
+DEFAULT_SERVERS = 5
+
+FIRST_REQUESTS, MAX_REQUESTS = 8, 500
+"""The model needs an action for each request in advance. So it begins with a few, and grows up to a limit."""
+
+SETTINGS = frozenset({"servers", "batch", "down"})
+"""The parameters that apply to a timed run. The others bound a search."""
+
+FREEDOMS: Mapping[str, int | None] = {
+    "in-flight": None,
+    "challengers": None,
+    "crashes": 1,
+    "losses": 1,
+    "duplicates": 1,
+    "cuts": 1,
+    "one-way": 1,
+    "heartbeats": 1,
+}
+"""The parameter values with which a model has the actions of a timed run. Its bounds are then ignored."""
+
+
+@frozen
+class Setup:
+    """Parameters and a mutant for a scenario of Raft.
+
+    The steps of the `prefix` are taken before the clock starts. Those of a `script` are played one by one.
+    """
+
+    settings: Mapping[str, Any]
+    mutant: str | None = None
+    prefix: tuple[Action, ...] = ()
+    scenario: str = "raft"
+    script: Replay | None = field(default=None, eq=False)
+
+    @classmethod
+    def playing(cls, replayed: Replay) -> Self:
+        """Return the setup that plays a trace."""
+        return cls(replayed.parameters, replayed.trace.mutant, (), replayed.trace.scenario, replayed)
+
+    def build(self, values: Mapping[str, Any]) -> Case:
+        """Return the model with these values in place of the settings."""
+        given = {**self.settings, **values}
+        if self.script is None:
+            return make_case(self.scenario, given, self.mutant)
+        return case_of(self.script.scenario, self.scenario, given, self.mutant)
+
+    def checked(self) -> Self:
+        """Return this setup. Raises WrongUsage if its mutant cannot take the steps of the `prefix`."""
+        if self.prefix and len(follow(self.widest_case().system, self.prefix)) < len(self.prefix):
+            raise WrongUsage(f"{self.mutant} cannot take the steps to these logs; choose another mutant")
+        return self
+
+    def widest_case(self) -> Case:
+        """Return the model with as many of the `FREEDOMS` as its scenario and the script allow."""
+        scenario = find_scenario(self.scenario) if self.script is None else self.script.scenario
+        known = {parameter.name for parameter in scenario.parameters}
+        requests = scenario.complete(self.settings).get("requests") or 0
+        requests += FIRST_REQUESTS + sum(action.kind == "request" for action in self.prefix)
+        wanted = {name: value for name, value in {**FREEDOMS, "requests": requests}.items() if name in known}
+        if case := self._playable_case(wanted):
+            return case
+        values: dict[str, int | None] = {}
+        for name, value in wanted.items():
+            if self._playable_case({**values, name: value}):
+                values[name] = value
+        return self.build(values)
+
+    def _playable_case(self, values: Mapping[str, Any]) -> Case | None:
+        try:
+            case = self.build(values)
+        except WrongUsage:
+            return None
+        run = () if self.script is None else self.script.run
+        return case if len(follow(case.system, run)) == len(run) else None
+
+
+def is_playable(replayed: Replay) -> bool:
+    """Return whether a trace is one of Raft's servers, which the animation can draw."""
+    has_servers = any(isinstance(local, Server) for local in replayed.system.initial_locals)
+    return has_servers and isinstance(replayed.scenario.description, RaftDescription)
