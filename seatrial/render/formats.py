@@ -51,8 +51,13 @@ def render_in_format(
     return _RENDERERS[format_name](narrate(replayed), replayed)
 
 
-def render_summary(replayed: Replay, format_names: Iterable[str], language: str = ENGLISH) -> list[str]:
-    """Summarize a replayed trace once, and render it in each of the given `SUMMARY_FORMATS`."""
+def render_summary(
+    replayed: Replay, format_names: Iterable[str], language: str = ENGLISH, *, for_paper: bool = False
+) -> list[str]:
+    """Summarize a replayed trace once, and render it in each of the given `SUMMARY_FORMATS`.
+
+    A figure is laid out for a screen, unless it is `for_paper`.
+    """
     # Imported late, because most commands do not need them.
     from seatrial.checker.narration.summary import summarize  # noqa: PLC0415
     from seatrial.render.summary import summary_markdown, summary_text  # noqa: PLC0415
@@ -62,7 +67,7 @@ def render_summary(replayed: Replay, format_names: Iterable[str], language: str 
     renderers: dict[str, Callable[[], str]] = {
         "text": lambda: summary_text(summary, language),
         "markdown": lambda: summary_markdown(summary, language),
-        "svg": lambda: summary_svg(summary, narrate(replayed), language),
+        "svg": lambda: summary_svg(summary, narrate(replayed), language, for_paper=for_paper),
     }
     return [renderers[name]() for name in format_names]
 

@@ -6,6 +6,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from attrs import evolve
 from narratives import TRACES
 from test_browser import Tab, served
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
@@ -14,16 +15,22 @@ from test_svg import elements, words
 from seatrial import Cluster, check
 from seatrial.checker.case import make_case
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
+from seatrial.core.picture import Fact, Host, Part, Picture, Route
 from seatrial.registry.catalogue import scenarios
 from seatrial.render.formats import render_summary
 from seatrial.render.html.pictures import step_pictures
+from seatrial.render.pictures.detail import only_changes
+from seatrial.render.svg.panels import summary_svg
 from seatrial.teaching.course import load_courses
 from seatrial.teaching.lesson import draw_walkthrough, walkthrough_svg
 
 LINE_WIDTH = 345
 """The line width of LaTeX's ``article``, in points."""
+
+PAGE_HEIGHT = 550
 
 
 def figure(trace):
@@ -31,10 +38,10 @@ def figure(trace):
 
 
 def smallest_text(svg):
-    """Return the size of the smallest text: in points on paper, and in pixels on a screen of 1280 by 720."""
+    """Return the size of the smallest text: in points on a page, and in pixels on a screen of 1280 by 720."""
     width, height = map(float, re.search(r'viewBox="0 0 (\S+) (\S+)"', svg).groups())
     size = min(map(float, re.findall(r'font-size="([\d.]+)"', svg)))
-    return size * LINE_WIDTH / width, size * min(1280 / width, 720 / height)
+    return size * min(LINE_WIDTH / width, PAGE_HEIGHT / height), size * min(1280 / width, 720 / height)
 
 
 def drawings(svg):
@@ -95,17 +102,51 @@ def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
     assert pixels >= 11
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["figure-7", "figure-8-e", "three-members"])
+def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(run, name, tmp_path):
+    for suffix in ("pdf", "svg"):
+        result = run("show", name, "--summary", "-o", tmp_path / f"a.{suffix}")
+        assert 0 == result.code, result.err
+    box = re.search(rb"/MediaBox ?\[0 0 (\S+) ([\d.]+)", (tmp_path / "a.pdf").read_bytes())
+    width, height = map(float, box.groups())
+    assert 13 * min(LINE_WIDTH / width, PAGE_HEIGHT / height) >= 7
+    assert smallest_text((tmp_path / "a.svg").read_text())[1] >= 11
+
+
 @pytest.mark.deep
 def test_all_built_in_figures():
-    """Long logs and most clusters need more room than a paper has. Their number must not grow."""
+    """Long logs and long stories of a cluster need more room than a page has. Their number must not grow."""
     sizes = {"servers": [], "cluster": []}
     for path in sorted(TRACES.glob("*/*.json")):
-        svg = figure(str(path))
-        assert [] == repeated_panels(svg), path
-        sizes["cluster" if elements(svg, "picture") else "servers"].append(smallest_text(svg))
-    for kind, most_on_paper, most_on_screen in (("servers", 20, 4), ("cluster", 69, 35)):
+        replayed = replay(str(path))
+        summary, narrative = summarize(replayed), narrate(replayed)
+        page, screen = (summary_svg(summary, narrative, for_paper=choice) for choice in (True, False))
+        assert [] == repeated_panels(page) == repeated_panels(screen), path
+        kind = "cluster" if elements(page, "picture") else "servers"
+        sizes[kind].append((smallest_text(page)[0], smallest_text(screen)[1]))
+    for kind, most_on_paper, most_on_screen in (("servers", 8, 0), ("cluster", 35, 7)):
         assert sum(points < 7 for points, _ in sizes[kind]) <= most_on_paper
         assert sum(pixels < 11 for _, pixels in sizes[kind]) <= most_on_screen
+
+
+def test_a_reduced_picture_keeps_changes_failures_and_requests():
+    idle, asked, broken = Part("idle"), Part("asked", ids=("asked",)), Part("broken", is_down=True)
+    quiet, fact = (Host("quiet", (idle,)),), Fact("all is well")
+    before = Picture((quiet, (Host("h", (idle, asked, broken, Part("db", ("1",)))),)), (fact,))
+    parts = (asked, broken, Part("db", ("2",)))
+    after = Picture((quiet, (Host("h", (idle, *parts)),)), (fact,), routes=[Route(["asked"])])
+    assert Picture(((Host("h", parts),),)) == only_changes(after, before)
+    assert (fact,) == only_changes(after, evolve(before, facts=(fact, Fact("no longer true")))).facts
+
+
+@pytest.mark.slow
+def test_only_a_figure_that_would_be_too_small_omits_anything():
+    assert "omit what" not in figure("three-members")
+    svg = figure("kubectl-apply")
+    assert "Later panels omit what has not changed" in svg
+    first, second, *_ = elements(svg, "panel")
+    assert (3, 1) == (words(first).count("apiserver"), words(second).count("apiserver"))
 
 
 @pytest.mark.deep

@@ -20,8 +20,7 @@ MARGIN = 16
 PAPER_WIDTH = 608
 """With its margins, a figure of this width has `SMALL` text of 7 pt in a LaTeX line of 345 pt."""
 
-FRAME_HEIGHT = 190
-"""The usual height of the margins, the heading, the legend and the caption around the panels."""
+MAX_COLUMNS = 8
 
 COORDINATES = {
     "text": ("x", "y"),
@@ -186,14 +185,27 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
     return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
 
 
-def best_layout(layout: Callable[[int], Block], panels: int) -> Block:
-    """Choose the number of columns for text of 11 px at 1280 by 720, and next for 7 pt on paper."""
+def best_layout(
+    levels: Iterable[Iterable[Block]], frame: Callable[[Block], Block], *, for_paper: bool = False
+) -> Block:
+    """Return the most legible of some layouts, which are grouped from the most to the least detailed.
+
+    Detail is given up only until the text, with its `frame`, has 11 px at 1280 by 720, or `for_paper` 7 pt
+    on a page of 345 by 550 pt.
+    """
+    width, height, target = (345, 550, 7) if for_paper else (1280, 720, 11)
 
     def legibility(block: Block) -> tuple[float, ...]:
-        on_screen = SMALL * min(1280 / (block.width + 2 * MARGIN), 720 / (block.height + FRAME_HEIGHT))
-        return min(on_screen, 11), -max(round(block.width), PAPER_WIDTH), on_screen
+        whole = frame(block).at(2 * MARGIN, 2 * MARGIN)
+        size = SMALL * min(width / round(whole.width), height / round(whole.height))
+        return min(size, target), -max(round(block.width), PAPER_WIDTH), size
 
-    return max(map(layout, range(1, min(panels, 8) + 1)), key=legibility)
+    best = []
+    for layouts in levels:
+        best.append(max(layouts, key=legibility))
+        if legibility(best[-1])[0] == target:
+            break
+    return max(best, key=lambda block: legibility(block)[0])
 
 
 def draw_legend(entries: Legend, width: float) -> Block:

@@ -1,6 +1,6 @@
 """Draw a `Picture`: rows of hosts, the wires between them, and what changed since an earlier picture."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from attrs import evolve, frozen
@@ -28,7 +28,7 @@ from seatrial.render.pictures.states import LogGrid, draw_box, labelled
 from seatrial.render.pictures.zones import PADDING, Column, ZoneGrid
 from seatrial.support.text import Identifier, clauses, say
 
-MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 289, 139.5, 220
+MIN_WIDTH, NARROW_HOST_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 289, 89.6, 139.5, 220
 """Limits on the widths of a picture and of a host, so that pictures of different states look alike."""
 
 LANDSCAPE_STRETCH = 2.05
@@ -41,10 +41,24 @@ WIRE = 14
 STAR = "★"
 
 
-def picture_width(picture: Picture) -> float:
-    """Return the width that a picture needs."""
-    longest_row = max(map(len, picture.rows), default=0) * (MIN_HOST_WIDTH + GAP) - GAP
-    return max(MIN_WIDTH, longest_row, ZoneGrid(picture, MIN_HOST_WIDTH, GAP).width)
+def picture_width(picture: Picture, *, is_narrow: bool = False) -> float:
+    """Return the width that a picture needs. If it `is_narrow`, a host has room only for its longest word."""
+    widths = [max(map(_narrowest, row)) if is_narrow else MIN_HOST_WIDTH for row in picture.rows]
+    rows = (len(row) * (width + GAP) - GAP for row, width in zip(picture.rows, widths, strict=True))
+    return max(MIN_WIDTH, *rows, ZoneGrid(picture, max(widths, default=0), GAP).width)
+
+
+def _narrowest(host: Host) -> float:
+    widths = [NARROW_HOST_WIDTH, text_width(host.name, NORMAL, is_bold=True) + 2 * INSET]
+    widths += (text_width(word, SMALL, is_bold=True) + 2 * INSET for word in host.note.split())
+    for part in host.parts:
+        is_program = part.shape == "program"
+        margins = 2 * INSET + (4 if is_program else 14) + (8 if part.stands_out else 0)
+        words = " ".join((part.name, *part.notes)).split()
+        widths += (
+            text_width(word, SMALL, is_bold=part.is_alarming or not is_program) + margins for word in words
+        )
+    return min(max(widths), MIN_HOST_WIDTH)
 
 
 def landscape_width(picture: Picture) -> float:
@@ -60,10 +74,14 @@ def draw_pictures(
 ) -> list[Block]:
     """Draw successive states, with their rows level, and mark what differs from the state before each."""
     width = max([width, *map(picture_width, pictures)])
-    painters = [
-        _Painter(picture, before, width, language)
-        for picture, before in zip(pictures, [previous, *pictures], strict=False)
-    ]
+    return draw_changes(zip(pictures, [previous, *pictures], strict=False), language, width)
+
+
+def draw_changes(
+    changes: Iterable[tuple[Picture, Picture | None]], language: str, width: float
+) -> list[Block]:
+    """Draw pictures that are each paired with the one before, with their rows level."""
+    painters = [_Painter(picture, before, width, language) for picture, before in changes]
     heights = [painter.heights() for painter in painters]
     if len({len(row) for row in heights}) == 1:
         heights = [list(map(max, zip(*heights, strict=True)))] * len(painters)
@@ -176,7 +194,8 @@ class _Painter:
     def _width(self, row: Sequence[Host]) -> float:
         if row[0].zone:
             return self._grid.host_width
-        is_wide = len(row) == 1 and (not row[0].parts or _has_columns(row[0]))
+        whole = self._before(row[0])  # this picture may omit programs
+        is_wide = len(row) == 1 and (not (row[0].parts or whole.parts) or _has_columns(whole))
         widest = self.width if is_wide or self.width == landscape_width(self.picture) else MAX_HOST_WIDTH
         return min(widest, (self.width + GAP) / len(row) - GAP)
 
@@ -198,7 +217,7 @@ class _Painter:
     def draw_host(self, host: Host, old: Host, width: float, height: float) -> Block:
         inner = width - 2 * INSET
         is_changed = (old.is_down, old.is_cut_off, old.note) != (host.is_down, host.is_cut_off, host.note)
-        if not host.parts and not host.is_down:
+        if not (host.parts or old.parts or host.is_down):
             return self._label(host, width, is_changed=is_changed)
         header = self._header(host, width)
         note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()
@@ -226,7 +245,8 @@ class _Painter:
         kind = "bold inverse" if host.is_down else "bold"
         name = self._text(host.name, width - 2 * INSET, NORMAL, kind).at(INSET, 1)
         word = self._text(status, width, SMALL, kind if host.is_down else "bold bad")
-        label = overlay(name, word.at(width - word.width - INSET, 3), Block(0, HEADER))
+        top = 3 if name.width + word.width + INSET < width else HEADER - 3
+        label = overlay(name, word.at(width - word.width - INSET, top), Block(0, HEADER))
         if not host.is_down:
             return label
         left = width - word.width - INSET - 15
@@ -248,13 +268,12 @@ class _Painter:
         margin = 4 if is_program else 7
         inner = width - 2 * margin
         kind = "" if is_program else "bold"
-        name = self._text(part.name, inner, SMALL, f"{kind} struck" if part.is_down else kind)
+        room = width - margin if is_program else inner
+        name = self._text(part.name, room, SMALL, f"{kind} struck" if part.is_down else kind)
         if part.stands_out:
             star = text(STAR, 20, SMALL)
             name = overlay(name, star.at(inner - text_width(STAR, SMALL) + 6, 0))
-        notes = [
-            self._text(note, inner, SMALL, "bad bold" if part.is_alarming else "") for note in part.notes
-        ]
+        notes = [self._text(note, room, SMALL, "bad bold" if part.is_alarming else "") for note in part.notes]
         if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
             name = beside((name, notes.pop(0)), GAP)
         content = stack((name, *notes)).at(margin, 0 if is_program else 1)

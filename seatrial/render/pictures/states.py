@@ -1,6 +1,7 @@
 """Draw the local states of processes: a `Figure` with its boxes, or else text."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from itertools import zip_longest
 
 from attrs import evolve, frozen
@@ -29,15 +30,19 @@ NAME_WIDTH = 170
 BOX_TEXT_WIDTH = 150
 """The width at which the text of a box is wrapped, so that one long value leaves room for the other boxes."""
 
+BOX_STYLES = ((NORMAL, BOX_TEXT_WIDTH), (SMALL, BOX_TEXT_WIDTH), (SMALL, 70))
+"""The font size and the text width of boxes, for logs that have less and less room."""
 
-def draw_box(box: Box, min_width: float = 24) -> Block:
+
+def draw_box(box: Box, min_width: float = 24, style: tuple[int, int] = BOX_STYLES[0]) -> Block:
     """Draw a box. Its epoch is written out and a final box has a thick border, for print in greyscale."""
     label = ":".join(str(part) for part in (box.epoch, box.text) if part)
-    size = text(label, BOX_TEXT_WIDTH, NORMAL)
+    font_size, wrap_width = style
+    size = text(label, wrap_width, font_size)
     width = max(size.width + 6, min_width)
-    height = max(size.height + 3, 22)
+    height = max(size.height + 3, font_size + 7)
     border = rectangle(width, height, "box final" if box.is_final else "box", fill=epoch_fill(box.epoch))
-    return overlay(border, text(label, width, NORMAL, centred=True).at(0, 1)).grouped("cell")
+    return overlay(border, text(label, width, font_size, centred=True).at(0, 1)).grouped("cell")
 
 
 def draw_boxes(figure: Figure, width: float) -> Block:
@@ -55,13 +60,16 @@ class LogGrid:
 
     widths: tuple[float, ...]
     language: str
+    style: tuple[int, int] = BOX_STYLES[0]
 
     @classmethod
-    def of(cls, figures: Iterable[Figure | None], language: str) -> "LogGrid":
+    def of(
+        cls, figures: Iterable[Figure | None], language: str, style: tuple[int, int] = BOX_STYLES[0]
+    ) -> "LogGrid":
         """Make each column as wide as its widest box."""
         columns = zip_longest(*(_localized_boxes(figure, language) for figure in figures if figure))
-        widths = (max(draw_box(box).width for box in set(column) if box) for column in columns)
-        return cls(tuple(widths), language)
+        widths = (max(draw_box(box, style=style).width for box in set(column) if box) for column in columns)
+        return cls(tuple(widths), language, style)
 
     def indices(self) -> Block:
         """Draw the index row."""
@@ -71,7 +79,9 @@ class LogGrid:
 
     def row(self, figure: Figure) -> Block:
         """Draw the boxes of a figure on one line."""
-        return beside(map(draw_box, _localized_boxes(figure, self.language), self.widths), 3)
+        return beside(
+            map(partial(draw_box, style=self.style), _localized_boxes(figure, self.language), self.widths), 3
+        )
 
 
 def draw_note(figure: Figure, width: float, language: str) -> Block:

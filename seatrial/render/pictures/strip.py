@@ -1,12 +1,14 @@
 """Draw the `Picture` of one state, or a strip of captioned states in the proportions of a slide."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 
 from attrs import evolve, frozen
 
 from seatrial.core.picture import Picture
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
+    MAX_COLUMNS,
     SMALL,
     TITLE,
     Block,
@@ -20,9 +22,14 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
-from seatrial.render.pictures.hosts import draw_pictures, picture_legend, picture_width
+from seatrial.render.pictures.detail import only_changes
+from seatrial.render.pictures.hosts import draw_changes, draw_pictures, picture_legend, picture_width
+from seatrial.support.text import say
 
 PADDING = 6
+
+Layouts = Iterable[Iterable[Block]]
+"""The arrangements of a figure's panels, grouped from the most to the least detailed."""
 
 
 @frozen
@@ -65,45 +72,90 @@ def picture_series(
 
 def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
     """Return pictures with their captions, a legend and an optional title as an SVG file."""
-    body = draw_strip([Panel(*panel) for panel in panels], language)
-    entries = picture_legend([picture for picture, _ in panels], language)
-    return titled(body, entries, title, language)
+    layouts = strip_layouts([Panel(*panel) for panel in panels], language)
+    entries = list(picture_legend([picture for picture, _ in panels], language))
+    return titled(best_below(title, layouts, entries, language), entries, title, language)
 
 
 def titled(body: Block, entries: Legend, title: str, language: str) -> str:
     """Return panels below a title and above a legend, as an SVG file that a page can embed."""
-    heading = text(localize(title, language), body.width, TITLE, "bold")
-    content = stack((heading, body, draw_legend(entries, body.width)), PADDING)
-    return document(content, localize(title, language), language, has_classes=False)
+    title = localize(title, language)
+    return document(_with_title(title, entries, body), title, language, has_classes=False)
+
+
+def _with_title(title: str, entries: Legend, body: Block) -> Block:
+    return stack((text(title, body.width, TITLE, "bold"), body, draw_legend(entries, body.width)), PADDING)
+
+
+def best_below(title: str, layouts: Layouts, entries: Legend, language: str) -> Block:
+    """Return the layout that is most legible on a screen, together with its title and its legend."""
+    return best_layout(layouts, partial(_with_title, localize(title, language), list(entries)))
 
 
 def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
-    """Arrange panels in the number of columns that is most legible.
+    """Arrange whole pictures in the number of columns that is most legible."""
+    return best_below("", [next(strip_layouts(panels, language, initial))], (), language)
 
-    The first panel marks the changes since `initial`.
+
+def strip_layouts(
+    panels: Sequence[Panel], language: str, initial: Picture | None = None
+) -> Iterator[list[Block]]:
+    """Arrange panels in full, then narrower, then with only their changes.
+
+    The first panel is always whole, and marks the changes since `initial`.
     """
-    if not any(panel.picture.client in route.stops for panel in panels for route in panel.picture.routes):
-        panels = [evolve(panel, picture=evolve(panel.picture, client="")) for panel in panels]
-    width = max(picture_width(panel.picture) for panel in panels)
+    pictures = [panel.picture for panel in panels]
+    if not any(picture.client in route.stops for picture in pictures for route in picture.routes):
+        pictures = [evolve(picture, client="") for picture in pictures]
+    previous = [initial, *pictures[:-1]]
+    counts = range(1, min(len(panels), MAX_COLUMNS) + 1)
+    narrow = max(picture_width(picture, is_narrow=True) for picture in pictures)
+    widths = dict.fromkeys((max(map(picture_width, pictures)), narrow))
+
+    def row(shown: Sequence[Picture], places: slice, width: float) -> Block:
+        drawings = draw_changes(zip(shown[places], previous[places], strict=True), language, width)
+        return _row(panels[places], drawings, width, language)
+
+    def grid(width: float, columns: int) -> Block:
+        starts = range(0, len(panels), columns)
+        return stack((row(pictures, slice(start, start + columns), width) for start in starts), PADDING)
+
+    for width in widths:
+        yield [grid(width, columns) for columns in counts]
+    reduced = [pictures[0], *map(only_changes, pictures[1:], pictures)]
+    reduced[-1] = evolve(reduced[-1], facts=pictures[-1].facts)
+    if len({(picture, picture.routes) for picture in reduced}) == len(reduced) > 1:
+        note = localize(say("Read down each column. Later panels omit what has not changed."), language)
+        for width in widths:
+            cells = [row(reduced, slice(at, at + 1), width) for at in range(len(panels))]
+            bodies = (_in_columns(cells, columns) for columns in counts)
+            yield [stack((body, text(note, body.width, SMALL, "quiet")), PADDING) for body in bodies]
+
+
+def _in_columns(cells: Sequence[Block], count: int) -> Block:
+    """Fill at most `count` columns one after the other, as a newspaper does, and keep them short."""
+    limit = max(stack(cells).height / count, *(cell.height for cell in cells))
+    while True:
+        columns: list[list[Block]] = [[]]
+        for cell in cells:
+            if sum(above.height + PADDING for above in columns[-1]) + cell.height > limit:
+                columns.append([])
+            columns[-1].append(cell)
+        if len(columns) <= count:
+            return beside((stack(column, PADDING) for column in columns), PADDING)
+        limit *= 1.01
+
+
+def _row(panels: Sequence[Panel], drawings: Sequence[Block], width: float, language: str) -> Block:
     titles = [text(localize(panel.caption, language), width, SMALL, "bold") for panel in panels]
-
-    def grid(columns: int) -> Block:
-        rows = []
-        for start in range(0, len(panels), columns):
-            row, headings = panels[start : start + columns], titles[start : start + columns]
-            previous = panels[start - 1].picture if start else initial
-            pictures = draw_pictures([panel.picture for panel in row], previous, language, width)
-            top = Block(0, max(title.height for title in headings))
-            cells = [
-                stack((overlay(title, top), picture, panel.remarks), 7).at(PADDING, 6)
-                for title, picture, panel in zip(headings, pictures, row, strict=True)
-            ]
-            height = max(cell.height for cell in cells) + 6
-            framed = (
-                overlay(rectangle(width + 2 * PADDING, height, panel.kind), cell).grouped("panel")
-                for cell, panel in zip(cells, row, strict=True)
-            )
-            rows.append(beside(framed, PADDING))
-        return stack(rows, PADDING)
-
-    return best_layout(grid, len(panels))
+    top = Block(0, max(title.height for title in titles))
+    cells = [
+        stack((overlay(title, top), drawing, panel.remarks), 7).at(PADDING, 6)
+        for title, drawing, panel in zip(titles, drawings, panels, strict=True)
+    ]
+    height = max(cell.height for cell in cells) + 6
+    framed = (
+        overlay(rectangle(width + 2 * PADDING, height, panel.kind), cell).grouped("panel")
+        for cell, panel in zip(cells, panels, strict=True)
+    )
+    return beside(framed, PADDING)

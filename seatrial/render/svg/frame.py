@@ -74,6 +74,11 @@ def _reasons(narrative: Narrative) -> Iterator[str]:
 
 def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
     """Return the SVG file of a figure. `extent` says which steps it shows."""
+    return document(draw_frame(narrative, body, legend, extent, language), narrative.id, language)
+
+
+def draw_frame(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> Block:
+    """Put the heading above the body of a figure, and the legend and the caption below it."""
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     is_example = narrative.property == SCRIPTED or narrative.property_kind is PropertyKind.SOMETIMES
@@ -99,4 +104,4 @@ def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, langu
         draw_legend(legend, width),
         text(caption, width, SMALL, "quiet").grouped("caption"),
     )
-    return document(stack(parts, 10), narrative.id, language)
+    return stack(parts, 10)

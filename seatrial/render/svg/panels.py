@@ -11,12 +11,14 @@ from seatrial.checker.narration.summary import Phase, Summary
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
+    MAX_COLUMNS,
     PAPER_WIDTH,
     SMALL,
     Block,
     Legend,
     beside,
     best_layout,
+    document,
     overlay,
     rectangle,
     stack,
@@ -24,10 +26,10 @@ from seatrial.render.pictures.blocks import (
 )
 from seatrial.render.pictures.hosts import picture_legend, picture_width
 from seatrial.render.pictures.links import draw_network, network_legend, networks_of
-from seatrial.render.pictures.states import LogGrid, box_legend, draw_name, draw_note, draw_role
-from seatrial.render.pictures.strip import Panel, draw_strip, titled
+from seatrial.render.pictures.states import BOX_STYLES, LogGrid, box_legend, draw_name, draw_note, draw_role
+from seatrial.render.pictures.strip import Layouts, Panel, best_below, strip_layouts, titled
 from seatrial.render.summary import heading, notes, number_ranges
-from seatrial.render.svg.frame import MIN_WIDTH, framed, symbol, violation_note
+from seatrial.render.svg.frame import MIN_WIDTH, draw_frame, symbol, violation_note
 from seatrial.support.text import Identifier, joined, say
 
 MIN_PANEL_WIDTH, MAX_PANEL_WIDTH = 126, 360
@@ -39,16 +41,22 @@ MAX_PICTURES = 8
 PADDING = 6
 
 
-def summary_svg(summary: Summary, narrative: Narrative, language: str = ENGLISH) -> str:
+def summary_svg(
+    summary: Summary, narrative: Narrative, language: str = ENGLISH, *, for_paper: bool = False
+) -> str:
     """Return the summary of a trace as an SVG file. `narrative` is that of the full trace."""
     draw = _pictures if narrative.moments[0].picture else _processes
-    panels, legend = draw(narrative, _merged(narrative, summary.phases), violation_note(narrative), language)
+    layouts, legend = draw(narrative, _merged(narrative, summary.phases), violation_note(narrative), language)
     # The heading already has the notice on a trace that no longer reproduces.
     remarks = (localize(note, language) for note in notes(summary) if note != phrases.stale_notice(narrative))
-    width = max(panels.width, MIN_WIDTH)
-    body = stack((panels, text(localize(" ".join(remarks), language), width, SMALL, "quiet")), PADDING)
+    remark = localize(" ".join(remarks), language)
     extent = say("summary, steps kept: {} of {}", len(summary.kept), summary.length)
-    return framed(narrative, body, legend, extent, language)
+
+    def frame(panels: Block) -> Block:
+        body = stack((panels, text(remark, max(panels.width, MIN_WIDTH), SMALL, "quiet")), PADDING)
+        return draw_frame(narrative, body, legend, extent, language)
+
+    return document(frame(best_layout(layouts, frame, for_paper=for_paper)), narrative.id, language)
 
 
 def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
@@ -108,10 +116,11 @@ def moments_svg(
     if by_epoch:
         phases = [evolve(phase, states=tuple(map(_epochs_only, phase.states))) for phase in phases]
     if pictures := [Panel(phase.picture, phase.title) for phase in phases if phase.picture]:
-        panels = draw_strip(pictures, language)
-        legend: Legend = picture_legend([panel.picture for panel in pictures], language)
+        layouts: Layouts = strip_layouts(pictures, language)
+        legend: Legend = list(picture_legend([panel.picture for panel in pictures], language))
     else:
-        panels, legend = _processes(narrative, phases, None, language)
+        layouts, legend = _processes(narrative, phases, None, language)
+    panels = best_below(title, layouts, legend, language)
     body = stack((panels, text(note, panels.width, SMALL, "quiet")), PADDING)
     return titled(body, legend, title, language)
 
@@ -125,11 +134,11 @@ def _epochs_only(state: StateView) -> StateView:
 
 def _pictures(
     narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
-) -> tuple[Block, Legend]:
+) -> tuple[Layouts, Legend]:
     """Draw the whole system after each phase, and at the start if there is room and the run is no script."""
     initial = narrative.moments[0].picture
     assert initial is not None
-    panels, width = list[Panel](), picture_width(initial)
+    panels, width = list[Panel](), picture_width(initial, is_narrow=True)
     for phase in phases:
         assert phase.picture is not None
         note = violation if phase is phases[-1] else None
@@ -138,22 +147,21 @@ def _pictures(
     if len(panels) < MAX_PICTURES and not narrative.captions and all(p.picture != initial for p in panels):
         panels.insert(0, Panel(initial, say("The initial state")))
     legend = picture_legend([initial, *(panel.picture for panel in panels)], language)
-    return draw_strip(panels, language, initial), legend
+    return strip_layouts(panels, language, initial), list(legend)
 
 
 def _processes(
     narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
-) -> tuple[Block, Legend]:
+) -> tuple[Layouts, Legend]:
     """Draw a row for each process, and the network if a link is ever cut."""
     shown = _shown(narrative, phases)
     networks = networks_of(narrative.processes, [(phase.states, phase.cuts) for phase in phases])
     drawn = [phase.states[index] for phase in phases for index in shown]
-    grid = LogGrid.of((state.figure for state in drawn), language)
     legend = [*box_legend(drawn, language), *network_legend(networks, language)]
     rings = [draw_network(network) for network in networks]
     names = [Block(), *(draw_name(narrative.processes[index].name, language) for index in shown), Block()]
 
-    def cells(place: int, width: float) -> list[Block]:
+    def cells(place: int, grid: LogGrid, width: float) -> list[Block]:
         phase = phases[place]
         note = violation if phase is phases[-1] else None
         ring = rings[place].at((width - rings[place].width) / 2, 0) if rings else Block()
@@ -164,8 +172,8 @@ def _processes(
             stack((ring, _remarks(phase, cuts, note, width, language)), PADDING),
         ]
 
-    def row(places: range, width: float) -> Block:
-        columns = [cells(place, width) for place in places]
+    def row(places: range, grid: LogGrid, width: float) -> Block:
+        columns = [cells(place, grid, width) for place in places]
         indices = grid.indices().at(0, max(column[0].height for column in columns) + 2)
         columns = [[overlay(title, indices), *rest] for title, *rest in columns]
         # Each process has a row of the same height in all panels, so that it can be followed across them.
@@ -185,13 +193,17 @@ def _processes(
             panels.append(overlay(border, *crashed, _rules(heights, border.width), content).grouped("panel"))
         return beside((_column(names, heights), *panels), PADDING)
 
-    def layout(count: int) -> Block:
+    def layout(grid: LogGrid, count: int) -> Block:
         share = (PAPER_WIDTH - overlay(*names).width) / count - 3 * PADDING
         width = max(min(share, MAX_PANEL_WIDTH), MIN_PANEL_WIDTH, overlay(grid.indices(), *rings).width)
         starts = range(0, len(phases), count)
-        return stack((row(range(start, min(start + count, len(phases))), width) for start in starts), PADDING)
+        return stack(
+            (row(range(start, min(start + count, len(phases))), grid, width) for start in starts), PADDING
+        )
 
-    return best_layout(layout, len(phases)), legend
+    grids = (LogGrid.of((state.figure for state in drawn), language, style) for style in BOX_STYLES)
+    counts = range(1, min(len(phases), MAX_COLUMNS) + 1)
+    return ([layout(grid, count) for count in counts] for grid in grids), legend
 
 
 def _shown(narrative: Narrative, phases: Sequence[Phase]) -> list[int]:

@@ -1,0 +1,37 @@
+"""Reduce a picture to what is new in it, so that a figure of many states is legible."""
+
+from attrs import evolve
+
+from seatrial.core.picture import Host, Part, Picture
+
+
+def only_changes(picture: Picture, previous: Picture) -> Picture:
+    """Omit what `previous` already shows, except for workloads, failures and the stops of requests."""
+    before = {host.name: host for row in previous.rows for host in row}
+    stops = {stop for route in picture.routes for stop in (route.actor, *route.stops)}
+    hosts = [host for row in picture.rows for host in row]
+    if before.keys() != {host.name for host in hosts}:
+        return picture
+
+    def matters(host: Host, part: Part) -> bool:
+        if part.shape != "program" or part.is_alarming or part.is_down != host.is_down or stops & {*part.ids}:
+            return True
+        return part not in before[host.name].parts and bool(part.notes or not host.is_down)
+
+    def reduced(host: Host) -> Host:
+        return evolve(host, parts=[part for part in host.parts if matters(host, part)])
+
+    def is_quiet(host: Host) -> bool:
+        is_needed = reduced(host).parts or host.is_down or host.log or stops & {*host.ids}
+        return host == before[host.name] and not is_needed
+
+    rows = [tuple(map(reduced, row)) for row in picture.rows]
+    wires = {host.name: (host.above, host.below) for host in before.values()}
+    if all(wires[host.name] == (host.above, host.below) and not host.is_cut_off for host in hosts):
+        active = [row for row, full in zip(rows, picture.rows, strict=True) if not all(map(is_quiet, full))]
+        rows = [tuple(evolve(host, above=None, below=None) for host in row) for row in active or rows]
+    facts = picture.facts
+    if {*previous.facts} <= {*facts}:  # or else the reader could not tell which one no longer holds
+        facts = tuple(fact for fact in facts if fact.is_alarming or fact not in previous.facts)
+    client = picture.client if picture.client in stops else ""
+    return evolve(picture, rows=tuple(rows), facts=facts, client=client)
