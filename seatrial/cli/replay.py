@@ -256,7 +256,8 @@ def _trace_format(
 def _show_summary(replayed: Replay, form: str, output: Path | None, language: str) -> int:
     from seatrial.render.formats import render_summary  # noqa: PLC0415  # slow to import
 
-    text, document = render_summary(replayed, ("text", form), language)
+    for_paper = output is not None and output.suffix.lower() == ".pdf"
+    text, document = render_summary(replayed, ("text", form), language, for_paper=for_paper)
     return publish({}, lambda _: text, form, output, language=language, document=document)
 
 
