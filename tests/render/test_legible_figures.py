@@ -7,6 +7,7 @@ from random import Random
 
 import pytest
 from attrs import evolve
+from console import run_in_process
 from narratives import TRACES
 from test_browser import Tab, served
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
@@ -104,9 +105,9 @@ def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-7", "figure-8-e", "three-members"])
-def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(run, name, tmp_path):
+def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(capsys, name, tmp_path):
     for suffix in ("pdf", "svg"):
-        result = run("show", name, "--summary", "-o", tmp_path / f"a.{suffix}")
+        result = run_in_process(capsys, "show", name, "--summary", "-o", tmp_path / f"a.{suffix}")
         assert 0 == result.code, result.err
     box = re.search(rb"/MediaBox ?\[0 0 (\S+) ([\d.]+)", (tmp_path / "a.pdf").read_bytes())
     width, height = map(float, box.groups())
@@ -125,7 +126,7 @@ def test_all_built_in_figures():
         assert [] == repeated_panels(page) == repeated_panels(screen), path
         kind = "cluster" if elements(page, "picture") else "servers"
         sizes[kind].append((smallest_text(page)[0], smallest_text(screen)[1]))
-    for kind, most_on_paper, most_on_screen in (("servers", 8, 0), ("cluster", 35, 7)):
+    for kind, most_on_paper, most_on_screen in (("servers", 8, 0), ("cluster", 34, 7)):
         assert sum(points < 7 for points, _ in sizes[kind]) <= most_on_paper
         assert sum(pixels < 11 for _, pixels in sizes[kind]) <= most_on_screen
 
