@@ -32,6 +32,13 @@ REVIEWED = {
     "checker/jit/loader.py": ("named by a hash, in a directory named by a hash", "FileLock write_atomically"),
     "checker/proof/hints.py": ("a maintainer's command for generated files", "unlink write_text"),
     "checker/scripting/cluster.py": ("the file that the caller of `save` named", "write_file"),
+    "checker/trace/recent.py": (
+        "named by a trace's id, in the cache; only traces are deleted",
+        "unlink write_atomically",
+    ),
+    "teaching/live/bytecode.py": (TEMPORARY, "unlink write_bytes write_bytes"),
+    "teaching/live/site.py": ("in a directory that was empty, or has our page", "write_file"),
+    "teaching/live/pyodide.py": ("named by its version, in the cache", "write_atomically"),
     "checker/search/checkpoint.py": (
         CHECKPOINT,
         "FileLock copy2 replace replace rmdir unlink unlink write_atomically write_atomically",
@@ -45,7 +52,7 @@ REVIEWED = {
     "cli/gallery.py": (GENERATED, "write_text write_text write_text"),
     "cli/new.py": ("only if nothing has the name", "write_text"),
     "cli/output.py": (NAMED, "write_file write_text"),
-    "cli/play.py": (NAMED, "write_text"),
+    "cli/play.py": (NAMED, "write_text write_text"),
     "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text"),
     "cli/screen.py": ("the null device", "os.open"),
     "examples/replicated_store/store.py": ("the example's own simulated disk", "open os.open replace"),

@@ -25,6 +25,7 @@ from seatrial.checker.search.verdict import (
     ignore_progress,
 )
 from seatrial.checker.trace.file import Trace, make_trace
+from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
@@ -148,6 +149,10 @@ class ClaimEvaluator:
     mutant: type | None = None
     limits: Limits = LIMITS
     _cache: dict[object, EvidenceResult] = Factory(dict)
+
+    def traces(self) -> list[Json]:
+        """Return the JSON of each trace that the evidence so far has given."""
+        return [result.trace.as_json() for result in self._cache.values() if result.trace is not None]
 
     def evaluate(self, claim: Claim, on_progress: ProgressCallback = ignore_progress) -> ClaimResult:
         """Evaluate all the evidence for a claim."""

@@ -100,7 +100,10 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
         why_no_link = str(error)
     played = f"Play it at <{link}>. " if link else ""
     text = f"{credit}{title}. {played}Trace {trace.id} of {source}; reproduce with: {command}"
-    bibtex = _bibtex(trace.id, author, title, command, address, link)
+    note = f"Reproduce with {_breakable(command)}"
+    if link:
+        note = f"Play it at {_breakable(link)}. {note}"
+    bibtex = _bibtex(trace.id, author, title, note, address)
     return Citation(trace.id, printable(command), printable(text), bibtex, link, why_no_link)
 
 
@@ -190,16 +193,13 @@ def _program() -> str:
         return "seatrial"
 
 
-def _bibtex(
-    identifier: str, author: str | None, title: str, command: str, url: str | None, link: str | None
-) -> str:
-    played = f"Play it at {_breakable(link)}. " if link else ""
+def _bibtex(identifier: str, author: str | None, title: str, note: str, url: str | None) -> str:
     fields = {
         **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
         "title": f"{{{_tex(title)}}}",
         "year": str(YEAR),
         "howpublished": f"Trace {identifier} of {_tex(_program())}",
-        "note": f"{played}Reproduce with {_breakable(command)}",
+        "note": note,
     }
     if url:
         fields["url"] = url

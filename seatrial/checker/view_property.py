@@ -22,7 +22,7 @@ from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.core.system import GlobalState
-from seatrial.core.view import ClusterView, NetworkView, with_messages
+from seatrial.core.view import ClusterView, MessagesUnavailable, NetworkView, with_messages
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
 from seatrial.objects.inspection.origin import is_user_module
@@ -116,6 +116,7 @@ class ViewCheck:
         if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
         self._refuse_caches()
+        self._probed: set[tuple[Any, ...]] = set()
 
     def mentions(self, name: str) -> bool:
         """Return whether the user's code that the function can reach contains a name."""
@@ -150,8 +151,26 @@ class ViewCheck:
         self._external.undo_changes(restore=False)
 
     def __call__(self, *states: tuple[Any, ...]) -> PropertyResult:
+        if self.arity == 2 and issubclass(self.view, NetworkView) and isinstance(states[0], tuple):
+            self._refuse_hidden_reads(states)
         is_satisfied, message = under_both_readings(lambda: self._interpret(states))
         return None if is_satisfied else Identifier(message or f"{self.name} returned False")
+
+    def _refuse_hidden_reads(self, states: Sequence[tuple[Any, ...]]) -> None:
+        """Raise WrongUsage if the function reads the messages in a step that changes no process.
+
+        Searches skip such steps, unless the function is known to read the messages.
+        """
+        if len(self._probed) > PROJECTION_CACHE_SIZE:
+            self._probed.clear()
+        for state in (state for state in states if state not in self._probed):
+            try:
+                self.evaluate(state, state)
+            except MessagesUnavailable:
+                raise
+            except Exception:  # noqa: BLE001, S110  # the user's code need not expect such a step
+                pass
+            self._probed.add(state)
 
     def _interpret(self, states: Sequence[tuple[Any, ...]]) -> tuple[bool, str]:
         try:

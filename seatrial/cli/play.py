@@ -115,7 +115,9 @@ def play(  # noqa: PLR0917  # click passes every option by name
                 serve(LivePage(case), RUNNING_ROUTE if running else route, html_language, story, running)
             return 0
         elif setup is not None and has_logs:
-            script = replay("figure-8") if scenario == FIGURES["figure-8"] else None  # no clock would play it
+            script = (
+                replay("figure-8") if case.scenario.name == "figure-8" else None
+            )  # no clock would play it
             document = recording_from(evolve(setup, script=script), html_language)
         elif is_story:
             with progress_line() as on_progress:

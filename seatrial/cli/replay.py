@@ -61,7 +61,7 @@ CITE_SUFFIXES = {".bib": "bibtex", ".json": "json", ".txt": "text"}
     "--play",
     "interactive",
     is_flag=True,
-    help="Open the trace in a browser, to continue from any step. With -o, save a Raft trace as an animation.",
+    help="Open the trace in a browser, to continue from any step. With -o, save Raft's animation.",
 )
 @trace_modules
 @trace_drivers
@@ -194,7 +194,8 @@ def show(
     markdown, mermaid (a sequence diagram), dot (Graphviz), itf (Informal Trace Format), shiviz (a log with
     vector clocks), pytest (a regression test). --lang applies to text, html, svg and markdown.
 
-    With -o, the file's suffix selects the format. A run of a lesson also opens by its name, such as figure-7 or figure-8.
+    With -o, the file's suffix selects the format.
+    A run of a lesson also opens by its name, such as figure-7 or figure-8.
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
     form = format_of(form, output) or format_for(output, SHOW_SUFFIXES)
@@ -266,7 +267,7 @@ def _show_summary(replayed: Replay, form: str, output: Path | None, language: st
 @click.option(
     "--url",
     metavar="URL",
-    help="Add the address at which readers find seatrial, and a link that plays the trace there, if that is a site of seatrial gallery --live.",
+    help="Add this address, and a link that plays the trace there if it is a site of gallery --live.",
 )
 @trace_modules
 @trace_drivers

@@ -65,6 +65,10 @@ class ClusterView:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
 
 
+class MessagesUnavailable(WrongUsage):
+    """A view was asked for the messages in flight, but was made without them."""
+
+
 class NetworkView(ClusterView):
     """A view that also shows the messages in flight, once `with_messages` has added them."""
 
@@ -76,7 +80,7 @@ class NetworkView(ClusterView):
     def in_flight(self) -> Sequence[Message]:
         """The messages in flight, in a fixed order, each with ``source``, ``destination`` and ``payload``."""
         if not hasattr(self, "_messages"):
-            raise WrongUsage(
+            raise MessagesUnavailable(
                 "the messages in flight are not available here; write cluster.in_flight in the property "
                 "itself, and use check, simulate, Cluster or Fuzz"
             )

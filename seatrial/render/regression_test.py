@@ -32,7 +32,7 @@ def test_{name}() -> None:
 
 
 def trace_pytest(replayed: Replay, name: str | None = None) -> str:
-    """Return a test that passes now, and fails once the trace shows something else. `name` replaces its id."""
+    """Return a test that passes now, and fails once the trace shows something else. `name` is the test's."""
     trace, reproduces = replayed.trace, replayed.finding is not None
     notice = "" if reproduces else f" {current_outcome(trace.property, replayed.kind, replayed.why_gone)}"
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""

@@ -242,6 +242,8 @@ def test_server_validates_path_host_and_body() -> None:
         for path in server.responders:
             assert {send("[" * 200_000, path)[0], send('{"states":' * 200_000, path)[0]} == {400}
         assert {send(path="/")[0], send("{}", path="/")[0], send(Host="elsewhere.example")[0]} == {404}
+        assert 403 == send('{"states": 3}', Origin="https://elsewhere.example")[0]
+        assert 200 == send('{"states": 3}', Origin=f"http://{server.host}")[0]
         server.shutdown()
 
 

@@ -86,6 +86,77 @@ def test_request_waits_for_earlier_commands(tab):
         assert "" == page.inner_text("#notice")
 
 
+def test_space_pauses_wherever_a_click_has_left_the_focus(tab):
+    with served(tab) as page:
+        for selector in ('[data-server="n1"]', "#split", "#checks summary"):
+            page.click(selector)
+            page.keyboard.press("Space")
+            page.get_by_role("button", name="Pause").wait_for()
+            page.keyboard.press("Space")
+            page.get_by_role("button", name="Play").wait_for()
+        assert "down" == page.get_attribute('[data-server="n1"]', "data-role")
+        assert 1 == run_saved_test(page).count("n1 crashes")
+
+
+def test_right_arrow_advances_after_a_bug_was_chosen(tab):
+    with served(tab) as page:
+        page.focus("#mutant")
+        page.select_option("#mutant", "vote-twice")
+        page.get_by_text("already voted").first.wait_for()
+        page.keyboard.press("ArrowRight")
+        page.locator('[data-role="candidate"]').wait_for()
+        assert "vote-twice" == page.input_value("#mutant")
+
+
+def test_reloading_keeps_the_run(tab):
+    with served(tab) as page:
+        page.get_by_role("button", name="Time out n2").click()
+        for _ in range(7):
+            page.keyboard.press("ArrowRight")
+        page.locator(LEADER).wait_for()
+        page.click("#request")
+        page.click('[data-server="n4"]')
+        page.locator('[data-role="down"]').wait_for()
+        before = page.inner_text("main")
+        page.reload()
+        page.locator('[data-role="down"]').wait_for()
+        assert before == page.inner_text("main")
+
+
+def test_show_me_plays_the_counterexample_of_a_planted_bug(tab):
+    with served(tab) as page:
+        page.click("#list-bugs")
+        row = page.locator("#bugs li", has_text="commit-old-term-by-count")
+        assert "counting replicas" in row.inner_text()
+        row.get_by_role("button", name="Show me").click()
+        page.get_by_text("step 0 of").wait_for()
+        page.keyboard.press("End")
+        page.locator("#checks summary", has_text="leader-completeness").wait_for()
+        assert page.locator("#log-table .next").count() == 2
+
+
+def test_inspector_shows_a_server_and_blocks_one_direction(tab):
+    with served(tab) as page:
+        page.click("#inspect")
+        page.locator("[data-cut]").first.press("Enter")
+        page.get_by_role("button", name="Block n1 → n2").click()
+        page.get_by_text("Messages from n1 to n2 are blocked. Messages from n2 to n1 arrive.").wait_for()
+        page.click('[data-server="n1"]')
+        page.locator("#inspector").get_by_role("button", name="n1 times out").click()
+        page.locator("#inspector dd", has_text="candidate").wait_for()
+        page.locator(".packet").first.press("Enter")
+        page.locator("#inspector p", has_text="RequestVote(term 1").wait_for()
+        assert "messages from n1 to n2 are blocked" in run_saved_test(page)
+
+
+def test_damaged_link_is_explained_and_left_in_the_address(tab):
+    with served(tab, route="live#v1/trace=eNqrVkrLz1eyUkpKLFKqBQ") as page:
+        page.get_by_text("This link is damaged or incomplete").wait_for()
+        assert page.url.endswith("KqBQ")
+        page.get_by_role("link", name="Start a new run").click()
+        page.locator('[data-server="n5"]').wait_for()
+
+
 def test_cluster_picture_has_the_height_of_a_projector(tab):
     with served(tab, "kubernetes-stacked", "story") as page:
         picture = page.locator("#stage svg").bounding_box()

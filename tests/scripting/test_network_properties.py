@@ -155,6 +155,21 @@ def test_a_computed_name_is_an_error_and_not_an_empty_list():
         Cluster("raft", properties=[lambda cluster: not getattr(cluster, "IN_FLIGHT".lower())])
 
 
+FIELD = "in_flight"
+
+
+def only_steps_of_the_network_read_it(before, after):
+    old, new = (
+        [(item, item.next_index, item.match_index) for item in view.servers] for view in (before, after)
+    )
+    return old != new or not getattr(after, FIELD)
+
+
+def test_a_computed_name_is_an_error_in_steps_that_change_only_the_network():
+    with pytest.raises(WrongUsage, match="not available here"):
+        check("raft", {**BOUNDS, "losses": 0}, properties=[only_steps_of_the_network_read_it])
+
+
 @lru_cache
 def _cached_matches(server):
     return sum(server.match_index.values())

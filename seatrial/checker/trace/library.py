@@ -56,8 +56,8 @@ def find_trace(identifier: str) -> Json:
             known_ids.append(content["id"])
     hint = "".join(f" (did you mean {near}?)" for near in closest_match(wanted, known_ids, cutoff=0.8)[:1])
     raise WrongUsage(
-        f"the trace {wanted} is neither built in nor in {TRACES}/{hint}, and no recent command printed it; give the path of its file, "
-        "or run the command in its citation"
+        f"the trace {wanted} is neither built in nor in {TRACES}/{hint}, and no recent command printed "
+        "it; give the path of its file, or run the command in its citation"
     )
 
 

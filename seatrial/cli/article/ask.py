@@ -11,6 +11,7 @@ from seatrial.article.render.answer import answer_page, ask_command, caption, qu
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
+from seatrial.checker.trace.recent import remember
 from seatrial.cli.exit_codes import WRONG_USAGE
 from seatrial.cli.options import language_option, report_options
 from seatrial.cli.output import publish
@@ -113,6 +114,7 @@ def _ask_question(
     else:
         report, trace = {"questions": [question_json(result, formatter) for result in results]}, None
         page = questions_page(results, formatter)
+    remember(evaluator.traces())  # the report has only their ids
     # Here --format markdown renders the whole answer, not just its trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
     output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")

@@ -18,6 +18,7 @@ from seatrial.article.render.plot import draw
 from seatrial.article.render.report import claim_json, claims_json, correction_json
 from seatrial.checker.search.verdict import INTERRUPTED
 from seatrial.checker.trace.file import serialize
+from seatrial.checker.trace.recent import remember
 from seatrial.cli.article.options import plot_option
 from seatrial.cli.options import Output, language_option, report_options
 from seatrial.cli.output import publish, write_text
@@ -91,6 +92,7 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     else:
         page = claims_page(results, formatter) if form == "markdown" else overview(results, formatter)
         report, trace = claims_json(results, formatter), None
+    remember(evaluator.traces())  # the report has only their ids
     # Here --format markdown renders the claims, not just a trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
     output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")

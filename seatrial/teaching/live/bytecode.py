@@ -29,11 +29,11 @@ python.pyimport("seatrial.teaching.live.bytecode").compile_imported("/site");
 """
 
 
-UNUSED = frozenset(
-    {"_pyrepl", "doctest", "encodings", "ftplib", "http", "imaplib", "mailbox", "multiprocessing", "optparse"}
-    | {"pdb", "pickletools", "pydoc", "smtplib", "tarfile", "wsgiref", "xml", "xmlrpc"}
+UNUSED = (
+    *("_pyrepl", "doctest", "ftplib", "http/", "imaplib", "mailbox", "multiprocessing", "optparse", "pdb"),
+    *("encodings/cp", "encodings/iso", "encodings/mac", "pickletools", "pydoc", "smtplib", "tarfile", "xml"),
 )
-"""Large parts of Python's library. Only those of their modules are kept that the pages import at the start."""
+"""Large parts of Python's library. Their modules are kept only if the pages import them at the start."""
 
 
 def compiled_bundle(pyodide: Mapping[str, bytes]) -> bytes:
@@ -42,15 +42,14 @@ def compiled_bundle(pyodide: Mapping[str, bytes]) -> bytes:
     node = shutil.which("node")
     if node is None:
         return make_bundle({STANDARD_LIBRARY: pyodide[STANDARD_LIBRARY], **files})
-    with TemporaryDirectory() as name:
-        directory = Path(name)
+    with TemporaryDirectory() as temporary:
+        directory = Path(temporary)
         inputs = {f"packages/{name}": content for name, content in files.items()}
         for path, content in {**inputs, **pyodide, "compile.mjs": SCRIPT.encode()}.items():
             (directory / path).parent.mkdir(parents=True, exist_ok=True)
             (directory / path).write_bytes(content)
-        result = subprocess.run(
-            [node, "compile.mjs"], cwd=directory, capture_output=True, text=True, check=False
-        )  # noqa: S603  # fixed words
+        command = [node, "compile.mjs"]
+        result = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)  # noqa: S603  # fixed words
         if result.returncode != 0:
             errors = [line for line in result.stderr.splitlines() if "Error" in line and len(line) < 200]
             raise WrongUsage(
@@ -82,7 +81,7 @@ def compile_imported(site: str) -> None:
             if f"{library}/{name}" in imported:
                 source = original.extract(name, "/stdlib")
                 compiled.writestr(ZipInfo(f"{name}c"), _compile(source, f"{source}c", optimize=2))
-            elif name.split("/")[0].removesuffix(".py") not in UNUSED:
+            elif not name.startswith(UNUSED):
                 compiled.writestr(ZipInfo(name), original.read(name))
     Path(site, "compiled.zip").write_bytes(content.getvalue())
 

@@ -41,8 +41,10 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
                 f"{directory} exists, and seatrial did not write it; move it, or choose another directory"
             )
         for name, content in _files(pyodide, traces):
-            write = write_generated if name.endswith(".html") else write_file
-            write(directory / name, content)
+            if name.endswith(".html"):
+                write_generated(directory / name, content)
+            else:
+                write_file(directory / name, content)
     except OSError as error:
         raise WrongUsage(
             f"{directory} cannot be written: {error.strerror}; choose another directory"
@@ -52,7 +54,7 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
         with suppress(WrongUsage):  # it needs the user's code
             link = encode_link({"trace": trace_field(replayed.trace.as_json()), "step": ""})
             players[replayed.trace.id] = f"{DIRECTORY}/{PLAYER}{link}"
-    pages = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
+    pages: dict[str, str] = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
     for scenario in CLUSTERS:
         pages[say("Break a Kubernetes cluster: {}", scenario)] = f"{DIRECTORY}/{scenario}.html"
     return Live(pages, players)
@@ -78,7 +80,7 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
         "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
         "bytes": len(bundle),
     }
-    links = {say("All traces"): "../index.html"}
+    links: dict[str, str] = {say("All traces"): "../index.html"}
     yield PLAYER, site_html({**site, "scenario": RAFT, "previews": previews}, links).encode()
     for scenario in CLUSTERS:
         yield f"{scenario}.html", LiveStory.of(scenario).html(site={**site, "scenario": scenario}).encode()

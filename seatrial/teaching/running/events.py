@@ -3,7 +3,7 @@
 from seatrial.core.faults import Cut, Heal, OneWay
 from seatrial.core.system import Action, GlobalState
 from seatrial.model.raft.messages import RequestVote, RequestVoteResponse
-from seatrial.model.raft.state import Role
+from seatrial.model.raft.state import Role, Server
 from seatrial.support.text import say
 from seatrial.teaching.running.timers import servers_in
 
@@ -15,21 +15,27 @@ def describe_event(before: GlobalState, action: Action, after: GlobalState) -> s
         template = "{} cannot reach {}" if isinstance(event, Cut) else "{} can reach {} again"
         return say(template, *sorted(event.link))
     for old, new in zip(servers_in(before), servers_in(after), strict=True):
-        if old.volatile is None or new.volatile is None:
-            continue
-        term = new.durable.current_term
-        if new.leads() and not old.leads():
-            return say("{} wins the election of term {}", new.id, term)
-        if new.volatile.role is Role.CANDIDATE and term > old.durable.current_term:
-            return say("{} times out and asks for votes in term {}", new.id, term)
-        if new.volatile.role is Role.FOLLOWER and old.volatile.role is not Role.FOLLOWER:
-            return say("{} becomes a follower in term {}", new.id, term)
-        if new.leads() and new.volatile.commit_index > old.volatile.commit_index:
-            return say("{} commits its log up to index {}", new.id, new.volatile.commit_index)
+        if change := _describe_change(old, new):
+            return change
     if _is_split(after) and not _is_split(before):
         return say("the vote is split: no candidate has a majority, so all wait for their timers")
     is_routine = action.message is not None or action.kind in {"send", "heartbeat", "quorum", "confirm"}
     return None if is_routine else str(action)
+
+
+def _describe_change(old: Server, new: Server) -> str | None:
+    if old.volatile is None or new.volatile is None:
+        return None
+    term = new.durable.current_term
+    if new.leads() and not old.leads():
+        return say("{} wins the election of term {}", new.id, term)
+    if new.volatile.role is Role.CANDIDATE and term > old.durable.current_term:
+        return say("{} times out and asks for votes in term {}", new.id, term)
+    if new.volatile.role is Role.FOLLOWER and old.volatile.role is not Role.FOLLOWER:
+        return say("{} becomes a follower in term {}", new.id, term)
+    if new.leads() and new.volatile.commit_index > old.volatile.commit_index:
+        return say("{} commits its log up to index {}", new.id, new.volatile.commit_index)
+    return None
 
 
 def _is_split(state: GlobalState) -> bool:

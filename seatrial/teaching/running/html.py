@@ -64,7 +64,7 @@ def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
 
 def served_html(language: str | None, steps_url: str, story_url: str, *, is_paused: bool) -> str:
     """Render the page whose runs a server computes."""
-    links = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
+    links: dict[str, str] = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
     return _page({"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links)
 
 

@@ -1,6 +1,5 @@
 """Save a timed run as a trace or as a test. Neither needs the clock."""
 
-from itertools import pairwise
 from textwrap import indent
 from typing import Any
 
@@ -41,13 +40,13 @@ def _actions_until(timeline: Timeline, time: int) -> list[Action]:
     actions: list[Action] = []
     lengths: dict[Messages, int] = {}  # of the run, at each state of the network since the last other change
     end = timeline.index_at(time) + 1
-    for before, after in pairwise(timeline.moments[:end]):
-        if after.action is None:
+    for moment in timeline.moments[:end]:
+        if moment.action is None:
             continue
-        actions.append(after.action)
-        if after.changed_at == after.time:
+        actions.append(moment.action)
+        if moment.changed_at == moment.time:
             lengths.clear()
-        length = lengths.setdefault(after.state.messages, len(actions))
+        length = lengths.setdefault(moment.state.messages, len(actions))
         if length < len(actions):
             del actions[length:]
             lengths = {messages: earlier for messages, earlier in lengths.items() if earlier <= length}

@@ -32,7 +32,7 @@ from seatrial.teaching.running.timers import (
     RETRY,
     TIMERS,
     TRANSIT,
-    Choices,
+    Cause,
     Timer,
     Timers,
     servers_in,
@@ -52,7 +52,7 @@ class Pending:
 
     start: int
     due: int
-    cause: Message | Timer
+    cause: Cause
 
 
 @frozen
@@ -239,7 +239,7 @@ class Timeline:
         is_election = isinstance(first.cause, Timer) and first.cause.name == "election"
         return [self._scheduled(moments[0], {first.cause: (RETRY, RETRY)} if is_election else {})]
 
-    def _heard(self, moment: Moment, cause: Message | Timer) -> frozenset[str]:
+    def _heard(self, moment: Moment, cause: Cause) -> frozenset[str]:
         if not isinstance(cause, Timer) or cause.name != "quorum":
             return frozenset()
         cut_off = {end for ends in self.blocked(moment.state) if cause.server in ends for end in ends}
@@ -250,11 +250,12 @@ class Timeline:
         timers = self.timers.running(moment.state)
         return self._scheduled(moment, {timer: (MS, MS) for timer in timers if timer.name == "send"})
 
-    def _scheduled(self, moment: Moment, resets: Mapping[Message | Timer, Span]) -> Moment:
+    def _scheduled(self, moment: Moment, resets: Mapping[Cause, Span]) -> Moment:
         """Give each message and timer of a state a due time, unless it has one that is not reset."""
         kept = {item.cause: item for item in moment.pending if item.cause not in resets}
         pending = []
-        for cause in (*dict.fromkeys(moment.state.messages), *self.timers.running(moment.state)):
+        causes: list[Cause] = [*dict.fromkeys(moment.state.messages), *self.timers.running(moment.state)]
+        for cause in causes:
             if cause not in kept:
                 low, high = resets.get(cause, TIMERS[cause.name][1] if isinstance(cause, Timer) else TRANSIT)
                 share = Random(f"{self.seed} {moment.changed_at} {cause}").random()  # noqa: S311  # no secret
@@ -264,7 +265,7 @@ class Timeline:
 
     # Scripts
 
-    def _play(self, actions: Choices) -> None:
+    def _play(self, actions: Sequence[Action]) -> None:
         """Take the steps of a script at an even pace. A step that makes a rule fail cannot be drawn."""
         self.moments = [evolve(self.last, step=0)]
         for number, action in enumerate(actions, start=1):
@@ -279,13 +280,13 @@ class Timeline:
             if after.action is not None:
                 sentence = self.describer.delivery(action, self.system, before.state, after.state, sent)
             self.moments.append(evolve(after, notable=(sentence, *before.notable[:2])))
-        flights: dict[Message | Timer, Pending] = {}
+        flights: dict[Cause, Pending] = {}
         for number, moment in enumerate(self.moments):
             flights = {item.cause: item for item in self._scripted_pending(moment, actions, flights)}
             self.moments[number] = evolve(moment, pending=tuple(flights.values()))
 
     def _scripted_pending(
-        self, moment: Moment, actions: Choices, earlier: Mapping[Message | Timer, Pending]
+        self, moment: Moment, actions: Sequence[Action], earlier: Mapping[Cause, Pending]
     ) -> Iterator[Pending]:
         """Let each message arrive, and each election timer run out, at the step that the script gives it."""
         steps = [(number * STEP, action) for number, action in enumerate(actions, start=1)]

@@ -49,6 +49,9 @@ class Timer:
         return f"{self.name} {self.server} {self.peer}"
 
 
+Cause: TypeAlias = Message | Timer
+
+
 def servers_in(state: GlobalState) -> list[Server]:
     """Return the servers among the processes."""
     return [local for local in state.locals if isinstance(local, Server)]
@@ -90,9 +93,9 @@ class Timers:
                 peers = sorted(progress.peer for progress in server.volatile.progress)
                 yield from (Timer("send", server.id, peer) for peer in peers)
 
-    def resets(self, before: GlobalState, action: Action, after: GlobalState) -> dict[Timer, Span]:
+    def resets(self, before: GlobalState, action: Action, after: GlobalState) -> dict[Cause, Span]:
         """Return the timers that a step starts again, with their durations."""
-        durations: dict[Timer, Span] = {}
+        durations: dict[Cause, Span] = {}
         for old, new in zip(servers_in(before), servers_in(after), strict=True):
             if new.leads():
                 durations |= {Timer("send", new.id, peer): (0, 0) for peer in _peers_to_update(old, new)}
@@ -105,7 +108,7 @@ class Timers:
                         }
         return durations
 
-    def when_due(self, cause: Message | Timer, state: GlobalState, heard: frozenset[str]) -> list[Choices]:
+    def when_due(self, cause: Cause, state: GlobalState, heard: frozenset[str]) -> list[Choices]:
         """Return the steps to try when a message arrives or a timer runs out.
 
         `heard` has the peers that the server of a timer can exchange messages with.

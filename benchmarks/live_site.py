@@ -1,0 +1,119 @@
+"""Measure the pages of ``gallery --live`` in Chromium. The targets are 10 MB and 10 CPU seconds.
+
+python benchmarks/live_site.py
+
+It needs Node.js, Chromium and the extra `browser`. Each figure is the median of three starts with an empty
+cache. The baseline is Pyodide alone, as npm has it, without any of seatrial.
+"""
+
+import gzip
+import shutil
+import subprocess
+import sys
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from statistics import median
+from tempfile import TemporaryDirectory
+from threading import Thread
+from time import monotonic, sleep
+
+import psutil
+from playwright.sync_api import BrowserType, sync_playwright
+
+from seatrial.checker.trace.library import SHIPPED
+from seatrial.teaching.live.pyodide import pyodide_files
+
+PAGES = {
+    "Pyodide alone": "bare/index.html",
+    "The running Raft": "live/raft.html",
+    "A cited link": "live/raft.html#v1/trace=ST-2PAWDJDPDQ",
+    "The whole cluster": "live/kubernetes-stacked.html",
+}
+
+BARE_PAGE = '<script>new Worker("worker.js", { type: "module" });</script>'
+BARE_WORKER = 'import { loadPyodide } from "./pyodide.mjs"; await loadPyodide(); postMessage({ answer: 0 });'
+
+AWAIT_ANSWER = """
+window.answered = new Promise((resolve) => {
+  window.Worker = class extends Worker {
+    constructor(...values) {
+      super(...values);
+      this.addEventListener("message", ({ data }) => "answer" in data && resolve());
+    }
+  };
+});
+"""
+
+
+class QuietHandler(SimpleHTTPRequestHandler):
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+def build(directory: Path) -> None:
+    """Write a site with one trace, and the baseline beside it."""
+    for name in ("traces", "bare"):
+        (directory / name).mkdir()
+    shutil.copy(SHIPPED / "zoo" / "vote-twice.json", directory / "traces")
+    command = [sys.executable, "-m", "seatrial", "gallery", ".", "--live"]
+    subprocess.run(command, cwd=directory, check=True, capture_output=True)
+    files = {**pyodide_files(), "index.html": BARE_PAGE.encode(), "worker.js": BARE_WORKER.encode()}
+    for name, content in files.items():
+        (directory / "bare" / name).write_bytes(content)
+
+
+def browser_seconds() -> tuple[float, float]:
+    """Return the CPU seconds of all of Chromium, and of the thread that runs Python."""
+    total = 0.0
+    python = 0.0
+    for process in psutil.Process().children(recursive=True):
+        if "chrom" in process.name():
+            total += process.cpu_times().user + process.cpu_times().system
+            for thread in process.threads():
+                name = Path(f"/proc/{process.pid}/task/{thread.id}/comm")
+                if name.exists() and name.read_text().startswith("DedicatedWorker"):
+                    python += thread.user_time + thread.system_time
+    return total, python
+
+
+def start(chromium: BrowserType, url: str) -> tuple[float, float, float]:
+    """Return the seconds until Python first answers: on the clock, of Chromium's CPU, and of Python's."""
+    browser = chromium.launch(executable_path=shutil.which("chromium"))
+    page = browser.new_page(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+    page.add_init_script(AWAIT_ANSWER)
+    sleep(2)  # until Chromium itself has started
+    before, _ = browser_seconds()
+    began = monotonic()
+    page.goto(url)
+    page.evaluate("answered")
+    elapsed = monotonic() - began
+    total, python = browser_seconds()
+    browser.close()
+    return elapsed, total - before, python
+
+
+def main() -> None:
+    """Print the size of a page's downloads, and the times of each page."""
+    with TemporaryDirectory() as name, sync_playwright() as playwright:
+        build(Path(name))
+        files = (file for file in Path(name, "live").iterdir() if not file.name.startswith("kubernetes"))
+        print(f"Compressed: {sum(len(gzip.compress(file.read_bytes(), 6)) for file in files) / 1e6:.2f} MB")
+        with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=name)) as server:
+            Thread(target=server.serve_forever, daemon=True).start()
+            baseline = 0.0
+            for title, path in PAGES.items():
+                runs = [
+                    start(playwright.chromium, f"http://127.0.0.1:{server.server_port}/{path}")
+                    for _ in range(3)
+                ]
+                elapsed, total, python = map(median, zip(*runs, strict=True))
+                baseline = baseline or total
+                print(
+                    f"{title}: {elapsed:.1f} s; CPU {total:.1f} s ({total / baseline:.2f}x), Python {python:.1f} s"
+                )
+            server.shutdown()
+
+
+if __name__ == "__main__":
+    main()

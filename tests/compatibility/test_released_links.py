@@ -1,0 +1,20 @@
+"""A link must show the same run in every later release. `links-v1.json` has each server's role, term and log."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.setup import Setup
+
+LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("link", LINKS, ids=range(len(LINKS)))
+def test_link_of_version_1_shows_the_same_run(link):
+    page = RunningPage(Setup({"servers": 5}))
+    opened = page.respond({"wants": "open", "link": link})
+    stretch = page.respond({"wants": "frames", "run": opened["run"], "time": opened["time"]})
+    servers = [stretch["servers"][number] for number in stretch["frames"][0]["servers"]]
+    assert LINKS[link] == [[server["role"][0], server["term"], server["log"]] for server in servers]
