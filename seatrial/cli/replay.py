@@ -20,7 +20,7 @@ from seatrial.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import format_for, format_of, publish, require_text, verbose_option
+from seatrial.cli.output import format_for, publish, require_text, verbose_option
 from seatrial.cli.screen import print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -46,6 +46,7 @@ SHOW_SUFFIXES = {
     ".mmd": "mermaid",
     ".py": "pytest",
     ".txt": "text",
+    **dict.fromkeys((".svg", ".pdf", ".png"), "svg"),
 }
 CITE_SUFFIXES = {".bib": "bibtex", ".json": "json", ".txt": "text"}
 
@@ -198,7 +199,7 @@ def show(
     A run of a lesson also opens by its name, such as figure-7 or figure-8.
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
-    form = format_of(form, output) or format_for(output, SHOW_SUFFIXES)
+    form = form or format_for(output, SHOW_SUFFIXES)
     require_text(form, output, verbose=verbose)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio

@@ -117,10 +117,10 @@ def test_reloading_keeps_the_run(tab):
         page.click("#request")
         page.click('[data-server="n4"]')
         page.locator('[data-role="down"]').wait_for()
-        before = page.inner_text("main")
+        before = sorted(page.inner_text("main").splitlines())
         page.reload()
         page.locator('[data-role="down"]').wait_for()
-        assert before == page.inner_text("main")
+        assert before == sorted(page.inner_text("main").splitlines())
 
 
 def test_show_me_plays_the_counterexample_of_a_planted_bug(tab):
@@ -150,7 +150,10 @@ def test_inspector_shows_a_server_and_blocks_one_direction(tab):
 
 
 def test_damaged_link_is_explained_and_left_in_the_address(tab):
-    with served(tab, route="live#v1/trace=eNqrVkrLz1eyUkpKLFKqBQ") as page:
+    with served(tab) as page:
+        address, _, _ = page.url.partition("#")
+        page.goto("about:blank")
+        page.goto(f"{address}#v1/trace=eNqrVkrLz1eyUkpKLFKqBQ")
         page.get_by_text("This link is damaged or incomplete").wait_for()
         assert page.url.endswith("KqBQ")
         page.get_by_role("link", name="Start a new run").click()

@@ -131,8 +131,8 @@
     const preview = await fetch(site.previews[id]).then((answer) => answer.json()).catch(() => null);
     return preview && { ...preview, time: Number(amount ?? 0) * (unit === "step" ? preview.script.stepTime : 1) };
   };
-  const openAddress = command(async () => {
-    const { hash } = location;
+  const openAddress = command(async (hash) => {
+    link = null;
     isPaused ||= /\/(time|step)=/.test(hash);
     const preview = site && await findPreview(hash);
     if (!preview) {
@@ -140,7 +140,6 @@
       return;
     }
     run = null;
-    link = null;
     show(preview);
     const attempt = ask(hash).then((opened) => {
       if (connecting === attempt) ({ run, link } = opened);
@@ -302,11 +301,12 @@
     keys[event.key]();
   });
   document.addEventListener("keyup", (event) => isForPlayer(event) && event.preventDefault()); // Firefox presses a button then
-  const followLink = () => {
-    if (!site && /^#\d\//.test(location.hash)) location.replace(`./${location.hash}`);
-    else if (!site && location.hash.startsWith("#story/")) location.replace(`story${location.hash}`);
+  const followLink = ({ hash }) => {
+    link = null; // the old run must not overwrite this address
+    if (!site && /^#\d\//.test(hash)) location.replace(`./${hash}`);
+    else if (!site && hash.startsWith("#story/")) location.replace(`story${hash}`);
     else if (query("iframe")) location.reload();
-    else openAddress();
+    else openAddress(hash);
   };
   if (window.parent !== window) { // embedded in a lesson, whose settings apply
     query("header").hidden = true;
@@ -317,9 +317,9 @@
   }
   new MutationObserver(() => enqueue(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
   if (isLive) {
-    addEventListener("hashchange", followLink);
+    addEventListener("hashchange", ({ newURL }) => followLink(new URL(newURL)));
     setInterval(writeAddress, ADDRESS_INTERVAL);
-    followLink();
+    followLink(location);
   } else {
     enqueue(() => show(packed));
   }

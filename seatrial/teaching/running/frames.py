@@ -2,7 +2,9 @@
 
 from typing import Any
 
+from seatrial._compat.hooks import hook
 from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.replay import Replay
 from seatrial.core.process import Message
 from seatrial.model.raft.messages import (
     AppendEntries,
@@ -51,10 +53,20 @@ def encode_run(timeline: Timeline) -> dict[str, Any]:
         text = text_pair(timeline.describer.reword(script.finding))
         is_violation = not script.is_witness and not script.undetermined
         ending = {"text": text, "property": trace.property, "isViolation": is_violation, "loop": trace.loop}
-    captions = [[caption.start, text_pair(caption.text)] for caption in trace.captions]
+    captions = [[start, text_pair(text)] for start, text in _captions(timeline, script)]
     title = text_pair(trace.title or as_typed(trace.id))
     details = {"title": title, "steps": steps, "stepTime": STEP, "captions": captions, "ending": ending}
     return {**run, "script": details}
+
+
+def _captions(timeline: Timeline, script: Replay) -> list[tuple[int, str]]:
+    """Return the first step and the title of each phase: the trace's own, or else a figure's panels."""
+    if script.trace.captions:
+        return [(caption.start, caption.text) for caption in script.trace.captions]
+    states = [moment.state.locals for moment in timeline.moments if moment.step is not None]
+    panels = hook(timeline.case.scenario.description, "figure_panels")(states)
+    titles = [say("({}) {}", letter, title) if letter else title for letter, title in panels.values()]
+    return list(zip([0, *panels], titles, strict=False))
 
 
 def encode_stretch(timeline: Timeline, start: int, end: int) -> dict[str, Any]:
