@@ -6,7 +6,7 @@ from seatrial.core.scenario import Scenario
 
 
 def __getattr__(name: str) -> tuple[object, ...]:
-    """Return `LEMMAS`, `CLAIMS`, or the `SCENARIOS` of all evidence, which ``seatrial list`` omits."""
+    """Return `LEMMAS`, `CLAIMS`, or the `SCENARIOS` of the article, which ``seatrial list`` omits."""
     if name == "LEMMAS":
         from seatrial.article.evidence import lemmas  # noqa: PLC0415  # it loads Z3
 

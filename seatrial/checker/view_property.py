@@ -6,10 +6,12 @@ objects outside the state, which is how an invariant would keep a history.
 """
 
 import ast
+import dis
 import inspect
 import linecache
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from copy import copy
 from functools import cache, cached_property, lru_cache
 from traceback import walk_tb
@@ -22,7 +24,7 @@ from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.core.system import GlobalState
-from seatrial.core.view import ClusterView, MessagesUnavailable, NetworkView, with_messages
+from seatrial.core.view import NO_MESSAGES, UNCOMPARED_READS, ClusterView, NetworkView, with_messages
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
 from seatrial.objects.inspection.origin import is_user_module
@@ -64,7 +66,7 @@ def view_property(
         None if is_step else _projection(view),  # type: ignore[arg-type]  # a class is hashable
         skips=check.skips if check.preconditions else None,
         source=source,
-        reads_network=issubclass(view, NetworkView) and check.mentions("in_flight"),
+        reads_network=issubclass(view, NetworkView) and check.reads_attribute("in_flight"),
     )
 
 
@@ -115,23 +117,19 @@ class ViewCheck:
         reached = filter(inspect.isfunction, self._external.objects.values())
         if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
-        self._refuse_caches()
         self._probed: set[tuple[Any, ...]] = set()
 
-    def mentions(self, name: str) -> bool:
-        """Return whether the user's code that the function can reach contains a name."""
+    def reads_attribute(self, name: str) -> bool:
+        """Return whether the user's code that the function can reach has ``.name``."""
         # A test's object leads to all its methods, which the invariant does not call.
         functions = self._external.objects.values() if self._test is None else self.preconditions
         classes = type(self._test).__mro__[:-1]
         roots = (self.function, *filter(inspect.isfunction, functions))
         bodies = [body for root in roots for body in Body.of(root, classes) if body.is_user_code]
-        return any(name in (*body.code.co_names, *body.code.co_consts) for body in reachable(bodies))
-
-    def _refuse_caches(self) -> None:
-        """Raise WrongUsage if a cache could mistake a view for an equal one with other contents."""
-        for name in filter(self.mentions, self.view._uncompared if self._external.caches else ()):  # noqa: SLF001
-            problem = f"it reads {name}, which == ignores, so its functools cache could be stale; remove that"
-            raise WrongUsage(located(self.name, self.function, problem))
+        instructions = (item for body in reachable(bodies) for item in dis.get_instructions(body.code))
+        return any(
+            item.opname in {"LOAD_ATTR", "LOAD_METHOD"} and item.argval == name for item in instructions
+        )
 
     def _count_views(self) -> int:
         parameters = signature(self.function).parameters.values()
@@ -151,26 +149,42 @@ class ViewCheck:
         self._external.undo_changes(restore=False)
 
     def __call__(self, *states: tuple[Any, ...]) -> PropertyResult:
-        if self.arity == 2 and issubclass(self.view, NetworkView) and isinstance(states[0], tuple):
-            self._refuse_hidden_reads(states)
-        is_satisfied, message = under_both_readings(lambda: self._interpret(states))
+        with self._watching_reads():
+            if self.arity == 2 and issubclass(self.view, NetworkView) and isinstance(states[0], tuple):
+                self._try_network_steps(states)
+            is_satisfied, message = under_both_readings(lambda: self._interpret(states))
         return None if is_satisfied else Identifier(message or f"{self.name} returned False")
 
-    def _refuse_hidden_reads(self, states: Sequence[tuple[Any, ...]]) -> None:
-        """Raise WrongUsage if the function reads the messages in a step that changes no process.
+    @contextmanager
+    def _watching_reads(self) -> Iterator[None]:
+        """Raise WrongUsage if the user's code reads a field that is missing, or that its cache ignores."""
+        caches = self._external.all_caches
+        for wrapper in caches if UNCOMPARED_READS else ():
+            wrapper.cache_clear()  # a hit would conceal the read
+        before = dict(UNCOMPARED_READS)
+        statistics = [wrapper.cache_info() for wrapper in caches]
+        yield
+        read = [name for name, count in UNCOMPARED_READS.items() if count != before.get(name)]
+        if NO_MESSAGES in read:
+            raise WrongUsage(located(self.name, self.function, NO_MESSAGES))
+        if read and statistics != [wrapper.cache_info() for wrapper in caches]:
+            problem = (
+                f"it reads {read[0]}, which == ignores, so its functools cache could be stale; remove that"
+            )
+            raise WrongUsage(located(self.name, self.function, problem))
+
+    def _try_network_steps(self, states: Sequence[tuple[Any, ...]]) -> None:
+        """Call the function on steps that change no process, to see if it reads the messages there.
 
         Searches skip such steps, unless the function is known to read the messages.
         """
         if len(self._probed) > PROJECTION_CACHE_SIZE:
             self._probed.clear()
-        for state in (state for state in states if state not in self._probed):
-            try:
-                self.evaluate(state, state)
-            except MessagesUnavailable:
-                raise
-            except Exception:  # noqa: BLE001, S110  # the user's code need not expect such a step
-                pass
-            self._probed.add(state)
+        for state in states:
+            if state not in self._probed:
+                self._probed.add(state)
+                with suppress(Exception):  # the user's code need not expect such a step
+                    self.evaluate(state, state)
 
     def _interpret(self, states: Sequence[tuple[Any, ...]]) -> tuple[bool, str]:
         try:
@@ -204,7 +218,8 @@ class ViewCheck:
         """Return whether a ``@precondition`` of the invariant is false."""
         view = self._view_of(local_states)
         try:
-            return view is None or not all(self._call(test, [view]) for test in self.preconditions)
+            with self._watching_reads():
+                return view is None or not all(self._call(test, [view]) for test in self.preconditions)
         except ModelError as error:
             problem = str(error)
         except Exception as error:  # noqa: BLE001  # the user's code

@@ -156,9 +156,7 @@ def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
         if name.endswith(suffix):
             return formats[suffix]
     if name.endswith(KNOWN_SUFFIXES):
-        raise WrongUsage(
-            f"this command cannot write {output}; end its name in {', '.join(formats)}, or add --format"
-        )
+        raise WrongUsage(f"this command cannot write {output}; end its name in {', '.join(formats)}")
     return None
 
 

@@ -21,7 +21,7 @@ from seatrial.checker.trace.link import encode_link, is_link
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.options import COUNT, Output, language_option, mutant_option
-from seatrial.cli.output import write_text
+from seatrial.cli.output import format_for, write_text
 from seatrial.cli.scenario_command import ScenarioCommand, refuse_events_parameters
 from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
@@ -140,6 +140,7 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
     if output is not None:
         if not is_raft:
             raise WrongUsage("--play -o records only traces of Raft; use seatrial show TRACE -o page.html")
+        format_for(output, {".html": "html", ".htm": "html"})  # refuses the suffix of another format
         write_text(output, recording_from(Setup.playing(replayed)))
         print_result(f"Wrote the page to {output}")
         return 0

@@ -2,6 +2,7 @@
 
 import warnings
 from abc import ABC
+from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
@@ -29,9 +30,6 @@ class ClusterView:
     __slots__ = ("_members",)
 
     _members: Mapping[str, Any]
-
-    _uncompared: ClassVar[tuple[str, ...]] = ()
-    """The fields of the view and of its parts that ``==`` ignores, as released programs expect."""
 
     @staticmethod
     def project(local: Any) -> Hashable:
@@ -65,8 +63,14 @@ class ClusterView:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
 
 
-class MessagesUnavailable(WrongUsage):
-    """A view was asked for the messages in flight, but was made without them."""
+UNCOMPARED_READS: Counter[str] = Counter()
+"""How often each field that ``==`` ignores has been read. A cache of views may hold a stale value of it."""
+
+NO_MESSAGES = (
+    "the messages in flight are not available here; write cluster.in_flight in the property itself, and use "
+    "check, simulate, Cluster or Fuzz"
+)
+"""The error for a view without messages. `UNCOMPARED_READS` counts it too, since a property may catch it."""
 
 
 class NetworkView(ClusterView):
@@ -80,10 +84,9 @@ class NetworkView(ClusterView):
     def in_flight(self) -> Sequence[Message]:
         """The messages in flight, in a fixed order, each with ``source``, ``destination`` and ``payload``."""
         if not hasattr(self, "_messages"):
-            raise MessagesUnavailable(
-                "the messages in flight are not available here; write cluster.in_flight in the property "
-                "itself, and use check, simulate, Cluster or Fuzz"
-            )
+            UNCOMPARED_READS[NO_MESSAGES] += 1
+            raise WrongUsage(NO_MESSAGES)
+        UNCOMPARED_READS["in_flight"] += 1
         return InFlight(sorted(self._messages, key=order_of))
 
 

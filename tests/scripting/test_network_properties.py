@@ -2,6 +2,7 @@
 
 import warnings
 from functools import lru_cache
+from operator import attrgetter
 from types import SimpleNamespace
 
 import pytest
@@ -38,7 +39,7 @@ def messages_are_not_from_the_future(cluster):
 
 
 def _acknowledgements(cluster):
-    return [item for item in getattr(cluster, "in_flight") if type(item.payload) is AppendEntriesResponse]  # noqa: B009
+    return [item for item in cluster.in_flight if type(item.payload) is AppendEntriesResponse]
 
 
 def no_acknowledgement_is_in_flight(cluster):
@@ -178,6 +179,60 @@ def _cached_matches(server):
 def test_a_cache_that_would_conceal_progress_is_refused():
     with pytest.raises(WrongUsage, match="could be stale"):
         Cluster("raft", properties=[lambda cluster: _cached_matches(cluster["n1"]) == 0])
+
+
+_MATCHES = lru_cache(attrgetter("match_index"))
+_MEMO = {}
+
+
+def _memoized_matches(server):
+    if server not in _MEMO:
+        _MEMO[server] = server.match_index
+    return _MEMO[server]
+
+
+@pytest.mark.parametrize("helper", [_MATCHES, _cached_matches, _memoized_matches])
+@pytest.mark.parametrize("is_filled", [False, True])
+def test_no_cache_conceals_progress_however_it_reads(helper, is_filled):
+    _MEMO.clear()
+    _MATCHES.cache_clear()
+    _cached_matches.cache_clear()
+    if is_filled:
+        helper(Cluster("raft").view["n1"])
+    with pytest.raises(WrongUsage, match=r"could be stale|cannot keep a history"):
+        Cluster("raft", properties=[lambda cluster: helper(cluster["n1"]) is not None]).elect("n1")
+
+
+def swallows_the_error(cluster):
+    try:
+        return not getattr(cluster, FIELD)
+    except WrongUsage:
+        return True
+
+
+def test_catching_the_error_of_a_computed_name_does_not_pass():
+    with pytest.raises(WrongUsage, match="not available here"):
+        Cluster("raft", properties=[swallows_the_error])
+
+
+@lru_cache
+def next_index(log):
+    return len(log) + 1
+
+
+def in_flight(server):
+    return len(server.log) - server.commit_index
+
+
+def uses_helpers_with_the_names_of_fields(cluster):
+    return all(in_flight(server) < next_index(server.log) for server in cluster.servers)
+
+
+def test_users_own_helpers_may_have_the_names_of_the_fields():
+    cluster = Cluster("raft", properties=[uses_helpers_with_the_names_of_fields])
+    cluster.elect("n1")
+    case = make_case("raft", BOUNDS, properties=[uses_helpers_with_the_names_of_fields])
+    assert not any(prop.reads_network for prop in case.checked)
 
 
 def test_a_story_reads_current_progress_and_equality_ignores_it():

@@ -11,6 +11,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.process import replace
 from seatrial.core.view import (
+    UNCOMPARED_READS,
     Items,
     Label,
     Links,
@@ -169,11 +170,13 @@ class ServerView(Part):
     @property
     def next_index(self) -> Mapping[str, int]:
         """By peer, the index of the next entry that a leader will send. It is empty for other roles."""
+        UNCOMPARED_READS["next_index"] += 1
         return {reference_to(peer): index for peer, index, _ in self._progress}
 
     @property
     def match_index(self) -> Mapping[str, int]:
         """By peer, the highest index that a leader knows to be replicated. It is empty for other roles."""
+        UNCOMPARED_READS["match_index"] += 1
         return {reference_to(peer): index for peer, _, index in self._progress}
 
     @property
@@ -229,8 +232,6 @@ class RaftView(NetworkView):
 
     _initial_voters: ClassVar[int | None] = None
     """The number of servers in the first configuration, or None for all."""
-
-    _uncompared: ClassVar[tuple[str, ...]] = ("next_index", "match_index", "in_flight")
 
     servers: tuple[ServerView, ...]
     cut_links: tuple[tuple[str, ...], ...] = Links()

@@ -74,8 +74,10 @@
     if (refusal) notify(localize(refusal));
     else furthest = time;
     await load(time);
-    link = null; // in case the run has outgrown a link
-    ({ link } = await post("link"));
+    ({ link } = await post("link").catch((error) => { // the run has outgrown a link, but goes on
+      notify(error.message);
+      return { link: null };
+    }));
   };
   const makeMove = command(sendMove);
   const inspect = command((chosen) => {

@@ -110,7 +110,8 @@ class ClientVerbs(BasicVerbs):
         view = self._view
         for leader, peer in product(view.leaders, view.servers):
             is_reachable = peer.is_up and frozenset((leader.name, peer.name)) not in self.script.cuts
-            if is_reachable and peer.commit_index < leader.commit_index:
+            is_blocked = (leader.name, peer.name) in map(tuple, view.one_way_cuts)
+            if is_reachable and not is_blocked and peer.commit_index < leader.commit_index:
                 if "heartbeats" not in self.script.explicit:
                     self.script.grow("heartbeats", 1, "send a heartbeat")
                 for action in self._own(leader.name, "heartbeat"):
