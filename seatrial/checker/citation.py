@@ -45,6 +45,8 @@ YEAR = 2026
 MAX_FAULTS, MAX_FAULT_LENGTH = 3, 60
 """The number and the length of the faults that a title names."""
 
+MAX_PRINTED_LINK = 100
+
 MAX_WORD = 24
 """The longest word of a command that is kept on one line, which may be as narrow as a column."""
 
@@ -102,7 +104,7 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     text = f"{credit}{title}. {played}Trace {trace.id} of {source}; reproduce with: {command}"
     note = f"Reproduce with {_breakable(command)}"
     if link:
-        note = f"Play it at {_breakable(link)}. {note}"
+        note = f"Play it at {_tex_link(link)}. {note}"
     bibtex = _bibtex(trace.id, author, title, note, address)
     return Citation(trace.id, printable(command), printable(text), bibtex, link, why_no_link)
 
@@ -127,7 +129,8 @@ def _title(trace: Trace, replayed: Replay) -> str:
         subject += f" with the mutant {_short_name(trace.mutant)}"
     steps = plural(len(trace.actions), "step")
     if trace.property == replayed.trace.property == SCRIPTED:
-        return f"{trace.title or 'A scripted run'} ({subject}, {steps})"
+        ending = f": {trace.captions[-1].text}" if trace.captions and not trace.title else ""
+        return f"{trace.title or 'A scripted run'} ({subject}, {steps}){ending}"
     if replayed.is_witness:
         title = f"A run of {subject} in {steps}: {replayed.finding}"
     else:
@@ -223,16 +226,24 @@ _TEX_ESCAPES = {
 }
 
 
+def _tex_link(link: str) -> str:
+    """Return a link that can be clicked if the document uses hyperref, and is printed in full otherwise."""
+    target = re.sub(r"[#%&]", r"\\\g<0>", link)
+    label = _breakable(link) if len(link) <= MAX_PRINTED_LINK else "this link"
+    return f"\\ifdefined\\href\\href{{{target}}}{{{label}}}\\else{_breakable(link)}\\fi"
+
+
 def _breakable(text: str) -> str:
     """Return text in a typewriter font. TeX may end a line within any long word, without a hyphen."""
     words = []
     for word in text.split(" "):
         pieces = re.findall(r".{1,9}[./=]|.{1,8}", word) if len(word) > MAX_WORD else [word]
         words.append(r"\allowbreak{}".join(map(_tex, pieces)))
-    return f"\\texttt{{{' '.join(words)}}}"
+    typed = " ".join(words).replace(r"\_", r"\char95{}").replace("'", r"\textquotesingle{}")  # for copying
+    return f"\\texttt{{{typed}}}"
 
 
 def _tex(text: str) -> str:
-    """Escape text for TeX, and keep ``--`` from becoming a dash."""
+    """Escape text for TeX, and keep two hyphens or apostrophes from becoming one sign."""
     escaped = "".join(_TEX_ESCAPES.get(char, char) for char in printable(text))
-    return re.sub(r"-(?=-)", "-{}", escaped)
+    return re.sub(r"([-'])(?=\1)", r"\1{}", escaped)

@@ -88,6 +88,7 @@ def replay_command(
             asyncio_failure.read(content, trace, unusable), trace, form, output
         )
     replayed = replay_stored(read(content, str(trace), (*drivers, real) if real else drivers), str(trace))
+    remember(replayed.trace.as_json())
     if interactive:
         from seatrial.cli.play import play_trace  # noqa: PLC0415  # it loads the compiled engine
 
@@ -283,7 +284,7 @@ def cite(
     form = form or format_for(output, CITE_SUFFIXES)
     cited = load(trace, drivers)
     citation = make_citation(cited, trace, url)
-    remember([cited.as_json()])
+    remember(cited.as_json())
     if url is not None and citation.link is None:
         reason = citation.why_no_link
         print_error(f"warning: the citation has no link, because {reason}")

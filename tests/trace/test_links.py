@@ -171,7 +171,8 @@ def test_title_names_the_faults(run):
 def test_long_words_of_a_citation_can_be_broken(run, story):
     bibtex = run("cite", "story.json", "--url", SITE, "--format", "bibtex").out
     (note,) = re.findall(r"note += \{(.*)\},", bibtex)
-    pieces = re.split(r" |\\allowbreak\{\}", note)
+    _, _, printed = note.replace(r"\char95{}", "_").partition(r"\else")
+    pieces = re.split(r" |\\allowbreak\{\}", printed)
     assert len(note) > 400
     assert max(map(len, pieces)) < 30
 
@@ -196,7 +197,7 @@ def test_every_printed_id_opens(run, cache, command):
 
 
 def test_cache_drops_its_oldest_traces_and_nothing_else(run, cache, story, monkeypatch):
-    run("show", "story.json")
+    run("replay", "story.json")
     (cache / "ST-NOTES.json").write_text("my notes")
     assert story.id == replay(story.id).trace.id
     monkeypatch.setattr(recent, "MAX_BYTES", 10)

@@ -50,7 +50,7 @@ def decode_link(address: str) -> dict[str, str]:
     """Return the fields of the link in an address. Raises WrongUsage if it cannot be read."""
     _, _, link = address.partition("#")
     _check_length(link)
-    version, *parts = link.split("/")
+    version, *parts = link.removesuffix(".").split("/")  # a sentence may end with the link
     if not re.fullmatch(r"v\d{1,4}", version):
         raise damaged_link()
     if version != f"v{VERSION}":

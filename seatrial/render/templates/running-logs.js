@@ -3,7 +3,7 @@ const newestLeader = (servers) => servers.filter(({ role }) => role[0] === "lead
 
 const renderLogs = (servers, { gettext }, onInspect) => {
   const MIN_COLUMNS = 12;
-  const MAX_LABEL = 4;
+  const MAX_LABEL = 5;
   const progress = newestLeader(servers)?.progress ?? {};
   const length = Math.max(MIN_COLUMNS, ...servers.map(({ log }) => log.length + 1));
   const row = (heading, cell) => createElement("tr", {}, heading, ...Array.from({ length }, (_, index) => cell(index + 1)));

@@ -135,6 +135,8 @@
   };
   const openAddress = command(async (hash) => {
     link = null;
+    connecting = null;
+    if (location.hash !== hash) history.replaceState(null, "", hash || location.pathname); // the old run was faster
     isPaused ||= /\/(time|step)=/.test(hash);
     const preview = site && await findPreview(hash);
     if (!preview) {
@@ -158,7 +160,12 @@
     seed += 1;
     return openLink(`#v1/mutant=${encodeURIComponent(mutant)}/seed=${seed}`, Boolean(details.script));
   };
-  const showBug = (id) => openLink(`#v1/trace=${id}`, true);
+  const showBug = (id) => {
+    writeAddress();
+    link = null;
+    history.pushState(null, "", `#v1/trace=${id}`); // so that Back returns to the run
+    return openLink(location.hash, true);
+  };
   const startOver = () => {
     if (!link) return isLive && run ? plant(details.mutant ?? "") : command(() => seek(0))();
     return details.script ? openLink(link.split("/").slice(0, 2).join("/"), false) : plant(details.mutant ?? "");

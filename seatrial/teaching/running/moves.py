@@ -28,6 +28,8 @@ def make_move(timeline: Timeline, time: int, move: Sequence[str]) -> str | None:
         return say("A run takes at most {} requests. Rewind or start over.", MAX_REQUESTS)
     steps = list(_steps(timeline, moment, move))
     is_possible = bool(steps) and any(timeline.system.step(moment.state, action) for action in steps[0])
+    if not is_possible and move[0] == "request":
+        return say("That server takes no request now. It must lead, and a client must have one left.")
     if not is_possible and move[0] != TAKE_OVER:
         return say("That move is not possible here.")
     timeline.interrupt(time)
