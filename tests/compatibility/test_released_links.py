@@ -4,7 +4,6 @@ import json
 from pathlib import Path
 
 import pytest
-
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 
