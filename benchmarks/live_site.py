@@ -110,7 +110,7 @@ def main() -> None:
                 elapsed, total, python = map(median, zip(*runs, strict=True))
                 baseline = baseline or total
                 print(
-                    f"{title}: {elapsed:.1f} s; CPU {total:.1f} s ({total / baseline:.2f}x), Python {python:.1f} s"
+                    f"{title}: {elapsed:.1f} s; CPU {total:.1f} ({total / baseline:.2f}x), Python {python:.1f}"
                 )
             server.shutdown()
 

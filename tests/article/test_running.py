@@ -173,7 +173,7 @@ def test_skipping_idle_time_changes_nothing(seed, monkeypatch):
 
     def observe():
         timeline = Timeline(Setup({"servers": 3}), seed)
-        for time, move in random_moves(random.Random(seed), 3):
+        for time, move in random_moves(random.Random(seed), 3):  # noqa: S311
             make_move(timeline, time, move)
         moments = (timeline.between(time, time)[0] for time in range(0, 6_000_000, 97_000))
         return [(moment.servers, moment.pending) for moment in moments], len(timeline.moments)
@@ -208,7 +208,7 @@ def test_a_run_that_is_never_idle_has_a_limit(monkeypatch):
 def test_link_repeats_a_run_that_was_rewound(seed):
     player = Player(3)
     for rewound in (False, True):
-        for player.time, move in random_moves(random.Random(seed + rewound), 3):
+        for player.time, move in random_moves(random.Random(seed + rewound), 3):  # noqa: S311
             player.ask("move", move=move)
     player.wait(333)
     other = Player(3, link=f"{player.ask('link')['link']}/time={player.time}")
@@ -237,7 +237,7 @@ def play_and_take_over(name, tmp_path):
 
 
 @pytest.mark.slow_except("vote-twice")
-@pytest.mark.parametrize("name", [test.mutant.name for test in RAFT_TESTS][::3] + ["vote-twice"])
+@pytest.mark.parametrize("name", [*(test.mutant.name for test in RAFT_TESTS[::3]), "vote-twice"])
 def test_planted_bug_plays_and_can_be_taken_over(name, tmp_path):
     play_and_take_over(f"zoo/{name}", tmp_path)
 

@@ -1,4 +1,4 @@
-"""A link must show the same run in every later release. `links-v1.json` has each server's role, term and log."""
+"""A link shows the same run in every release. `links-v1.json` has the role, term and log of each server."""
 
 import json
 from pathlib import Path
