@@ -109,9 +109,8 @@ def main() -> None:
                 ]
                 elapsed, total, python = map(median, zip(*runs, strict=True))
                 baseline = baseline or total
-                print(
-                    f"{title}: {elapsed:.1f} s; CPU {total:.1f} ({total / baseline:.2f}x), Python {python:.1f}"
-                )
+                cpu = f"CPU {total:.1f} s ({total / baseline:.2f}x), of which Python {python:.1f} s"
+                print(f"{title}: {elapsed:.1f} s; {cpu}")
             server.shutdown()
 
 

@@ -279,7 +279,10 @@ class RaftView(NetworkView):
         if isinstance(local, Clients):
             reads = (item for item in local.operations if item.method == GET)
             return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
-        return _Server(server_view(local), _progress_of(local)) if hasattr(local, "durable") else None
+        if not hasattr(local, "durable"):
+            return None
+        view = server_view(local)
+        return _Server(view, view._progress)  # noqa: SLF001  # our own record
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:

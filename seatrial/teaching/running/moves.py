@@ -48,7 +48,8 @@ def possible_steps(timeline: Timeline, moment: Moment, server: str) -> list[Acti
 
 
 def _steps(timeline: Timeline, moment: Moment, move: Sequence[str]) -> Iterator[Choices]:
-    cuts = timeline.environment(moment.state).cut_links
+    environment = timeline.environment(moment.state)
+    cuts = environment.cut_links
     match move:
         case ["crash" | "restart" | "time-out" | "request" as kind, name]:
             yield timeline.timers.owned(name, kind)
@@ -61,7 +62,7 @@ def _steps(timeline: Timeline, moment: Moment, move: Sequence[str]) -> Iterator[
             links = [frozenset((ProcessId(name), ProcessId(peer))) for peer in peers]
             blocked = timeline.blocked(moment.state)
             intact = [link for link in links if sum(set(ends) == link for ends in blocked) < 2]
-            directions = timeline.environment(moment.state).one_way_cuts
+            directions = environment.one_way_cuts
             broken = [cut for cut in (*links, *directions) if cut in cuts and frozenset(cut) in links]
             yield from (_toggle(timeline, link, is_cut=not intact) for link in intact or broken)
         case ["toggle-direction", source, destination]:

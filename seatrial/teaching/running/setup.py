@@ -9,7 +9,7 @@ from seatrial.checker.case import Case, case_of, make_case
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
-from seatrial.core.system import Action
+from seatrial.core.system import Action, System
 from seatrial.model.raft.state import Server
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.display.description import RaftDescription
@@ -62,9 +62,16 @@ class Setup:
 
     def checked(self) -> Self:
         """Return this setup. Raises WrongUsage if its mutant cannot take the steps of the `prefix`."""
-        if self.prefix and len(follow(self.widest_case().system, self.prefix)) < len(self.prefix):
-            raise WrongUsage(f"{self.mutant} cannot take the steps to these logs; choose another mutant")
+        if self.prefix:
+            self.prefix_on(self.widest_case().system)
         return self
+
+    def prefix_on(self, system: System) -> tuple[Action, ...]:
+        """Return a system's actions for the `prefix`. Raises WrongUsage if it cannot take them."""
+        actions = follow(system, self.prefix)
+        if len(actions) < len(self.prefix):
+            raise WrongUsage(f"{self.mutant} cannot take the steps to these logs; choose another mutant")
+        return actions
 
     def widest_case(self) -> Case:
         """Return the model with as many of the `FREEDOMS` as its scenario and the script allow."""

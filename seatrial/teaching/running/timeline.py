@@ -101,7 +101,7 @@ class Timeline:
         if setup.script is not None:
             self._play(follow(self.system, setup.script.run))
             return
-        for action in follow(self.system, setup.checked().prefix):
+        for action in setup.prefix_on(self.system):
             self.take(action, 0)
         notable = self.last.notable if self.last.violations else ()
         self.moments[-1] = self._with_clock(evolve(self.last, pending=(), notable=notable))
