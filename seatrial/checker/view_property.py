@@ -6,7 +6,6 @@ objects outside the state, which is how an invariant would keep a history.
 """
 
 import ast
-import dis
 import inspect
 import linecache
 import sys
@@ -27,6 +26,7 @@ from seatrial.core.system import GlobalState
 from seatrial.core.view import NO_MESSAGES, UNCOMPARED_READS, ClusterView, NetworkView, with_messages
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
+from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_user_module
 from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
@@ -126,10 +126,8 @@ class ViewCheck:
         classes = type(self._test).__mro__[:-1]
         roots = (self.function, *filter(inspect.isfunction, functions))
         bodies = [body for root in roots for body in Body.of(root, classes) if body.is_user_code]
-        instructions = (item for body in reachable(bodies) for item in dis.get_instructions(body.code))
-        return any(
-            item.opname in {"LOAD_ATTR", "LOAD_METHOD"} and item.argval == name for item in instructions
-        )
+        instructions = (item for body in reachable(bodies) for item in instructions_of(body.code))
+        return any(item.kind is Op.ATTRIBUTE and item.value == name for item in instructions)
 
     def _count_views(self) -> int:
         parameters = signature(self.function).parameters.values()

@@ -39,7 +39,10 @@ def bounds_in_words(case: Case, search: SearchSummary) -> dict[str, str]:
     bounds = real_bounds(case, search)
     network: dict[str, str] = {}
     if bounds.keys() >= set(NETWORK_PARAMETERS):
-        network = {say("network faults"): _network({name: bounds.pop(name) for name in NETWORK_PARAMETERS})}
+        faults = {name: bounds.pop(name) for name in NETWORK_PARAMETERS}
+        if (one_way := bounds.pop("one-way", 0)) and faults["cuts"]:  # it only qualifies the cuts
+            faults["one-way"] = one_way
+        network = {say("network faults"): _network(faults)}
     return {**_labelled(case, bounds), **network}
 
 
@@ -60,7 +63,7 @@ def _network(bounds: Mapping[str, int | str | None]) -> str:
         return say("any")
     usual = {"losses": 0, "duplicates": 0, "cuts": 0, "in-flight": bounds["in-flight"], "copies": 1}
     unusual = {
-        name: "any" if value is None else value for name, value in bounds.items() if value != usual[name]
+        name: "any" if value is None else value for name, value in bounds.items() if value != usual.get(name)
     }
     faults = format_pairs(unusual) or say("none")
     return say("{} (up to {} in flight)", faults, bounds["in-flight"]) if bounds["in-flight"] else faults
