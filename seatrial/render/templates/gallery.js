@@ -21,5 +21,5 @@
     document.getElementById("found").textContent = entries.filter((entry) => !entry.hidden).length;
   };
   filters.forEach((filter) => filter.addEventListener("input", applyFilters));
-  applyFilters(); // browsers restore form values when navigating back
+  if (filters.length) applyFilters(); // browsers restore form values when navigating back
 })();
