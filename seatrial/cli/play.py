@@ -150,7 +150,8 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
     steps = f"#0/{encode_run(replayed)}"
     if is_raft:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
-        serve(LivePage(case), RUNNING_ROUTE + encode_link({"trace": replayed.trace.id}), None, None, running)
+        route = RUNNING_ROUTE + encode_link({"trace": replayed.trace.id})
+        serve(LivePage(case), route, None, None, running, steps=steps)
     else:
         serve(LivePage(case), steps)
     return 0
@@ -198,15 +199,25 @@ def serve(
     language: str | None = None,
     story: LiveStory | None = None,
     running: RunningPage | None = None,
+    *,
+    steps: str = "",
 ) -> None:
-    """Open a page in the browser and serve it until Ctrl-C. `run` is the route or URL fragment."""
+    """Open a page in the browser and serve it until Ctrl-C. `run` is the route or URL fragment.
+
+    `steps` is the fragment of the same run in single steps. Programs read that address from the first line.
+    """
     with make_server(page, story, language, running) as server:
         serving = Thread(target=server.serve_forever, daemon=True)
         serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
         opened = webbrowser.open(address)
-        print_result(f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}")
-        print_result("Press Ctrl-C to stop.")
+        location = f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}"
+        if steps:
+            print_result(f"Single steps: {server.address}{steps}")
+            print_result(f"Press Ctrl-C to stop. {location}")
+        else:
+            print_result(location)
+            print_result("Press Ctrl-C to stop.")
         with suppress(KeyboardInterrupt):
             serving.join()
         server.shutdown()
