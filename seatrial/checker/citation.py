@@ -136,6 +136,8 @@ def _title(trace: Trace, replayed: Replay) -> str:
     else:
         outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
         title = f"{subject} {outcome} in {steps}{_faults(replayed)}: {replayed.finding}"
+        if initial := Describer(replayed.scenario).initial_faults(replayed.system):
+            title += f" ({initial})"
     return f"{trace.title}: {title}" if trace.title else title
 
 
@@ -146,9 +148,7 @@ def _faults(replayed: Replay) -> str:
     named = [fault for fault in faults if len(fault) <= MAX_FAULT_LENGTH][:MAX_FAULTS]
     if others := len(faults) - len(named):
         named.append(f"{plural(others, 'other fault')} occur{'s' if others == 1 else ''}")
-    after = f", after {listed(named)}" if others < len(faults) else ""
-    initial = describer.initial_faults(replayed.system)
-    return f"{after} ({initial})" if initial else after
+    return f", after {listed(named)}" if others < len(faults) else ""
 
 
 def _short_name(reference: str) -> str:
