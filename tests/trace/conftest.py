@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from console import CliResult, run_in_process
 
+from seatrial.checker.trace import recent
 from seatrial.cli import screen
 
 MUTANT_TEMPLATE = """
@@ -29,7 +30,8 @@ class Mine({base}):
 def run(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> Callable[..., CliResult]:
-    """Run a CLI command in-process, in an empty directory."""
+    """Run a CLI command in-process, in an empty directory and with no recent traces."""
+    monkeypatch.setattr(recent, "cache", lambda: tmp_path / "cache")
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
     monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 3600)  # no progress lines, even on a slow machine
     monkeypatch.chdir(tmp_path)

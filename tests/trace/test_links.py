@@ -20,8 +20,7 @@ VOTE_TWICE = "ST-2PAWDJDPDQ"
 
 
 @pytest.fixture
-def cache(monkeypatch, tmp_path):
-    monkeypatch.setattr(recent, "cache", lambda: tmp_path / "cache")
+def cache(run, tmp_path):
     return tmp_path / "cache" / "traces"
 
 
