@@ -9,6 +9,7 @@ import ast
 import inspect
 import linecache
 import sys
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from copy import copy
@@ -23,10 +24,16 @@ from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.core.system import GlobalState
-from seatrial.core.view import NO_MESSAGES, UNCOMPARED_READS, ClusterView, NetworkView, with_messages
+from seatrial.core.view import (
+    IGNORED_DIFFERENCES,
+    LATE_READS,
+    ClusterView,
+    NeedsMessages,
+    NetworkView,
+    with_messages,
+)
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
-from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_user_module
 from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
@@ -40,6 +47,9 @@ _NOT_IN_HYPOTHESIS = (
     "it uses Hypothesis, but properties also run outside its tests, for shrinking and replay; "
     "use print() instead of note() or event(), and @precondition instead of assume()"
 )
+
+_LATE_FIELDS = {"_progress": "next_index and match_index", "_messages": "in_flight"}
+"""The public names of the slots that are `compared_once_read`."""
 
 
 def view_property(
@@ -66,7 +76,7 @@ def view_property(
         None if is_step else _projection(view),  # type: ignore[arg-type]  # a class is hashable
         skips=check.skips if check.preconditions else None,
         source=source,
-        reads_network=issubclass(view, NetworkView) and check.reads_attribute("in_flight"),
+        probe=check.probe if is_step and issubclass(view, NetworkView) else None,
     )
 
 
@@ -118,16 +128,8 @@ class ViewCheck:
         if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
         self._probed: set[tuple[Any, ...]] = set()
-
-    def reads_attribute(self, name: str) -> bool:
-        """Return whether the user's code that the function can reach has ``.name``."""
-        # A test's object leads to all its methods, which the invariant does not call.
-        functions = self._external.objects.values() if self._test is None else self.preconditions
-        classes = type(self._test).__mro__[:-1]
-        roots = (self.function, *filter(inspect.isfunction, functions))
-        bodies = [body for root in roots for body in Body.of(root, classes) if body.is_user_code]
-        instructions = (item for body in reachable(bodies) for item in instructions_of(body.code))
-        return any(item.kind is Op.ATTRIBUTE and item.value == name for item in instructions)
+        self._slots_read: set[str] = set()
+        self._slots_ignored: set[str] = set()
 
     def _count_views(self) -> int:
         parameters = signature(self.function).parameters.values()
@@ -146,43 +148,53 @@ class ViewCheck:
         self._external.add(self._test, "self")
         self._external.undo_changes(restore=False)
 
-    def __call__(self, *states: tuple[Any, ...]) -> PropertyResult:
-        with self._watching_reads():
-            if self.arity == 2 and issubclass(self.view, NetworkView) and isinstance(states[0], tuple):
-                self._try_network_steps(states)
+    def __call__(self, *states: Any) -> PropertyResult:
+        reads = LATE_READS["_messages"]
+        with self._watching_reads(states[0]):
             is_satisfied, message = under_both_readings(lambda: self._interpret(states))
+        if self.arity == 2 and isinstance(states[0], GlobalState) and states[0].locals == states[1].locals:
+            # Such a step counts only if the function looks at it, as for one that never reads the messages.
+            is_satisfied |= LATE_READS["_messages"] == reads
         return None if is_satisfied else Identifier(message or f"{self.name} returned False")
 
     @contextmanager
-    def _watching_reads(self) -> Iterator[None]:
-        """Raise WrongUsage if the user's code reads a field that is missing, or that its cache ignores."""
-        caches = self._external.all_caches
-        for wrapper in caches if UNCOMPARED_READS else ():
-            wrapper.cache_clear()  # a hit would conceal the read
-        before = dict(UNCOMPARED_READS)
-        statistics = [wrapper.cache_info() for wrapper in caches]
-        yield
-        read = [name for name, count in UNCOMPARED_READS.items() if count != before.get(name)]
-        if NO_MESSAGES in read:
-            raise WrongUsage(located(self.name, self.function, NO_MESSAGES))
-        if read and statistics != [wrapper.cache_info() for wrapper in caches]:
+    def _watching_reads(self, state: object) -> Iterator[None]:
+        """Check the reads of slots that are `compared_once_read`, even if the user's code catches errors."""
+        reads = dict(LATE_READS)
+        ignored = dict(IGNORED_DIFFERENCES)
+        try:
+            yield
+        except WrongUsage:
+            self._note_reads(state, reads)
+            raise
+        if reads != LATE_READS or ignored != IGNORED_DIFFERENCES:
+            self._note_reads(state, reads)
+            self._slots_ignored.update(IGNORED_DIFFERENCES - Counter(ignored))
+        if slots := self._slots_read & self._slots_ignored:
             problem = (
-                f"it reads {read[0]}, which == ignores, so its functools cache could be stale; remove that"
+                f"it reads {_LATE_FIELDS[min(slots)]}, but == or a cache has taken two views that differ "
+                "there for equal; compare or cache their fields, such as .log, and not whole views"
             )
             raise WrongUsage(located(self.name, self.function, problem))
 
-    def _try_network_steps(self, states: Sequence[tuple[Any, ...]]) -> None:
-        """Call the function on steps that change no process, to see if it reads the messages there.
+    def _note_reads(self, state: object, earlier_reads: dict[str, int]) -> None:
+        slots = LATE_READS - Counter(earlier_reads)
+        if "_messages" in slots and not isinstance(state, GlobalState):
+            raise NeedsMessages(self.name) from None
+        self._slots_read.update(slots)
 
-        Searches skip such steps, unless the function is known to read the messages.
+    def probe(self, state: tuple[Any, ...]) -> None:
+        """Call the function on a step that changes no process, to see if it reads the messages there.
+
+        Searches skip such steps until a function is known to read the messages.
         """
         if len(self._probed) > PROJECTION_CACHE_SIZE:
             self._probed.clear()
-        for state in states:
-            if state not in self._probed:
-                self._probed.add(state)
-                with suppress(Exception):  # the user's code need not expect such a step
-                    self.evaluate(state, state)
+        if state not in self._probed:
+            # The user's code need not expect such a step.
+            with self._watching_reads(state), suppress(Exception, ModelError):
+                under_both_readings(lambda: self._interpret((state, state)))
+            self._probed.add(state)
 
     def _interpret(self, states: Sequence[tuple[Any, ...]]) -> tuple[bool, str]:
         try:
@@ -215,14 +227,14 @@ class ViewCheck:
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
         view = self._view_of(local_states)
-        try:
-            with self._watching_reads():
+        with self._watching_reads(local_states):
+            try:
                 return view is None or not all(self._call(test, [view]) for test in self.preconditions)
-        except ModelError as error:
-            problem = str(error)
-        except Exception as error:  # noqa: BLE001  # the user's code
-            problem = f"its precondition raised {describe_exception(error)}; make it return a bool"
-        raise WrongUsage(located(self.name, self.function, problem))
+            except ModelError as error:
+                problem = str(error)
+            except Exception as error:  # noqa: BLE001  # the user's code
+                problem = f"its precondition raised {describe_exception(error)}; make it return a bool"
+            raise WrongUsage(located(self.name, self.function, problem))
 
     def evaluate(self, *states: tuple[Any, ...]) -> Any:
         """Return the function's own result, or raise its exception."""

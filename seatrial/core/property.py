@@ -95,8 +95,8 @@ class Property:
     """For a property that a user has added to a scenario: the ``module:name`` by which a trace finds it."""
     is_replaceable: bool = field(default=False, eq=False, kw_only=True)
     """Whether an added property of the same name replaces it. Programs may predate it, and have their own."""
-    reads_network: bool = field(default=False, eq=False, kw_only=True)
-    """For `ALL` and `TRANSITION`: whether `check` and `skips` take a `GlobalState` for each tuple."""
+    probe: Callable[[tuple[Any, ...]], None] | None = field(default=None, eq=False, kw_only=True)
+    """For `TRANSITION`: raises `NeedsMessages` if it matters how the messages change beside these states."""
 
     def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)

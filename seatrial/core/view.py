@@ -63,31 +63,74 @@ class ClusterView:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
 
 
-UNCOMPARED_READS: Counter[str] = Counter()
-"""How often each field that ``==`` ignores has been read. A cache of views may hold a stale value of it."""
+LATE_READS: Counter[str] = Counter()
+"""How often each slot that is `compared_once_read` has been read, or may have been taken from a cache."""
 
-NO_MESSAGES = (
-    "the messages in flight are not available here; write cluster.in_flight in the property itself, and use "
-    "check, simulate, Cluster or Fuzz"
-)
-"""The error for a view without messages. `UNCOMPARED_READS` counts it too, since a property may catch it."""
+IGNORED_DIFFERENCES: Counter[str] = Counter()
+"""How often two views were equal although they differ in such a slot."""
+
+
+def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
+    """Make ``==`` compare a slot only if `read_slot` has read it from one of the two views.
+
+    Programs that know nothing of the slot rely on ``==`` ignoring it. But a cache that has a view as its key
+    must not return what it has read from that view for a view with other contents.
+    """
+
+    def decorate(cls: type[T]) -> type[T]:
+        equals = cls.__eq__
+
+        def compare(self: Any, other: object) -> bool:
+            result = equals(self, other)
+            if result is not True:
+                return result
+            is_same = getattr(self, slot, None) == getattr(other, slot, None)
+            if hasattr(self, "_was_read") or hasattr(other, "_was_read"):
+                LATE_READS[slot] += 1
+                return is_same
+            if not is_same:
+                IGNORED_DIFFERENCES[slot] += 1
+            return True
+
+        cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
+        return cls
+
+    return decorate
+
+
+def read_slot(view: object, slot: str) -> Any:
+    """Return a slot that is `compared_once_read`, or None if it is empty."""
+    LATE_READS[slot] += 1
+    object.__setattr__(view, "_was_read", True)  # the record is frozen
+    return getattr(view, slot, None)
+
+
+class NeedsMessages(WrongUsage):
+    """A property has read the messages in flight, but was given only local states. See `Inspector`."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(name)
+        self.name = name
+
+    def __str__(self) -> str:
+        return (
+            f"{self.name} reads in_flight, which is not available here; use Cluster, Fuzz, simulate, or "
+            "check without --workers, --symmetry, --checkpoint and --cluster"
+        )
 
 
 class NetworkView(ClusterView):
     """A view that also shows the messages in flight, once `with_messages` has added them."""
 
-    __slots__ = ("_messages",)
-
-    _messages: Sequence[Message]
+    __slots__ = ("_messages", "_was_read")
 
     @property
     def in_flight(self) -> Sequence[Message]:
         """The messages in flight, in a fixed order, each with ``source``, ``destination`` and ``payload``."""
-        if not hasattr(self, "_messages"):
-            UNCOMPARED_READS[NO_MESSAGES] += 1
-            raise WrongUsage(NO_MESSAGES)
-        UNCOMPARED_READS["in_flight"] += 1
-        return InFlight(sorted(self._messages, key=order_of))
+        messages = read_slot(self, "_messages")
+        if messages is None:
+            raise WrongUsage("this view has no messages in flight; take one from the cluster again")
+        return InFlight(sorted(messages, key=order_of))
 
 
 def with_messages(view: T, messages: Sequence[Message]) -> T:
@@ -199,7 +242,7 @@ class Links(Items[tuple[str, ...]]):
 class Part:
     """An attrs record in a view that shows something which changes over time, such as a server."""
 
-    __slots__ = ("_may_be_key",)  # see `hash_as`
+    __slots__ = ("_may_be_key", "_was_read")  # see `hash_as` and `read_slot`
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that tell it from others of its class, in any state."""

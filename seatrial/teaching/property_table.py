@@ -30,7 +30,7 @@ class PropertyTable:
         self.representatives: list[Local] = []
         """A representative local state for each class."""
         self.results: dict[tuple[int, ...], str | None] = {}
-        self._inspector = Inspector((prop,))
+        self._inspector = Inspector((prop,), has_messages=False)
         self._class_ids: dict[Hashable, int] = {}
 
     def classify(self, local: Local) -> None:

@@ -2,8 +2,9 @@
 
 import warnings
 from functools import lru_cache
-from operator import attrgetter
 from types import SimpleNamespace
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
 import pytest
 
@@ -145,106 +146,178 @@ def test_the_term_search_never_passes_them(prop):
     assert search_reduced(CONTESTED, case, Limits(), ignore_progress).verdict is not Verdict.HOLDS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)])
 def test_options_of_the_compiled_engine_are_refused_for_messages(engine):
-    with pytest.raises(WrongUsage, match="which reads in_flight"):
+    with pytest.raises(WrongUsage, match="no-heartbeat-is-sent reads in_flight"):
         check("raft", BOUNDS, properties=[no_heartbeat_is_sent], engine=engine)
-
-
-def test_a_computed_name_is_an_error_and_not_an_empty_list():
-    with pytest.raises(WrongUsage, match="not available here"):
-        Cluster("raft", properties=[lambda cluster: not getattr(cluster, "IN_FLIGHT".lower())])
 
 
 FIELD = "in_flight"
 
 
-def only_steps_of_the_network_read_it(before, after):
-    old, new = (
-        [(item, item.next_index, item.match_index) for item in view.servers] for view in (before, after)
-    )
-    return old != new or not getattr(after, FIELD)
-
-
-def test_a_computed_name_is_an_error_in_steps_that_change_only_the_network():
-    with pytest.raises(WrongUsage, match="not available here"):
-        check("raft", {**BOUNDS, "losses": 0}, properties=[only_steps_of_the_network_read_it])
-
-
-@lru_cache
-def _cached_matches(server):
-    return sum(server.match_index.values())
-
-
-def test_a_cache_that_would_conceal_progress_is_refused():
-    with pytest.raises(WrongUsage, match="could be stale"):
-        Cluster("raft", properties=[lambda cluster: _cached_matches(cluster["n1"]) == 0])
-
-
-_MATCHES = lru_cache(attrgetter("match_index"))
-_MEMO = {}
-
-
-def _memoized_matches(server):
-    if server not in _MEMO:
-        _MEMO[server] = server.match_index
-    return _MEMO[server]
-
-
-@pytest.mark.parametrize("helper", [_MATCHES, _cached_matches, _memoized_matches])
-@pytest.mark.parametrize("is_filled", [False, True])
-def test_no_cache_conceals_progress_however_it_reads(helper, is_filled):
-    _MEMO.clear()
-    _MATCHES.cache_clear()
-    _cached_matches.cache_clear()
-    if is_filled:
-        helper(Cluster("raft").view["n1"])
-    with pytest.raises(WrongUsage, match=r"could be stale|cannot keep a history"):
-        Cluster("raft", properties=[lambda cluster: helper(cluster["n1"]) is not None]).elect("n1")
+def reads_by_a_computed_name(cluster):
+    return len(getattr(cluster, FIELD)) < 2
 
 
 def swallows_the_error(cluster):
     try:
-        return not getattr(cluster, FIELD)
+        return len(cluster.in_flight) < 2
     except WrongUsage:
         return True
 
 
-def test_catching_the_error_of_a_computed_name_does_not_pass():
-    with pytest.raises(WrongUsage, match="not available here"):
-        Cluster("raft", properties=[swallows_the_error])
+def reads_only_late(cluster):
+    return not any(server.log for server in cluster.servers) or not cluster.in_flight
 
 
-@lru_cache
-def next_index(log):
-    return len(log) + 1
+def only_steps_of_the_network_read_it(before, after):
+    old, new = (
+        [(item.log, item.term, item.next_index, item.match_index) for item in view.servers]
+        for view in (before, after)
+    )
+    return old != new or not old[0][0] or len(after.in_flight) <= len(before.in_flight)
 
 
-def in_flight(server):
-    return len(server.log) - server.commit_index
+INDIRECT = [reads_by_a_computed_name, swallows_the_error, reads_only_late, only_steps_of_the_network_read_it]
 
 
-def uses_helpers_with_the_names_of_fields(cluster):
-    return all(in_flight(server) < next_index(server.log) for server in cluster.servers)
+@pytest.mark.slow
+@pytest.mark.parametrize("prop", INDIRECT)
+def test_messages_are_supplied_however_and_whenever_they_are_read(prop):
+    report = check("raft", BOUNDS, properties=[prop])
+    assert len(report.result.violation.actions) == shortest_violation(prop)
+    assert replay(report.trace).finding
+    case = make_case("raft", BOUNDS, properties=[prop])
+    assert walk(case.system, case.checked, Plan(runs=30, steps=40)).violation
 
 
-def test_users_own_helpers_may_have_the_names_of_the_fields():
-    cluster = Cluster("raft", properties=[uses_helpers_with_the_names_of_fields])
+def _matches(server):
+    return tuple(server.match_index.values())
+
+
+class CachedCall:
+    @lru_cache  # noqa: B019
+    def __call__(self, server):
+        return _matches(server)
+
+
+def replicate_twice(prop):
+    cluster = Cluster("raft", properties=[prop])
     cluster.elect("n1")
-    case = make_case("raft", BOUNDS, properties=[uses_helpers_with_the_names_of_fields])
-    assert not any(prop.reads_network for prop in case.checked)
+    cluster.request()
+    cluster.replicate(to=["n2"])
+    cluster.replicate(to=["n3"])
 
 
-def test_a_story_reads_current_progress_and_equality_ignores_it():
+def in_a_box():
+    box = lru_cache(lambda server: [server])
+    return lambda server: _matches(box(server)[0])
+
+
+def in_a_weak_dict():
+    memo = WeakKeyDictionary()
+    return lambda server: memo.setdefault(server, _matches(server))
+
+
+@pytest.mark.parametrize("make_helper", [lambda: lru_cache(_matches), CachedCall, in_a_box, in_a_weak_dict])
+@pytest.mark.parametrize("is_filled", [False, True])
+def test_no_cache_conceals_progress(make_helper, is_filled):
+    helper = make_helper()
+    if is_filled:
+        earlier = Cluster("raft")
+        for verb in (lambda: earlier.elect("n1"), earlier.request, lambda: earlier.replicate(to=["n2"])):
+            verb()
+            helper(earlier.view.leader)
+
+    def someone_lags(cluster):
+        return all(0 in helper(server) for server in cluster.leaders)
+
+    with pytest.raises(CheckFailed, match="someone-lags"):
+        replicate_twice(someone_lags)
+
+
+def test_no_cache_conceals_the_messages():
+    count = lru_cache(lambda cluster: len(cluster.in_flight))
+    cluster = Cluster("raft", properties=[lambda cluster: count(cluster) == len(cluster.in_flight)])
+    cluster.elect("n1")
+    cluster.settle()
+    before = cluster.view
+    cluster.send()
+    assert cluster.view == before
+    assert (count(before), count(cluster.view)) == (0, 2)
+
+
+def test_a_view_that_a_cache_has_swapped_is_refused():
+    same = lru_cache(lambda server: server)
+
+    def reads_late(cluster):
+        leaders = [same(server) for server in cluster.leaders]
+        return not cluster["n3"].log or all(0 in _matches(server) for server in leaders)
+
+    def story():
+        cluster = Cluster("raft", servers=5, properties=[reads_late])
+        cluster.elect("n1")
+        cluster.request()
+        cluster.replicate(to=["n2"])
+        cluster.replicate(to=["n3"])
+
+    with pytest.raises(WrongUsage, match="taken two views that differ there for equal"):
+        story()
+
+
+def test_a_cache_in_a_story_gives_current_progress():
+    helper = lru_cache(_matches)
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.request()
+    cluster.replicate(to=["n2"])
+    assert helper(cluster.view.leader) == (1, 0)
+    cluster.replicate(to=["n3"])
+    assert helper(cluster.view.leader) == (1, 1)
+
+
+class Load(NamedTuple):
+    in_flight: int
+    next_index: int
+
+
+def load(server):
+    return Load(len(server.log) - server.commit_index, len(server.log) + 1)
+
+
+def has_own_fields(cluster):
+    return all(load(server).in_flight < load(server).next_index for server in cluster.servers)
+
+
+def every_step_changes_the_view(before, after):
+    return before != after or load(after["n1"]).in_flight > 0
+
+
+def test_users_own_attributes_may_have_the_names_of_the_fields():
+    cluster = Cluster("raft", properties=[has_own_fields, every_step_changes_the_view])
+    cluster.time_out("n1")
+    cluster.drop("n1", "n2")
+    assert len(cluster.in_flight) == 1
+
+
+@pytest.mark.slow
+def test_they_do_not_rule_out_the_compiled_engine():
+    report = check("raft", BOUNDS, properties=[has_own_fields], engine=Engine(symmetric=True))
+    assert report.result.violation is None
+
+
+def test_a_story_reads_current_progress_and_equality_ignores_it_until_then():
     cluster = Cluster("raft")
     cluster.elect("n1")
     cluster.request()
     cluster.replicate(to=["n2"])
     old = cluster.leader
     cluster.replicate(to=["n3"])
+    assert old == cluster.leader
     assert cluster.leader.match_index == {"n2": 1, "n3": 1}
     assert cluster.leader.next_index[cluster["n3"]] == 2
-    assert old == cluster.leader
+    assert old != cluster["n1"]
     assert cluster["n2"].next_index == {}
     cluster.send(to=["n2"])
     assert cluster.view.in_flight == cluster.in_flight != []

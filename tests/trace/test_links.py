@@ -154,7 +154,7 @@ def test_suffix_selects_the_format(run, tmp_path, command, name, beginning):
 
 
 @pytest.mark.parametrize(
-    ("command", "name"), [("show", "a.tex"), ("show", "a.bib"), ("cite", "a.html"), ("cite", "a.pdf")]
+    ("command", "name"), [("show", "a.tex"), ("show", "a.bib"), ("cite", "a.html"), ("cite", "a.svg")]
 )
 def test_suffix_of_another_format_is_refused(run, tmp_path, command, name):
     assert_usage_error(run(command, VOTE_TWICE, "-o", name), f"cannot write {name}")

@@ -69,7 +69,9 @@ class Execution:
             self._record(self._check_views(node, (None,) * len(node.views)))
         for packet in self.in_flight:
             self._record(table.mask(table.inspector.of_message(packet.value)))
-        self._record(table.mask(table.inspector.of_network(Shape.ALL, self._system.initial())))
+        initial = self._system.initial()
+        table.inspector.of_transition(initial.locals, initial.locals)  # this only probes the properties
+        self._record(table.mask(table.inspector.of_network(Shape.ALL, initial)))
 
     def reset_counts(self) -> None:
         """Start counting `taken` and `ever_reached` afresh."""

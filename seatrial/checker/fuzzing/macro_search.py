@@ -50,6 +50,7 @@ from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, 
 from seatrial.core.encoding import fields_of
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import System
+from seatrial.core.view import NeedsMessages
 from seatrial.support.resources import defer_sigint
 
 UNSUPPORTED = "{}, which macro steps do not support"
@@ -95,10 +96,12 @@ def search_macro_steps(
     """
     budget = Budget(limits)
     try:
-        search = budget.call(partial(_Search, system, properties, late, look))
+        return budget.call(partial(_Search, system, properties, late, look)).run(budget, on_progress)
     except LimitReached as error:
         return MacroStepResult(late, 0, 0, 0.0, stopped_by=str(error))
-    return search.run(budget, on_progress)
+    except NeedsMessages:
+        reason = UNSUPPORTED.format("properties that read the messages in flight")
+        return MacroStepResult(late, 0, 0, 0.0, stopped_by=reason)
 
 
 class _Search:
@@ -111,11 +114,9 @@ class _Search:
     ) -> None:
         if system.initial_messages or any(prop.shape is Shape.TRANSITION for prop in properties):
             raise LimitReached(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
-        if any(prop.reads_network for prop in properties):
-            raise LimitReached(UNSUPPORTED.format("properties that read the messages in flight"))
         self.system, self.late, self.abstraction = system, late, abstraction
         self.inspector = Inspector(
-            [prop for prop in properties if not prop.is_witness], raise_model_errors=True
+            [prop for prop in properties if not prop.is_witness], raise_model_errors=True, has_messages=False
         )
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
         processes, parts = len(system.processes), MAX_PARTS

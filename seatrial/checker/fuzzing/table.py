@@ -263,7 +263,7 @@ class Table:
 def _group(properties: Sequence[Property]) -> list[PropertyGroup]:
     groups: dict[tuple[Any, ...], PropertyGroup] = {}
     for prop in properties:
-        if prop.shape in {Shape.PAIR, Shape.ALL} and not prop.reads_network:
+        if prop.shape in {Shape.PAIR, Shape.ALL}:
             key = prop.shape, prop.of, prop.projection
             groups.setdefault(key, PropertyGroup([], prop.shape is Shape.PAIR)).properties.append(prop)
     return list(groups.values())

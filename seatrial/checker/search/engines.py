@@ -1,6 +1,7 @@
 """Select and configure a search engine. All engines have the same interface and give the same results."""
 
 from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -13,6 +14,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
+from seatrial.core.view import NeedsMessages
 from seatrial.support.former import former_fields
 
 if TYPE_CHECKING:
@@ -62,12 +64,23 @@ class Engine:
         until: str | None = None,
     ) -> Result:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
-        if self._needs_reference(system, properties):
-            self._reject_compiled_options()
-            with fast_paths(enabled=self.name != REFERENCE):
-                result = reference.search(system, properties, limits, on_progress, until)
-        else:
-            result = self._load_backend().search(system, properties, limits, on_progress, until)
+        if self._can_compile(system):
+            with self._unless_messages_are_read():
+                result = self._load_backend().search(system, properties, limits, on_progress, until)
+                return _without_placeholder(system, result)
+        return self._search_with_reference(system, properties, limits, on_progress, until)
+
+    def _search_with_reference(
+        self,
+        system: System,
+        properties: Sequence[Property],
+        limits: Limits,
+        on_progress: ProgressCallback,
+        until: str | None = None,
+    ) -> Result:
+        self._reject_compiled_options()
+        with fast_paths(enabled=self.name != REFERENCE):
+            result = reference.search(system, properties, limits, on_progress, until)
         return _without_placeholder(system, result)
 
     def explore(
@@ -83,21 +96,23 @@ class Engine:
             raise WrongUsage(
                 f"{option} cannot check liveness. Remove it, or select a safety property with --property."
             )
-        if self._needs_reference(system, properties):
-            from seatrial.checker.search import graph  # noqa: PLC0415  # NumPy is slow to import
+        if self._can_compile(system):
+            with self._unless_messages_are_read():
+                result, found = self._load_backend().explore(system, properties, limits, on_progress)
+                return _without_placeholder(system, result), found
+        from seatrial.checker.search import graph  # noqa: PLC0415  # NumPy is slow to import
 
-            result = self.search(system, properties, limits, on_progress)
-            with fast_paths(enabled=self.name != REFERENCE):
-                return graph.with_graph(result, limits, partial(graph.explore, system))
-        result, found = self._load_backend().explore(system, properties, limits, on_progress)
-        return _without_placeholder(system, result), found
+        result = self._search_with_reference(system, properties, limits, on_progress)
+        with fast_paths(enabled=self.name != REFERENCE):
+            return graph.with_graph(result, limits, partial(graph.explore, system))
 
-    def _needs_reference(self, system: System, properties: Sequence[Property]) -> bool:
-        readers = [prop.name for prop in properties if prop.reads_network]
-        if readers and (self.symmetric or self.workers != 1):
-            option = "--symmetry" if self.symmetric else "--workers"
-            raise WrongUsage(f"{option} cannot check {readers[0]}, which reads in_flight. Remove it.")
-        return self.name == REFERENCE or system.quotient is not None or bool(readers)
+    def _can_compile(self, system: System) -> bool:
+        return self.name != REFERENCE and system.quotient is None
+
+    def _unless_messages_are_read(self) -> AbstractContextManager[None]:
+        """Abandon a compiled search if a property reads the messages, unless an option needs that engine."""
+        has_options = self.symmetric or self.workers != 1 or self.checkpoint or self.cluster
+        return nullcontext() if has_options else suppress(NeedsMessages)
 
     def _load_backend(self) -> "CompiledBackend":
         from seatrial.checker.search.backend import CompiledBackend  # noqa: PLC0415  # slow to import

@@ -16,6 +16,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Local, Message
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.core.view import NeedsMessages
 
 NONDETERMINISTIC = (
     "the model is nondeterministic: a run violated a property, but not when it was repeated; "
@@ -42,17 +43,21 @@ class Inspector:
     """Applies each property to the values it ranges over. Results are sorted in property order.
 
     Results are memoized, so global states that differ only in their messages share one evaluation.
-    The `network_properties` are an exception: only `of_state`, `of_step` and `of_network` evaluate them.
+    A property joins the `network_properties` when it first reads the messages. From then on, only `of_state`,
+    `of_step` and `of_network` evaluate it. A caller that uses none of those, or that has no messages to give,
+    must pass ``has_messages=False``, and then gets `NeedsMessages`.
 
     Searches set `raise_model_errors`, so that a local state that records a model error raises WrongUsage.
     Otherwise it is an ordinary failure, and a stored trace that ends in one still opens.
     """
 
-    def __init__(self, properties: Sequence[Property], *, raise_model_errors: bool = False) -> None:
+    def __init__(
+        self, properties: Sequence[Property], *, raise_model_errors: bool = False, has_messages: bool = True
+    ) -> None:
         self._raise_model_errors = raise_model_errors
-        self.network_properties = [prop for prop in properties if prop.reads_network]
-        others = [prop for prop in properties if not prop.reads_network]
-        self._by_shape = {shape: [prop for prop in others if prop.shape is shape] for shape in Shape}
+        self._has_messages = has_messages
+        self.network_properties: dict[str, Property] = {}
+        self._by_shape = {shape: [prop for prop in properties if prop.shape is shape] for shape in Shape}
         self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.include_self]
         self._paired_types = tuple(prop.of for prop in self._by_shape[Shape.PAIR])
         self.has_transitions = bool(self._by_shape[Shape.TRANSITION])
@@ -90,7 +95,7 @@ class Inspector:
 
     def of_network(self, shape: Shape, *states: GlobalState) -> Observations:
         """Evaluate the properties of one shape that read the messages in flight."""
-        properties = (prop for prop in self.network_properties if prop.shape is shape)
+        properties = (prop for prop in self.network_properties.values() if prop.shape is shape)
         applicable = [prop for prop in properties if not (prop.skips and prop.skips(*states))]
         return self.evaluate(applicable, (), *states)
 
@@ -99,9 +104,24 @@ class Inspector:
         observations: Observations = ()
         for prop in self._by_shape[Shape.TRANSITION]:
             old, new = (tuple([x for x in side if isinstance(x, prop.of)]) for side in (before, after))
-            if old != new and len(old) == len(new) and not (prop.skips and prop.skips(old, new)):
-                observations += self.evaluate((prop,), (), old, new)
+            if prop.name in self.network_properties:
+                continue
+            try:
+                if prop.probe:
+                    prop.probe(new)
+                    prop.probe(old)
+                if old != new and len(old) == len(new) and not (prop.skips and prop.skips(old, new)):
+                    observations += self.evaluate((prop,), (), old, new)
+            except NeedsMessages as need:
+                self._add_network_property(need)
         return observations
+
+    def _add_network_property(self, need: NeedsMessages) -> None:
+        """Give a property global states from now on. Its earlier results did not depend on the messages."""
+        if not self._has_messages:
+            raise need
+        properties = (*self._by_shape[Shape.ALL], *self._by_shape[Shape.TRANSITION])
+        self.network_properties[need.name] = next(prop for prop in properties if prop.name == need.name)
 
     def of_run(self, system: System, actions: Iterable[Action]) -> Observations:
         """Evaluate the properties along a run. Every action must be enabled."""
@@ -159,8 +179,16 @@ class Inspector:
         """Evaluate properties that take all processes of one class. Skip them if there are none."""
         of = properties[0].of
         matching = tuple([local for local in local_states if isinstance(local, of)])
-        applicable = [prop for prop in properties if matching and not (prop.skips and prop.skips(matching))]
-        observations = self.evaluate(applicable, (), matching)
+        if self.network_properties:
+            properties = [prop for prop in properties if prop.name not in self.network_properties]
+        try:
+            applicable = [
+                prop for prop in properties if matching and not (prop.skips and prop.skips(matching))
+            ]
+            observations = self.evaluate(applicable, (), matching)
+        except NeedsMessages as need:
+            self._add_network_property(need)
+            return self.of_all(properties, local_states)
         if observations and of is not Failure and any(isinstance(local, Failure) for local in local_states):
             return ()  # a failed process is missing from `matching`, which could fake the loss of a quorum
         return observations

@@ -72,7 +72,6 @@ class ExternalState:
     def __init__(self, *, instruments: bool | Callable[[FunctionType], bool] = True) -> None:
         self._instruments = instruments
         self.codes: dict[int, CodeType] = {}
-        self.all_caches: set[Any] = set()
         self.caches: dict[int, Any] = {}
         """The `functools.cache` wrappers, by the id of the wrapped code."""
         self._pending: deque[tuple[Any, str]] = deque()
@@ -350,7 +349,6 @@ class ExternalState:
         self.may_bypass_attributes |= "super" in code.co_names and facts_of(code).exposes_super
 
     def _visit_cache(self, wrapper: Any) -> None:
-        self.all_caches.add(wrapper)
         function = wrapper.__wrapped__
         if type(function) is FunctionType and is_user_code(function.__code__, function.__globals__):
             self._visit_function(function)

@@ -11,16 +11,17 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.process import replace
 from seatrial.core.view import (
-    UNCOMPARED_READS,
     Items,
     Label,
     Links,
     NetworkView,
     Part,
     as_member,
+    compared_once_read,
     hash_states,
     hashed_by_name,
     name_of,
+    read_slot,
     reference_to,
 )
 from seatrial.model.raft.service.clients import Clients
@@ -136,6 +137,7 @@ class EntryView:
 
 @as_member
 @hashed_by_name
+@compared_once_read("_progress")
 @frozen(repr=False, cache_hash=True)
 class ServerView(Part):
     """A Raft server. One that is down has what is on its disk, and the commit index 0.
@@ -170,14 +172,12 @@ class ServerView(Part):
     @property
     def next_index(self) -> Mapping[str, int]:
         """By peer, the index of the next entry that a leader will send. It is empty for other roles."""
-        UNCOMPARED_READS["next_index"] += 1
-        return {reference_to(peer): index for peer, index, _ in self._progress}
+        return {reference_to(peer): index for peer, index, _ in read_slot(self, "_progress")}
 
     @property
     def match_index(self) -> Mapping[str, int]:
         """By peer, the highest index that a leader knows to be replicated. It is empty for other roles."""
-        UNCOMPARED_READS["match_index"] += 1
-        return {reference_to(peer): index for peer, _, index in self._progress}
+        return {reference_to(peer): index for peer, _, index in read_slot(self, "_progress")}
 
     @property
     def is_up(self) -> bool:
@@ -219,6 +219,7 @@ class _Cuts:
     directions: tuple[tuple[str, ...], ...] = Items()
 
 
+@compared_once_read("_messages")
 @frozen(repr=False)
 class RaftView(NetworkView):
     """A Raft cluster. ``view["n1"]`` is a server.

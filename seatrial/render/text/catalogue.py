@@ -101,16 +101,21 @@ def _scenarios(name: str | None) -> Mapping[str, Scenario]:
 
 def _rules(scenario: Scenario) -> list[dict[str, str]]:
     """Return the rules of a scenario's protocol, each with the heading under which it is listed."""
-    rules = {} if scenario.protocol is None else rules_of(scenario.protocol)
-    groups = getattr(scenario.protocol, "__rule_groups__", {})
+    protocol = scenario.protocol
+    if protocol is None:
+        return []
+    rules = rules_of(protocol)
+    base = f"{protocol.__module__}.{protocol.__qualname__}"
+    groups = getattr(protocol, "__rule_groups__", {})
     headings = {name: heading for heading, names in groups.items() for name in names.split()}
     headings |= {name: "other" if groups else "all" for name in rules if name not in headings}
-    return [{**_named(rules[name]), "group": heading} for name, heading in headings.items()]
+    return [{**_named(rules[name]), "group": heading, "class": base} for name, heading in headings.items()]
 
 
 def _rule_lines(rules: Sequence[Json]) -> Iterator[str]:
     if rules:
-        yield "Rules (override them in a subclass, and pass --mutant my_module:MyClass)"
+        usage = f"override them in a subclass of {rules[0]['class']}, and pass --mutant my_module:MyClass"
+        yield from paragraph(f"Rules ({usage})", "", "  ")
         for heading, group in groupby(rules, key=lambda rule: rule["group"]):
             yield f"  {heading}"
             for rule in group:

@@ -81,6 +81,11 @@ class Moment:
     def servers(self) -> list[Server]:
         return servers_in(self.state)
 
+    @property
+    def cuts(self) -> frozenset[frozenset[str]]:
+        environment = next(local for local in self.state.locals if isinstance(local, Environment))
+        return frozenset(environment.two_way_cuts)
+
     def later(self, delay: int) -> "Moment":
         """Return the same situation at a later time."""
         pending = tuple(Pending(item.start + delay, item.due + delay, item.cause) for item in self.pending)

@@ -77,7 +77,7 @@ class Expansion:
     def reset(self) -> None:
         """Start with empty tables, before any row is expanded."""
         self.predecessors = self.store.predecessors
-        self.inspector = Inspector(self._properties, raise_model_errors=True)
+        self.inspector = Inspector(self._properties, raise_model_errors=True, has_messages=False)
         # Checkpoints and the nodes of a cluster exchange ids, which depend on the order of the parts.
         reorders = not (self.store.is_persistent or self.shares_ids)
         self.tables = Tables(self.system, self._properties, self._renamings, self._workers, reorders=reorders)

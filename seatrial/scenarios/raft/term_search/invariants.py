@@ -7,7 +7,7 @@ from typing import Any, NewType
 from attrs import asdict
 
 from seatrial.core.property import Property, Shape
-from seatrial.core.view import Items, ViewFunction
+from seatrial.core.view import Items, NeedsMessages, ViewFunction
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, Volatile
 from seatrial.properties.raft.view import RaftView, server_view
 from seatrial.scenarios.raft.term_search.numbering import Locals, Numbering, memoized
@@ -41,8 +41,6 @@ class Invariant:
             raise NotCoveredError(prop, say("it is not a function of the cluster's view"))
         if prop.shape is not Shape.ALL:
             raise NotCoveredError(prop, say("it compares two states"))
-        if prop.reads_network:
-            raise NotCoveredError(prop, say("it reads the messages in flight"))
         self.prop = prop
         self._steps = steps
         self._log_states: Numbering[LogState, LogStateId] = steps.numbers
@@ -128,7 +126,10 @@ class Invariant:
             view = WatchedRaftView(
                 Items([self._view(server, entries, read) for server in renamed]), read=read
             )
-            fails = not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view)
+            try:
+                fails = not (self.prop.skips and self.prop.skips(view)) and self.prop.check(view)
+            except NeedsMessages:
+                raise NotCoveredError(self.prop, say("it reads the messages in flight")) from None
             if read & {"next_index", "match_index"}:
                 raise NotCoveredError(self.prop, say("it reads a leader's next_index or match_index"))
             if fails:
