@@ -296,9 +296,10 @@ def every_step_changes_the_view(before, after):
 
 def test_users_own_attributes_may_have_the_names_of_the_fields():
     cluster = Cluster("raft", properties=[has_own_fields, every_step_changes_the_view])
-    cluster.time_out("n1")
-    cluster.drop("n1", "n2")
-    assert len(cluster.in_flight) == 1
+    cluster.elect("n1")
+    before = cluster.view
+    cluster.send()
+    assert cluster.view == before
 
 
 @pytest.mark.slow
