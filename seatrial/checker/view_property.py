@@ -25,8 +25,8 @@ from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind
 from seatrial.core.rule import description_of
 from seatrial.core.system import GlobalState
 from seatrial.core.view import (
-    IGNORED_DIFFERENCES,
-    LATE_READS,
+    LATE_FIELDS,
+    SLOT_USE,
     ClusterView,
     NeedsMessages,
     NetworkView,
@@ -47,9 +47,6 @@ _NOT_IN_HYPOTHESIS = (
     "it uses Hypothesis, but properties also run outside its tests, for shrinking and replay; "
     "use print() instead of note() or event(), and @precondition instead of assume()"
 )
-
-_LATE_FIELDS = {"_progress": "next_index and match_index", "_messages": "in_flight"}
-"""The public names of the slots that are `compared_once_read`."""
 
 
 def view_property(
@@ -149,36 +146,37 @@ class ViewCheck:
         self._external.undo_changes(restore=False)
 
     def __call__(self, *states: Any) -> PropertyResult:
-        reads = LATE_READS["_messages"]
+        reads = SLOT_USE.reads["_messages"]
         with self._watching_reads(states[0]):
             is_satisfied, message = under_both_readings(lambda: self._interpret(states))
         if self.arity == 2 and isinstance(states[0], GlobalState) and states[0].locals == states[1].locals:
             # Such a step counts only if the function looks at it, as for one that never reads the messages.
-            is_satisfied |= LATE_READS["_messages"] == reads
+            is_satisfied |= SLOT_USE.reads["_messages"] == reads
         return None if is_satisfied else Identifier(message or f"{self.name} returned False")
 
     @contextmanager
     def _watching_reads(self, state: object) -> Iterator[None]:
         """Check the reads of slots that are `compared_once_read`, even if the user's code catches errors."""
-        reads = dict(LATE_READS)
-        ignored = dict(IGNORED_DIFFERENCES)
+        reads = dict(SLOT_USE.reads)
+        ignored = dict(SLOT_USE.ignored)
         try:
             yield
         except WrongUsage:
             self._note_reads(state, reads)
             raise
-        if reads != LATE_READS or ignored != IGNORED_DIFFERENCES:
+        if reads != SLOT_USE.reads or ignored != SLOT_USE.ignored:
             self._note_reads(state, reads)
-            self._slots_ignored.update(IGNORED_DIFFERENCES - Counter(ignored))
+            self._slots_ignored.update(SLOT_USE.ignored - Counter(ignored))
         if slots := self._slots_read & self._slots_ignored:
+            fields = " or ".join(name for name, slot in LATE_FIELDS.items() if slot in slots)
             problem = (
-                f"it reads {_LATE_FIELDS[min(slots)]}, but == or a cache has taken two views that differ "
+                f"it reads {fields}, but == or a cache has taken two views that differ "
                 "there for equal; compare or cache their fields, such as .log, and not whole views"
             )
             raise WrongUsage(located(self.name, self.function, problem))
 
     def _note_reads(self, state: object, earlier_reads: dict[str, int]) -> None:
-        slots = LATE_READS - Counter(earlier_reads)
+        slots = SLOT_USE.reads - Counter(earlier_reads)
         if "_messages" in slots and not isinstance(state, GlobalState):
             raise NeedsMessages(self.name) from None
         self._slots_read.update(slots)

@@ -1,5 +1,6 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
+import threading
 import warnings
 from abc import ABC
 from collections import Counter
@@ -63,11 +64,24 @@ class ClusterView:
         return "\n".join(f"{name}: {item}" for name, item in self.members().items())
 
 
-LATE_READS: Counter[str] = Counter()
-"""How often each slot that is `compared_once_read` has been read, or may have been taken from a cache."""
+LATE_FIELDS = {"next_index": "_progress", "match_index": "_progress", "in_flight": "_messages"}
+"""The fields whose slots are `compared_once_read`."""
 
-IGNORED_DIFFERENCES: Counter[str] = Counter()
-"""How often two views were equal although they differ in such a slot."""
+
+class _SlotUse(threading.local):
+    """Counts this thread's uses of each slot that is `compared_once_read`.
+
+    Attributes:
+        reads: How often it has been read, or may have been taken from a cache.
+        ignored: How often two views were equal although they differ in it.
+    """
+
+    def __init__(self) -> None:
+        self.reads: Counter[str] = Counter()
+        self.ignored: Counter[str] = Counter()
+
+
+SLOT_USE = _SlotUse()
 
 
 def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
@@ -84,12 +98,11 @@ def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
             result = equals(self, other)
             if result is not True:
                 return result
-            is_same = getattr(self, slot, None) == getattr(other, slot, None)
             if hasattr(self, "_was_read") or hasattr(other, "_was_read"):
-                LATE_READS[slot] += 1
-                return is_same
-            if not is_same:
-                IGNORED_DIFFERENCES[slot] += 1
+                # A hit in a cache stands for a read, and an outer cache may store its result.
+                return bool(read_slot(self, slot) == read_slot(other, slot))
+            if getattr(self, slot, None) != getattr(other, slot, None):
+                SLOT_USE.ignored[slot] += 1
             return True
 
         cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
@@ -100,7 +113,7 @@ def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
 
 def read_slot(view: object, slot: str) -> Any:
     """Return a slot that is `compared_once_read`, or None if it is empty."""
-    LATE_READS[slot] += 1
+    SLOT_USE.reads[slot] += 1
     object.__setattr__(view, "_was_read", True)  # the record is frozen
     return getattr(view, slot, None)
 

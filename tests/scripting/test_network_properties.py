@@ -1,7 +1,7 @@
 """Properties that read a leader's progress or the messages in flight, compared with a brute-force search."""
 
 import warnings
-from functools import lru_cache
+from functools import lru_cache, partial
 from types import SimpleNamespace
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
@@ -192,6 +192,25 @@ def test_messages_are_supplied_however_and_whenever_they_are_read(prop):
     assert walk(case.system, case.checked, Plan(runs=30, steps=40)).violation
 
 
+def grows_by_at_most(limit, before, after):
+    return not before.leaders or len(after.in_flight) <= len(before.in_flight) + limit
+
+
+def has_at_most(limit, cluster):
+    return len(cluster.in_flight) <= limit
+
+
+@pytest.mark.parametrize(("function", "limits"), [(grows_by_at_most, (9, 0)), (has_at_most, (9, 1))])
+def test_each_of_two_anonymous_properties_gets_the_messages(function, limits):
+    def story():
+        cluster = Cluster("raft", properties=[partial(function, limit) for limit in limits])
+        cluster.elect("n1")
+        cluster.send()
+
+    with pytest.raises(CheckFailed, match=r"-2: .* returned False"):
+        story()
+
+
 def _matches(server):
     return tuple(server.match_index.values())
 
@@ -215,12 +234,23 @@ def in_a_box():
     return lambda server: _matches(box(server)[0])
 
 
+def in_two_caches():
+    inner = lru_cache(_matches)
+    story = Cluster("raft")
+    for verb in (lambda: story.elect("n1"), story.request, lambda: story.replicate(to=["n2"])):
+        verb()
+        inner(story.view.leader)
+    return lru_cache(inner)
+
+
 def in_a_weak_dict():
     memo = WeakKeyDictionary()
     return lambda server: memo.setdefault(server, _matches(server))
 
 
-@pytest.mark.parametrize("make_helper", [lambda: lru_cache(_matches), CachedCall, in_a_box, in_a_weak_dict])
+@pytest.mark.parametrize(
+    "make_helper", [lambda: lru_cache(_matches), CachedCall, in_a_box, in_two_caches, in_a_weak_dict]
+)
 @pytest.mark.parametrize("is_filled", [False, True])
 def test_no_cache_conceals_progress(make_helper, is_filled):
     helper = make_helper()
@@ -304,7 +334,13 @@ def test_users_own_attributes_may_have_the_names_of_the_fields():
 
 @pytest.mark.slow
 def test_they_do_not_rule_out_the_compiled_engine():
-    report = check("raft", BOUNDS, properties=[has_own_fields], engine=Engine(symmetric=True))
+    story = Cluster("raft")
+    story.elect("n1")
+
+    def reads_a_story(cluster):
+        return all(server.term <= story["n1"].term for server in cluster.servers)
+
+    report = check("raft", BOUNDS, properties=[has_own_fields, reads_a_story], engine=Engine(symmetric=True))
     assert report.result.violation is None
 
 

@@ -18,7 +18,15 @@ import attrs
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
 from seatrial.core.errors import ModelWarning, WrongUsage
-from seatrial.core.view import ClusterView, Items, Part, are_colliding_keys, hash_key, identity_of
+from seatrial.core.view import (
+    LATE_FIELDS,
+    ClusterView,
+    Items,
+    Part,
+    are_colliding_keys,
+    hash_key,
+    identity_of,
+)
 
 
 class Watcher:
@@ -37,8 +45,8 @@ class Watcher:
     def watch_member(self, view: ClusterView, name: str) -> Any:
         """Like `watch`, for the member of a view."""
         member = view[name]
-        roles = inspect.getmembers(type(view), lambda attribute: isinstance(attribute, property))
-        has_role = isinstance(member, Part) and any(getattr(view, role) is member for role, _ in roles)
+        roles = _computed_fields(view)
+        has_role = isinstance(member, Part) and any(getattr(view, role) is member for role in roles)
         return self.watch_field(member) if has_role else self.watch(member)
 
     def watch_field(self, value: Any) -> Any:
@@ -114,8 +122,8 @@ class Watcher:
         return {
             name
             for record in (view, *_parts_in(view))
-            for name, attribute in inspect.getmembers(type(record))
-            if isinstance(attribute, property) and isinstance(getattr(record, name), Part)
+            for name in _computed_fields(record)
+            if isinstance(getattr(record, name), Part)
         }
 
 
@@ -181,6 +189,12 @@ class _Proxy:
 def _proxy_class(cls: Any) -> type[_Proxy]:
     """Return a proxy class with the name and the attrs fields of a part's class."""
     return type(cls.__name__, (_Proxy,), {"__slots__": (), "__attrs_attrs__": attrs.fields(cls)})
+
+
+def _computed_fields(record: object) -> list[str]:
+    """Return the names of a record's properties, except those that it matters to have read."""
+    members = inspect.getmembers(type(record), lambda attribute: isinstance(attribute, property))
+    return [name for name, _ in members if name not in LATE_FIELDS]
 
 
 def _unwrap(value: Any) -> Any:

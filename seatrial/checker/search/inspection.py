@@ -113,15 +113,14 @@ class Inspector:
                 if old != new and len(old) == len(new) and not (prop.skips and prop.skips(old, new)):
                     observations += self.evaluate((prop,), (), old, new)
             except NeedsMessages as need:
-                self._add_network_property(need)
+                self._add_network_property(prop, need)
         return observations
 
-    def _add_network_property(self, need: NeedsMessages) -> None:
+    def _add_network_property(self, prop: Property, need: NeedsMessages) -> None:
         """Give a property global states from now on. Its earlier results did not depend on the messages."""
         if not self._has_messages:
             raise need
-        properties = (*self._by_shape[Shape.ALL], *self._by_shape[Shape.TRANSITION])
-        self.network_properties[need.name] = next(prop for prop in properties if prop.name == need.name)
+        self.network_properties[prop.name] = prop
 
     def of_run(self, system: System, actions: Iterable[Action]) -> Observations:
         """Evaluate the properties along a run. Every action must be enabled."""
@@ -187,8 +186,10 @@ class Inspector:
             ]
             observations = self.evaluate(applicable, (), matching)
         except NeedsMessages as need:
-            self._add_network_property(need)
-            return self.of_all(properties, local_states)
+            if len(properties) > 1:
+                return tuple(found for prop in properties for found in self.of_all((prop,), local_states))
+            self._add_network_property(properties[0], need)
+            return ()
         if observations and of is not Failure and any(isinstance(local, Failure) for local in local_states):
             return ()  # a failed process is missing from `matching`, which could fake the loss of a quorum
         return observations
