@@ -190,7 +190,7 @@ class ViewCheck:
             self._probed.clear()
         if state not in self._probed:
             # The user's code need not expect such a step.
-            with self._watching_reads(state), suppress(Exception, ModelError):
+            with self._watching_reads(state), suppress(Exception, ModelError, SystemExit):
                 under_both_readings(lambda: self._interpret((state, state)))
             self._probed.add(state)
 
@@ -278,6 +278,8 @@ class ViewCheck:
                 else:
                     vars(test)["cluster"] = earlier
         finally:
+            if any(hasattr(view, "_was_read") for view in views):  # perhaps in another thread
+                SLOT_USE.reads["_messages"] += 1
             if not self._external.is_unchanged() and (changed := self._external.undo_changes()):
                 raise ModelError(
                     f"it changes {changed}, but states are checked once and in any order, so a property "

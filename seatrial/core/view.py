@@ -103,6 +103,8 @@ def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
                 return bool(read_slot(self, slot) == read_slot(other, slot))
             if getattr(self, slot, None) != getattr(other, slot, None):
                 SLOT_USE.ignored[slot] += 1
+                _mark(self, "_was_confused")
+                _mark(other, "_was_confused")
             return True
 
         cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
@@ -114,8 +116,15 @@ def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
 def read_slot(view: object, slot: str) -> Any:
     """Return a slot that is `compared_once_read`, or None if it is empty."""
     SLOT_USE.reads[slot] += 1
-    object.__setattr__(view, "_was_read", True)  # the record is frozen
+    if hasattr(view, "_was_confused"):  # a cache may have returned it in place of another
+        SLOT_USE.ignored[slot] += 1
+    _mark(view, "_was_read")
     return getattr(view, slot, None)
+
+
+def _mark(view: object, flag: str) -> None:
+    record = getattr(view, "_part", view)  # a story's proxy wraps its record
+    object.__setattr__(record, flag, True)  # the record is frozen
 
 
 class NeedsMessages(WrongUsage):
@@ -135,7 +144,7 @@ class NeedsMessages(WrongUsage):
 class NetworkView(ClusterView):
     """A view that also shows the messages in flight, once `with_messages` has added them."""
 
-    __slots__ = ("_messages", "_was_read")
+    __slots__ = ("_messages", "_was_confused", "_was_read")
 
     @property
     def in_flight(self) -> Sequence[Message]:
@@ -255,7 +264,7 @@ class Links(Items[tuple[str, ...]]):
 class Part:
     """An attrs record in a view that shows something which changes over time, such as a server."""
 
-    __slots__ = ("_may_be_key", "_was_read")  # see `hash_as` and `read_slot`
+    __slots__ = ("_may_be_key", "_was_confused", "_was_read")  # see `hash_as` and `read_slot`
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that tell it from others of its class, in any state."""

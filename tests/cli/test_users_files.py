@@ -116,7 +116,7 @@ def test_claims_keeps_the_users_captions(run):
         ("show in/trace.json --format markdown", "in/trace.json"),
         ("replay in/trace.json", "in/trace.json"),
         ("cite in/trace.json", "in/trace.json"),
-        ("cite in/trace.json --import my_model.py", "my_model.py"),
+        ("cite in/trace.json --import my_model.py --format json", "my_model.py"),
         ("show in/trace.json --import my_model.py --format json", "my_model.py"),
         ("check my_model.py:office --max-states 5", "my_model.py"),
         ("simulate my_model.py:office --runs 1", "my_model.py"),

@@ -1,17 +1,23 @@
 """Properties that read a leader's progress or the messages in flight, compared with a brute-force search."""
 
 import warnings
+from concurrent.futures import ThreadPoolExecutor
+from copy import deepcopy
 from functools import lru_cache, partial
 from types import SimpleNamespace
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
+import attrs
 import pytest
 
 from seatrial import CheckFailed, Cluster, ModelWarning, WrongUsage, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
+from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.recovery_run import RecoveryRun
+from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.reduced import search_reduced
 from seatrial.checker.search.engines import Engine
@@ -296,6 +302,58 @@ def test_a_view_that_a_cache_has_swapped_is_refused():
         story()
 
 
+def test_a_view_that_a_cache_has_swapped_for_another_property_is_refused():
+    same = lru_cache(lambda server: server)
+    leaders = lru_cache(lambda cluster: [same(server) for server in cluster.leaders])
+    properties = [
+        lambda cluster: len(leaders(cluster)) < 2,
+        lambda cluster: not cluster.cut_links or all(0 in _matches(server) for server in leaders(cluster)),
+    ]
+    cluster = Cluster("raft", properties=properties)
+    cluster.elect("n1")
+    cluster.request()
+    cluster.settle()
+    with pytest.raises(WrongUsage, match="taken two views that differ there for equal"):
+        cluster.cut("n2", "n3")
+
+
+def test_a_read_in_another_thread_counts():
+    def in_a_thread(before, after):
+        with ThreadPoolExecutor(1) as pool:
+            return pool.submit(sending_changes_a_server, before, after).result()
+
+    with pytest.raises(CheckFailed, match="in-a-thread"):
+        replicate_twice(in_a_thread)
+
+
+def test_a_recovery_checks_its_first_steps():
+    case = make_case("raft", BOUNDS, properties=[reads_only_late])
+    story = Cluster("raft", **{name.replace("-", "_"): value for name, value in BOUNDS.items()})
+    story.elect("n1")
+    story.settle()
+    story.request()
+    execution = Execution(Table(case.system, ()))
+    for action in replay(story.trace).run:
+        execution.take(execution.table.move_of(action))
+    run = RecoveryRun(case, {}, ())
+    run.start_at(execution)
+    with pytest.raises(CheckFailed):
+        any(map(run.try_take, run.candidates("send")))
+
+
+def test_copies_keep_the_progress_and_the_fields_of_attrs_leave_it_out():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.request()
+    cluster.replicate(to=["n2"])
+    old = cluster.view.leader
+    cluster.replicate(to=["n3"])
+    assert attrs.asdict(old) == attrs.asdict(cluster.view.leader)
+    assert deepcopy(old).match_index == {"n2": 1, "n3": 0}
+    with pytest.raises(WrongUsage, match="take one from the cluster again"):
+        _matches(attrs.evolve(old, term=2))
+
+
 def test_a_cache_in_a_story_gives_current_progress():
     helper = lru_cache(_matches)
     cluster = Cluster("raft")
@@ -352,9 +410,11 @@ def test_a_story_reads_current_progress_and_equality_ignores_it_until_then():
     old = cluster.leader
     cluster.replicate(to=["n3"])
     assert old == cluster.leader
+    assert cluster.view.leader == old
     assert cluster.leader.match_index == {"n2": 1, "n3": 1}
     assert cluster.leader.next_index[cluster["n3"]] == 2
     assert old != cluster["n1"]
+    assert cluster.view.leader == cluster.leader
     assert cluster["n2"].next_index == {}
     cluster.send(to=["n2"])
     assert cluster.view.in_flight == cluster.in_flight != []

@@ -70,7 +70,7 @@ class Execution:
         for packet in self.in_flight:
             self._record(table.mask(table.inspector.of_message(packet.value)))
         initial = self._system.initial()
-        table.inspector.of_transition(initial.locals, initial.locals)  # this only probes the properties
+        table.inspector.find_network_properties(initial.locals)
         self._record(table.mask(table.inspector.of_network(Shape.ALL, initial)))
 
     def reset_counts(self) -> None:

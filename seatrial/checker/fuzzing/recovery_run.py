@@ -54,6 +54,7 @@ class RecoveryRun(ScriptedExecution):
             states |= {self._bounded.processes[node.process]: node.value for node in execution.nodes}
             in_flight = {table.packet(packet.value): copies for packet, copies in execution.in_flight.items()}
             self._execution.restore(Snapshot(table.nodes_of([*states.values()]), in_flight, None, 0, 0))
+            table.inspector.find_network_properties(self.locals)
         self._snapshots = [self._execution.snapshot()]
         self.actions = []
         self.max_length = lambda: inf

@@ -208,6 +208,8 @@ def _is_other_state(value: object, part: Part) -> bool:
 
 def _differ(first: Any, second: Any) -> bool:
     """Compare two states of a part, including the fields that ``==`` ignores."""
+    if any(getattr(first, slot, None) != getattr(second, slot, None) for slot in LATE_FIELDS.values()):
+        return True
     return attrs.astuple(first, recurse=False) != attrs.astuple(second, recurse=False)
 
 

@@ -116,6 +116,13 @@ class Inspector:
                 self._add_network_property(prop, need)
         return observations
 
+    def find_network_properties(self, local_states: tuple[Local, ...]) -> None:
+        """See which properties read the messages in a state at which a run begins."""
+        self.of_transition(local_states, local_states)
+        for prop in self._by_shape[Shape.ALL]:
+            if prop.source is not None:
+                self.of_all((prop,), local_states)
+
     def _add_network_property(self, prop: Property, need: NeedsMessages) -> None:
         """Give a property global states from now on. Its earlier results did not depend on the messages."""
         if not self._has_messages:

@@ -3,9 +3,9 @@
 from collections.abc import Hashable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
-from typing import Any, ClassVar, Literal, Self, cast, get_args
+from typing import Any, ClassVar, Literal, Self, TypeVar, cast, get_args
 
-from attrs import field, frozen
+from attrs import astuple, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
@@ -30,6 +30,8 @@ from seatrial.model.raft.state import Configuration, Entry
 from seatrial.model.raft.store import GET
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
+
+ServerViewT = TypeVar("ServerViewT", bound="ServerView")
 
 _Progress = tuple[tuple[str, int, int], ...]
 """The name, nextIndex and matchIndex of each peer of a leader."""
@@ -135,11 +137,19 @@ class EntryView:
         return f"{self.term}:{self.value}"
 
 
+class _WithProgress(Part):
+    """Keeps the progress outside the fields of attrs, so that ``astuple`` and ``asdict`` leave it out."""
+
+    __slots__ = ("_progress",)
+
+    _progress: _Progress
+
+
 @as_member
 @hashed_by_name
 @compared_once_read("_progress")
 @frozen(repr=False, cache_hash=True)
-class ServerView(Part):
+class ServerView(_WithProgress):
     """A Raft server. One that is down has what is on its disk, and the commit index 0.
 
     Attributes:
@@ -167,17 +177,25 @@ class ServerView(Part):
     learners: tuple[str, ...] = _NOBODY
     snapshot_index: int = 0
     transferee: str | None = None
-    _progress: _Progress = field(default=(), eq=False, alias="_progress")
 
     @property
     def next_index(self) -> Mapping[str, int]:
         """By peer, the index of the next entry that a leader will send. It is empty for other roles."""
-        return {reference_to(peer): index for peer, index, _ in read_slot(self, "_progress")}
+        return {reference_to(peer): index for peer, index, _ in self._read_progress()}
 
     @property
     def match_index(self) -> Mapping[str, int]:
         """By peer, the highest index that a leader knows to be replicated. It is empty for other roles."""
-        return {reference_to(peer): index for peer, _, index in read_slot(self, "_progress")}
+        return {reference_to(peer): index for peer, _, index in self._read_progress()}
+
+    def _read_progress(self) -> _Progress:
+        progress: _Progress | None = read_slot(self, "_progress")
+        if progress is None and self.is_leader:
+            raise WrongUsage("this view has no next_index or match_index; take one from the cluster again")
+        return progress or ()
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _restore_server, (astuple(self, recurse=False), getattr(self, "_progress", None))
 
     @property
     def is_up(self) -> bool:
@@ -198,6 +216,16 @@ class ServerView(Part):
         vote = f", voted for {self.vote}" if self.vote else ""
         log = f"log {[*self.log]}, commit {self.commit_index}"
         return f"<{self.name}: {self.role}, term {self.term}{vote}, {log}>"
+
+
+def with_progress(view: ServerViewT, progress: _Progress | None) -> ServerViewT:
+    """Add a leader's progress to a new view."""
+    object.__setattr__(view, "_progress", progress)  # the record is frozen
+    return view
+
+
+def _restore_server(fields: tuple[Any, ...], progress: _Progress | None) -> ServerView:
+    return with_progress(ServerView(*fields), progress)
 
 
 @frozen
@@ -282,12 +310,12 @@ class RaftView(NetworkView):
             return _Reads(ReadView(str(read.id[0]), read.id[1] + 1, read.result) for read in reads)
         if not hasattr(local, "durable"):
             return None
-        view = server_view(local)
-        return _Server(view, view._progress)  # noqa: SLF001  # our own record
+        return _Server(server_view(local), _progress_of(local))
 
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
-        views = [part.view for part in parts if type(part) is _Server]
+        projections = [part for part in parts if type(part) is _Server]
+        views = [part.view for part in projections]
         everyone = tuple(view.name for view in views)
         names = _names_among(everyone)
         initial = everyone[: cls._initial_voters]
@@ -300,6 +328,8 @@ class RaftView(NetworkView):
             )
             for view in views
         )
+        for server, projection in zip(servers, projections, strict=True):
+            with_progress(server, projection.progress)
         cuts = next((part for part in parts if type(part) is _Cuts), _Cuts())
         reads = next((part for part in parts if type(part) is _Reads), _Reads())
         return cls(servers, cuts.links, reads=reads, one_way_cuts=cuts.directions)
@@ -362,7 +392,6 @@ def server_view(server: Any) -> ServerView:
         learners=_Names(sorted(map(str, latest.learners))),
         snapshot_index=snapshot.index if isinstance(snapshot, Snapshot) else 0,
         transferee=transferee and str(transferee),
-        _progress=_progress_of(server),
     )
 
 

@@ -9,7 +9,7 @@ from attrs import asdict
 from seatrial.core.property import Property, Shape
 from seatrial.core.view import Items, NeedsMessages, ViewFunction
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, Volatile
-from seatrial.properties.raft.view import RaftView, server_view
+from seatrial.properties.raft.view import RaftView, server_view, with_progress
 from seatrial.scenarios.raft.term_search.numbering import Locals, Numbering, memoized
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
 from seatrial.scenarios.raft.term_search.steps import Steps
@@ -149,7 +149,7 @@ class Invariant:
         self, server: Server, entries: Mapping[Entry, WatchedEntryView], read: set[str]
     ) -> WatchedServerView:
         log = Items([entries[entry] for entry in server.durable.log])
-        return WatchedServerView(**self._fields(server), log=log, read=read)
+        return with_progress(WatchedServerView(**self._fields(server), log=log, read=read), ())
 
     def _list_fields(self, server: Server) -> dict[str, Any]:
         """Return the fields of a server's view, except its log."""
