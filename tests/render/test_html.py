@@ -61,8 +61,10 @@ def embedded_data(page: str) -> dict[str, object]:
 
 @pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
-def test_page_is_under_300_kb(name: str) -> None:
-    assert len(page_of(name).encode()) < 300_000
+def test_page_is_small(name: str) -> None:
+    """A cluster's page has a picture in two languages for each step that moves a request."""
+    page = page_of(name)
+    assert len(page.encode()) < (400_000 if '"hosts":true' in page else 300_000)
 
 
 @pytest.mark.slow
