@@ -15,6 +15,7 @@ from seatrial.objects.scenario import Scenario
 from collections.abc import Collection
 from collections.abc import Mapping
 from collections.abc import Sequence
+from seatrial.model.kubernetes.whole.conditions import Condition
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import EtcdView
 from seatrial.properties.kubernetes.view_parts import HostView
@@ -423,6 +424,8 @@ class KubernetesCluster(Cluster):
     @property
     def _entrances(self) -> tuple[str, ...] | None: ...
     @property
+    def conditions(self) -> tuple[Condition, ...]: ...
+    @property
     def control_planes(self) -> tuple[HostView, ...]:
         """The hosts that have an API server.
         """
@@ -435,7 +438,15 @@ class KubernetesCluster(Cluster):
         """
     @property
     def outage(self) -> str | Any:
-        """Why a user reaches no API server that is `serving`, or None if one is reached.
+        """Why a user reaches no API server that is `serving`, or cannot write. Otherwise None.
+        """
+    def responders(self, source: str | PodView, target: str | PodView) -> tuple[str | Any, ...]:
+        """Return the pod that answers a request on each of its routes, or None where none does.
+
+        Args:
+            source: The running pod that sends the request.
+            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
+                routes are those of the source's node, even stale ones.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -537,6 +548,8 @@ class WholeCluster(KubernetesCluster):
     @property
     def _entrances(self) -> tuple[str, ...] | None: ...
     @property
+    def conditions(self) -> tuple[Condition, ...]: ...
+    @property
     def control_planes(self) -> tuple[HostView, ...]:
         """The hosts that have an API server.
         """
@@ -549,7 +562,15 @@ class WholeCluster(KubernetesCluster):
         """
     @property
     def outage(self) -> str | Any:
-        """Why a user reaches no API server that is `serving`, or None if one is reached.
+        """Why a user reaches no API server that is `serving`, or cannot write. Otherwise None.
+        """
+    def responders(self, source: str | PodView, target: str | PodView) -> tuple[str | Any, ...]:
+        """Return the pod that answers a request on each of its routes, or None where none does.
+
+        Args:
+            source: The running pod that sends the request.
+            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
+                routes are those of the source's node, even stale ones.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -607,6 +628,18 @@ class WholeCluster(KubernetesCluster):
     def elect(self, host: str | Named) -> None:
         """Make a member etcd's leader, as if heartbeats had stalled and it had timed out first.
         """
+    def exceed_quota(self) -> None:
+        """Make etcd exceed its quota. Reads work, and writes are refused unless they only delete.
+        """
+    def expire_certificates(self) -> None:
+        """Let the control plane's certificates expire. No client can use the API, and the pods go on.
+        """
+    def fail_container(self, pod: str | Named, number: int=1) -> None:
+        """Make one container of a running pod fail. Its kubelet restarts it in `settle`, if it can.
+        """
+    def free_space(self) -> None:
+        """Compact and defragment etcd, and disarm its alarm.
+        """
     def heal(self) -> None:
         """Restore every link that was cut.
         """
@@ -636,8 +669,14 @@ class WholeCluster(KubernetesCluster):
         A name is that of a component, such as ``scheduler`` or ``kubelet``, or of a host, for all that are
         on it. A kubelet's containers start or stop within its turn.
         """
+    def recover_disk(self, host: str | Named) -> None:
+        """Let a stalled disk work again.
+        """
     def remove_member(self, host: str | Named) -> None:
         """Remove an etcd member, which then exits. Raises NotPossible with etcd's error if that refuses.
+        """
+    def renew_certificates(self) -> None:
+        """Renew the certificates, and let the programs load them.
         """
     def replace_member(self, old: str | Named, new: str | Named | None=None) -> None:
         """Remove a member, and then add one: on the host `new`, or by default on the same host.
@@ -671,14 +710,22 @@ class WholeCluster(KubernetesCluster):
     def settle_degraded(self) -> None:
         """Like `settle`, but every `degraded` API server keeps failing ``/readyz``, which can happen too.
         """
-    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+    def stall_disk(self, host: str | Named) -> None:
+        """Stall the disk of an etcd member. Its process stays up, but answers no request.
+        """
+    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'runtime']) -> None:
         """Start a program that was stopped, or a member that was added.
         """
-    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet']) -> None:
+    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'runtime']) -> None:
         """Stop one program on a host. It stays down until `start`, or until the host restarts.
         """
     def write(self, via: str | Named | None=None) -> WriteResult:
-        """Create an object, and return ``"acknowledged"``, ``"timeout"`` or ``"unreachable"``.
+        """Create an object, and return the result.
+
+        It is ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``.
+        """
+    def write_as(self, user: Literal['anonymous', 'viewer']) -> WriteResult:
+        """Write as a user without a certificate, or as one who may only view. It should be ``"refused"``.
         """
 
 class BuiltInView(RaftView, KubernetesView):

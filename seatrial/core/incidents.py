@@ -14,9 +14,10 @@ HealthT = TypeVar("HealthT")
 
 @frozen
 class Incident:
-    """A failure or a repair, as the call of a story's verb. `category` is host, zone or partition.
+    """A failure or a repair, as the call of a story's verb.
 
-    A failure that `is_counted` is one of those in "survives any 2 hosts", or the like.
+    `category` is host, zone, partition or condition. A failure that `is_counted` is one of those in
+    "survives any 2 hosts", or the like.
     """
 
     verb: str

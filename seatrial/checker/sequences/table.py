@@ -24,7 +24,8 @@ def table_of(graph: Graph) -> tuple[Row, ...]:
     rows: dict[Hashable, list[Edge]] = {}
     for group in symmetric.values():
         wording = Text(group[0].incident.text).template
-        rows.setdefault((wording, *_effects(graph, group).values()), []).extend(group)
+        cells = [(effect.status, effect.text, effect.serving) for effect in _effects(graph, group).values()]
+        rows.setdefault((wording, *cells), []).extend(group)
     incidents = list(dict.fromkeys(edge.incident for edge in edges))
     return tuple(_row(graph, group, incidents) for group in rows.values())
 

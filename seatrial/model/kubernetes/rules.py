@@ -40,6 +40,7 @@ class Kubernetes(metaclass=RulesMeta):
         replicas: The ReplicaSet's desired number of pods.
         addresses: The number of pod addresses per node.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
+        spreads_over_zones: Whether a replica goes to a zone that has the fewest of its workload.
 
     Example:
         Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::
@@ -53,6 +54,7 @@ class Kubernetes(metaclass=RulesMeta):
     replicas: int = 1
     addresses: int = 2
     shares_leases: bool = field(default=False, kw_only=True)
+    spreads_over_zones: bool = field(default=False, kw_only=True)
 
     # etcd
 

@@ -40,8 +40,11 @@ def all_traffic_via_apiserver(message: Message) -> PropertyResult:
 def is_entitled(user: User, request: Request) -> bool:
     """Return whether a request should be authorized, without `Kubernetes.authorize_request`.
 
-    A kubelet may send only status updates and heartbeats for its own node. Other clients may send the rest.
+    A kubelet may send only status updates and heartbeats for its own node. Other clients may send the rest,
+    unless they are anonymous or may only view.
     """
+    if user.who.role in {Role.ANONYMOUS, Role.VIEWER}:
+        return False
     is_kubelet = user.who.role is Role.KUBELET
     if isinstance(request, Report | Ended | Heartbeat):
         return is_kubelet and request.node == user.who.node

@@ -65,13 +65,13 @@ class Connectivity:
         if host in control_hosts or host in self._group.hosts:
             return self.is_member_cut_off(host)
         pool = [control_hosts[0]] if self._network.endpoint is Endpoint.FIXED else control_hosts
-        network = replace(self._network, dead=frozenset())  # a dead load balancer cuts no link
+        network = replace(self._network, dead=frozenset(), conditions=frozenset())  # these cut no link
         clients = (kubelet_on(host), proxy_on(host))
         return not all(reachable_hosts(network, client, control_hosts, pool) for client in clients)
 
     def api_on(self, host: str) -> ApiLabel:
         """Return how the requests through a running API server fare."""
-        endpoints = {status.host for status in self._running if self._network.are_linked(host, status.host)}
+        endpoints = {status.host for status in self._running if self._network.connects(host, status.host)}
         if host in self._group.hosts:
             endpoints &= {host}
         if not endpoints & self.quorate:

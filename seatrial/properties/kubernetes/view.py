@@ -5,13 +5,15 @@ from typing import Any, Self, cast
 
 from attrs import astuple, evolve, frozen
 
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
-from seatrial.core.view import ClusterView, Items, Links, hash_states
+from seatrial.core.view import ClusterView, Items, Links, hash_states, name_of
 from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
@@ -19,6 +21,7 @@ from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
+from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group, last_configuration
@@ -61,8 +64,10 @@ class KubernetesView(ClusterView):
         balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
         cut_links: In a whole cluster, the links that are cut, each as its two ends in order.
         is_balancer_up: False while a load balancer on one host is down.
-        api_endpoint: ``"reliable"``, ``"balancer"``, ``"vip"`` or ``"fixed"``. With the last two, `balancer`
-            has the one host that clients use, if any.
+        api_endpoint: ``"reliable"``, ``"balancer"``, ``"per-node"``, ``"keepalived"``, ``"vip"`` or
+            ``"fixed"``. With the last two, `balancer` has the one host that clients use, if any.
+        conditions: The failures in force that are no crash or cut. Each has the `name` of its parameter,
+            such as ``"disk-stalls"``, and the `host` of its etcd member or ``""``.
     """
 
     hosts: tuple[HostView, ...]
@@ -77,6 +82,7 @@ class KubernetesView(ClusterView):
     api_endpoint: str = Endpoint.RELIABLE.value
     _entrances: tuple[str, ...] | None = None
     """In a whole cluster, the hosts that a user can reach, or will after the next health checks."""
+    conditions: tuple[Condition, ...] = Items()
 
     @property
     def control_planes(self) -> tuple[HostView, ...]:
@@ -114,18 +120,50 @@ class KubernetesView(ClusterView):
 
     @property
     def outage(self) -> str | None:
-        """Why a user reaches no API server that is `serving`, or None if one is reached."""
+        """Why a user reaches no API server that is `serving`, or cannot write. Otherwise None."""
         if not self.is_balancer_up:
             return say("the load balancer is down")
+        if Condition(EXPIRY.name) in self.conditions:
+            return say("the control plane's certificates have expired")
         if any(self._entrances is None or host in self._entrances for host in self.serving):
-            return None
-        if self.serving:
-            return self._why_unreached()
+            is_over_quota = Condition(QUOTA.name) in self.conditions
+            return say("etcd has exceeded its quota, so it takes no writes") if is_over_quota else None
+        return self._why_unreached() if self.serving else self._why_none_serves()
+
+    def _why_none_serves(self) -> str:
         if not any(host.runs("apiserver") for host in self.control_planes):
             return say("no API server is up")
         if not self.etcd.has_quorum:
             return say("etcd has no quorum: {}", self.etcd.health)
         return say("no API server that is up reaches a quorum of etcd")
+
+    def responders(self, source: str | PodView, target: str | PodView) -> tuple[str | None, ...]:
+        """Return the pod that answers a request on each of its routes, or None where none does.
+
+        Args:
+            source: The running pod that sends the request.
+            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
+                routes are those of the source's node, even stale ones.
+        """
+        running = {sandbox.address: sandbox for sandbox in self.sandboxes if sandbox.state == "running"}
+        origin = next((sandbox.host for sandbox in running.values() if sandbox.pod == name_of(source)), None)
+        if origin is None:
+            raise WrongUsage(f"{name_of(source)} is not running, so it sends no request; use one of .running")
+        name = name_of(target)
+        addresses: Sequence[str | None] = [name]
+        if name == SERVICE:
+            addresses = self[origin].routes or [None]
+        elif "/" not in name:
+            known = {pod.name: pod.address for pod in self.pods}
+            if name not in known:
+                raise unknown_name("pod or Service", str(name), [*known, SERVICE], owner="the cluster")
+            addresses = [known[name]]
+        reached: dict[str | None, str] = {
+            address: sandbox.pod
+            for address, sandbox in running.items()
+            if (origin, sandbox.host) not in self.cut_links
+        }
+        return Items(map(reached.get, addresses))
 
     def _why_unreached(self) -> str:
         if not Endpoint(self.api_endpoint).is_direct:
@@ -149,7 +187,8 @@ class KubernetesView(ClusterView):
                 return _Process(_component(local.id, is_up=local.memory is not None, is_leader=local.leads))
             case Kubelet():
                 sandboxes = Items(_sandbox(sandbox, local.node) for sandbox in in_order(local.sandboxes))
-                return _Process(_component(local.id, is_up=local.memory is not None), sandboxes)
+                kubelet = _component(local.id, is_up=local.memory is not None)
+                return _Process(kubelet, sandboxes, has_runtime=local.has_runtime_)
             case Proxy():
                 return _Process(_component(local.id, is_up=local.is_up), routes=_sorted(local.backends))
             case Balancer():
@@ -161,6 +200,7 @@ class KubernetesView(ClusterView):
                     links=local.links,
                     zones=local.zones,
                     endpoint=local.endpoint,
+                    conditions=local.conditions,
                 )
             case Faults():
                 return _Faults(local.dead, frozenset(map(host_of, local.cut)))
@@ -182,7 +222,10 @@ class KubernetesView(ClusterView):
             members = _with_raft(members, servers, single.get(_Links, _Links(frozenset())))
         by_host: dict[str, list[_Process]] = {}
         for process in (part for part in parts if type(part) is _Process):
-            by_host.setdefault(process.component.host, []).append(process)
+            host = process.component.host
+            by_host.setdefault(host, []).append(process)
+            if not process.has_runtime:
+                by_host[host].append(_Process(_component(f"runtime-{host}", is_up=False)))
         for member in members:
             component = ComponentView(ComponentLabel("etcd"), member.name, member.is_up, member.is_leader)
             by_host.setdefault(member.name, []).append(_Process(component))
@@ -242,6 +285,7 @@ class KubernetesView(ClusterView):
             hosts=Items(hosts),
             etcd=EtcdView(Items(members.values()), frozenset(connectivity.connected)),
             cut_links=Links(sorted(Items(sorted(map(str, link))) for link in network.links)),
+            conditions=Items(sorted(network.conditions)),
         )
 
     def members(self) -> Mapping[str, HostView | PodView]:
@@ -253,7 +297,13 @@ class KubernetesView(ClusterView):
         return hash((hash_states(members), sandboxes, self.endpoints, self.objects, self.balancer))
 
     def __repr__(self) -> str:
-        lists = {"nodes": self.nodes, "pods": self.pods, "endpoints": self.endpoints, "objects": self.objects}
+        lists: dict[str, Sequence[object]] = {
+            "nodes": self.nodes,
+            "pods": self.pods,
+            "endpoints": self.endpoints,
+            "objects": self.objects,
+        }
+        lists["conditions"] = self.conditions
         lines = [f"{name}: {', '.join(map(str, items))}" for name, items in lists.items() if items]
         return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
 
@@ -274,6 +324,7 @@ class _Process:
     component: ComponentView
     sandboxes: tuple[SandboxView, ...] = ()
     routes: tuple[str, ...] = ()
+    has_runtime: bool = True
 
     def __hash__(self) -> int:
         return hash((hash_states([self.component]), *map(astuple, self.sandboxes), self.routes))

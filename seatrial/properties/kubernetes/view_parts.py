@@ -24,7 +24,7 @@ Phase = Literal["Pending", "Running", "Terminating"]
 SandboxState = Literal["starting", "running", "failed", "stopping"]
 
 CONTROLLERS = ("replicaset", "statefulset", "nodelifecycle", "endpoints")
-COMPONENTS = ("apiserver", "etcd", "scheduler", "kubelet", "proxy", *CONTROLLERS)
+COMPONENTS = ("apiserver", "etcd", "scheduler", "kubelet", "proxy", "runtime", *CONTROLLERS)
 
 
 class PhaseLabel(Label):
@@ -92,7 +92,8 @@ class ComponentView(Part):
 
     Attributes:
         name: ``"apiserver"``, ``"etcd"``, ``"scheduler"``, ``"kubelet"``, ``"proxy"``, or a controller:
-            ``"replicaset"``, ``"statefulset"``, ``"nodelifecycle"`` or ``"endpoints"``.
+            ``"replicaset"``, ``"statefulset"``, ``"nodelifecycle"`` or ``"endpoints"``. The container
+            ``"runtime"`` is among a host's components only while it is stopped.
         host: The name of its host.
         is_up: Whether it is running and responds.
         is_leader: Whether it acts as the leader among its kind. One that was replaced may not know it yet.
@@ -182,7 +183,7 @@ class EtcdView(Part):
     def health(self) -> str:
         """A phrase such as "1 of 3 members is up"."""
         count, total = len(self.connected), len(self.members)
-        if total == 1:
+        if total == 1 and count == self.members[0].is_up:
             template = "{} of {} member is up"
         elif count == sum(member.is_up for member in self.members):
             template = "{} of {} members is up" if count == 1 else "{} of {} members are up"
@@ -317,6 +318,11 @@ class HostView(Part):
         """Return whether a component or a pod with this name is running here."""
         if name == "controller-manager":
             return any(map(self.runs, CONTROLLERS))
+        if name == "kube-proxy":
+            return self.runs("proxy")
+        if name == "runtime":
+            names = {str(component.name) for component in self.components}
+            return self.is_up and "kubelet" in names and "runtime" not in names
         if name in COMPONENTS:
             return any(component.name == name and component.is_up for component in self.components)
         if not name[-1:].isdigit():  # the name of every pod has a number

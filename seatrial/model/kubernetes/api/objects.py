@@ -2,6 +2,7 @@
 
 from attrs import field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import ProcessId, TextEnum
 from seatrial.support.text import Identifier, Text, joined, say
 
@@ -227,10 +228,11 @@ class Thing:
 
 @frozen(cache_hash=True)
 class Scale:
-    """The desired number of pods of a Deployment or a StatefulSet."""
+    """The desired number of pods of a Deployment or a StatefulSet, which may work only with a majority."""
 
     name: str
     replicas: int
+    needs_majority_: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
     @property
     def key(self) -> Key:
@@ -255,6 +257,7 @@ class Role(TextEnum):
     NODE_LIFECYCLE = "node lifecycle controller"
     ENDPOINTS = "endpoints controller"
     ANONYMOUS = "anonymous"
+    VIEWER = "viewer"
 
 
 @frozen(cache_hash=True)

@@ -5,8 +5,9 @@ It acts only on its latest list response. A kubelet crash loses its memory but l
 
 from collections.abc import Iterable
 
-from attrs import Factory, frozen
+from attrs import Factory, field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Message, Outcome, ProcessId, Receive, replace
 from seatrial.model.kubernetes.api.data import values_in
 from seatrial.model.kubernetes.api.objects import NodeName, Pod, ProcessState
@@ -44,7 +45,7 @@ class Kubelet(ProcessState):
     """The state of a kubelet and its container runtime.
 
     `memory` is None while the kubelet is crashed, `session` is its restart count, `static` names its static
-    pods, and `containers` is the number of containers per pod.
+    pods, and `containers` is the number of containers per pod. In a whole cluster, the runtime can stop too.
     """
 
     node: NodeName
@@ -54,6 +55,12 @@ class Kubelet(ProcessState):
     session: int = 0
     memory: Memory | None = Factory(Memory)
     sandboxes: Sandboxes = frozenset()
+    has_runtime_: bool = field(default=True, repr=False, metadata={OMIT_DEFAULT: True})
+
+    @property
+    def works(self) -> bool:
+        """Whether the kubelet and its runtime are both running."""
+        return self.memory is not None and self.has_runtime_
 
     def runs(self, pod: str) -> bool:
         """Return whether a pod of that name runs here."""
@@ -129,7 +136,7 @@ def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | Non
 
 def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:
     if event.with_host:
-        return Outcome(replace(kubelet, memory=None, sandboxes=frozenset()))
+        return Outcome(replace(kubelet, memory=None, sandboxes=frozenset(), has_runtime_=True))
     return None if kubelet.memory is None else Outcome(replace(kubelet, memory=None))
 
 

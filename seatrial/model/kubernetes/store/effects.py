@@ -121,8 +121,10 @@ def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:
 
 
 def on_resize(rules: Kubernetes, resize: Resize, data: Data) -> Effect:
-    scale = Scale(resize.name, resize.replicas)
-    return REFUSED if data.find(scale.key) is None else StoreWrite(scale.key, scale)
+    item = data.find(("scale", resize.name))
+    if item is None or not isinstance(item.value, Scale):
+        return REFUSED
+    return StoreWrite(item.key, replace(item.value, replicas=resize.replicas))
 
 
 EFFECTS: dict[type[Request], Callable[[Kubernetes, Any, Data], Effect]] = {

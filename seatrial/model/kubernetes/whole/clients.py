@@ -13,7 +13,17 @@ from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
 from seatrial.model.kubernetes.control_plane import component
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Preferred
-from seatrial.model.kubernetes.events import BeginList, GiveUp, Restart, Submit
+from seatrial.model.kubernetes.events import (
+    BeginList,
+    Crash,
+    EndSandbox,
+    GiveUp,
+    Renew,
+    Restart,
+    RestartContainer,
+    StartContainer,
+    Submit,
+)
 from seatrial.model.kubernetes.node import kubelet, proxy
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
@@ -29,6 +39,7 @@ from seatrial.model.kubernetes.whole.events import (
     Lost,
     Order,
     RestoreBackup,
+    SwitchRuntime,
 )
 from seatrial.model.kubernetes.whole.survey import Query
 
@@ -129,8 +140,25 @@ def _without_expectations(local: Component) -> Component:
 # Kubelets
 
 
+def on_switch_runtime(rules: Kubernetes, local: Kubelet, event: SwitchRuntime) -> Outcome | None:
+    return None if local.has_runtime_ == event.is_up else Outcome(replace(local, has_runtime_=event.is_up))
+
+
+def _needing_runtime(handler: Handler, rules: Kubernetes, local: Kubelet, event: Any) -> Outcome | None:
+    return handler(rules, local, event) if local.has_runtime_ else None
+
+
+def _kubelet_handlers() -> Handlers:
+    """Without its runtime, a kubelet manages no pod. It reports NotReady, which acts like silence."""
+    handlers = _listing_handlers(kubelet.HANDLERS)
+    blocked = (CanRead, Renew, StartContainer, RestartContainer, EndSandbox)
+    return {**handlers, **{event: partial(_needing_runtime, handlers[event]) for event in blocked}}
+
+
 def on_kubelet_receive(rules: Kubernetes, local: Kubelet, event: Receive) -> Outcome | None:
     listing = event.message.payload
+    if not local.has_runtime_:
+        return on_lost_list(rules, local, Lost(listing))
     if isinstance(local.memory, StaleMemory) and isinstance(listing, Listing):
         listed = {item.value.uid for item in listing.items if isinstance(item.value, Pod)}
         phantoms = frozenset(
@@ -185,6 +213,13 @@ def on_proxy_restore(rules: Kubernetes, local: ClusterProxy, event: RestoreBacku
     )
 
 
+def on_proxy_crash(rules: Kubernetes, local: ClusterProxy, event: Crash) -> Outcome | None:
+    """Its rules are in the kernel, so they last as long as the host."""
+    if event.with_host:
+        return proxy.on_crash(rules, local, event)
+    return Outcome(replace(local, lists=False, is_up=False)) if local.is_up else None
+
+
 def on_proxy_restart(rules: Kubernetes, local: ClusterProxy, event: Restart) -> Outcome | None:
     return proxy.on_restart(rules, replace(local, unseen=None), event)
 
@@ -226,7 +261,8 @@ HANDLERS: dict[type, Handlers] = {
         Preferred: on_preferred,
     },
     Kubelet: {
-        **_listing_handlers(kubelet.HANDLERS),
+        **_kubelet_handlers(),
+        SwitchRuntime: on_switch_runtime,
         Receive: on_kubelet_receive,
         RestoreBackup: on_kubelet_restore,
     },
@@ -234,6 +270,7 @@ HANDLERS: dict[type, Handlers] = {
         **_listing_handlers(proxy.HANDLERS),
         Receive: on_proxy_receive,
         RestoreBackup: on_proxy_restore,
+        Crash: on_proxy_crash,
         Restart: on_proxy_restart,
     },
     ClusterUser: {

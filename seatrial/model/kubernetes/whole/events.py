@@ -189,6 +189,13 @@ class Forget:
     name: str
 
 
+@frozen(cache_hash=True)
+class SwitchRuntime:
+    """A node's container runtime stops or starts. Its containers go on."""
+
+    is_up: bool
+
+
 # Maintenance
 
 

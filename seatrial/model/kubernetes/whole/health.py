@@ -11,6 +11,7 @@ from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.whole import events
+from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.rules import scaled
 from seatrial.model.kubernetes.whole.survey import Survey
 from seatrial.model.kubernetes.whole.writes import endpoint_of, endpoints_of
@@ -85,6 +86,9 @@ def on_check_health(
 ) -> Outcome:
     is_linked = survey.network.are_linked(BALANCER, event.host)
     is_ready = endpoint_of(rules, store, survey.network, event.host) in survey.serving
+    if survey.network.endpoint is Endpoint.KEEPALIVED and survey.serving:
+        # A host that hears no other claims the virtual IP too, and its haproxy has nowhere to forward to.
+        is_ready |= not any(survey.network.are_linked(event.host, member) for member in survey.serving)
     return Outcome(store, passes=replace(event, is_linked=is_linked, is_ready=is_ready))
 
 

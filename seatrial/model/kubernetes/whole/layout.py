@@ -7,10 +7,16 @@ from attrs import frozen
 from seatrial.core.process import ProcessId
 from seatrial.model.kubernetes.api.objects import Identity, Node, Role
 from seatrial.model.kubernetes.spec import Spec
+from seatrial.model.kubernetes.whole.conditions import ConditionKind
 from seatrial.model.kubernetes.whole.network import Endpoint
 
 OPERATOR = Identity(ProcessId("operator"), Role.USER)
 """A third user, who scales and deletes."""
+
+ANONYMOUS = Identity(ProcessId("anonymous"), Role.ANONYMOUS)
+VIEWER = Identity(ProcessId("viewer"), Role.VIEWER)
+INTRUDERS = (ANONYMOUS, VIEWER)
+"""A user without a certificate, and one whose role lets it change nothing."""
 
 
 @frozen(kw_only=True)
@@ -25,6 +31,8 @@ class Layout:
         uses_readyz: Whether the load balancer checks ``/readyz``, or only that the port is open.
         limits: The limit of each bound that is not among the budgets of `spec`, by its name.
         endpoint: How clients reach the API. A load balancer that can fail has a zone too.
+        conditions: The kinds of conditions that can occur.
+        spreads_over_zones: Whether the scheduler spreads each workload over the zones.
     """
 
     spec: Spec
@@ -35,6 +43,8 @@ class Layout:
     uses_readyz: bool
     limits: Mapping[str, int]
     endpoint: Endpoint = Endpoint.RELIABLE
+    conditions: tuple[ConditionKind, ...] = ()
+    spreads_over_zones: bool = False
 
     @property
     def control_hosts(self) -> tuple[str, ...]:

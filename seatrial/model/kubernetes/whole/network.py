@@ -7,6 +7,16 @@ from seatrial.core.process import Event, Outcome, ProcessId, TextEnum, replace
 from seatrial.model.kubernetes import faults
 from seatrial.model.kubernetes.faults import Faults
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of, proxy_on
+from seatrial.model.kubernetes.whole.conditions import (
+    EXPIRY,
+    QUOTA,
+    STALL,
+    BeginCondition,
+    Condition,
+    ConditionKind,
+    EndCondition,
+    HasCondition,
+)
 
 Link = frozenset[str]
 """Two hosts. The load balancer counts as one."""
@@ -23,11 +33,25 @@ class Endpoint(TextEnum):
     """A virtual IP, which one control-plane node holds until it fails its health check."""
     FIXED = "fixed"
     """The address of the first control-plane node."""
+    PER_NODE = "per-node"
+    """Each node balances among the API servers by itself, as in k3s and RKE2."""
+    KEEPALIVED = "keepalived"
+    """A virtual IP in front of haproxy, which runs on every control-plane node."""
 
     @property
     def is_direct(self) -> bool:
-        """Whether it is an address of one API server. `BALANCER` then links only users to the hosts."""
+        """Whether it is an address of one API server."""
         return self in {Endpoint.VIP, Endpoint.FIXED}
+
+    @property
+    def is_distributed(self) -> bool:
+        """Whether a node can use every API server that it has a link to, whatever users reach."""
+        return self in {Endpoint.PER_NODE, Endpoint.KEEPALIVED}
+
+    @property
+    def has_balancer(self) -> bool:
+        """Whether nodes go through `BALANCER`. Otherwise, it links only users to the hosts."""
+        return not self.is_direct and not self.is_distributed
 
 
 @frozen(cache_hash=True)
@@ -40,6 +64,7 @@ class Network(Faults):
             choose an API server, and an API server chooses an etcd member.
         zones: Pairs of a host and its zone. They never change.
         endpoint: The kind of API endpoint. It never changes.
+        conditions: The conditions in force.
     """
 
     links: frozenset[Link] = frozenset()
@@ -52,6 +77,24 @@ class Network(Faults):
     halts: int = 0
     restores: int = 0
     endpoint: Endpoint = field(default=Endpoint.RELIABLE, repr=False, metadata={OMIT_DEFAULT: True})
+    conditions: frozenset[Condition] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
+
+    def has(self, kind: ConditionKind, host: str = "") -> bool:
+        return bool(self.conditions) and Condition(kind.name, host) in self.conditions
+
+    @property
+    def is_over_quota(self) -> bool:
+        return self.has(QUOTA)
+
+    def are_peers(self, first: str, second: str) -> bool:
+        """Return whether two members can exchange Raft messages. One with a stalled disk handles none."""
+        if self.conditions and (self.has(STALL, first) or self.has(STALL, second)):
+            return False
+        return self.are_linked(first, second)
+
+    def connects(self, host: str, member: str) -> bool:
+        """Return whether the API server on a host can connect to a running member."""
+        return self.are_linked(host, member) and not self.has(EXPIRY)
 
     def are_linked(self, first: str, second: str) -> bool:
         if BALANCER in self.dead and BALANCER in {first, second}:
@@ -62,13 +105,13 @@ class Network(Faults):
         return dict(self.choices).get(chooser)
 
     def carries(self, client: str, host: str) -> bool:
-        """Return whether the links between a client and the API server on a host are up."""
-        if client in self.cut:
+        """Return whether a client can connect to the API server on a host."""
+        if client in self.cut or self.has(EXPIRY):
             return False
         if is_local(client, host) or (client == USER and self.choice_of(USER) is not None):
             return True
         origin = host_of(client)
-        if origin and self.endpoint.is_direct:
+        if origin and not self.endpoint.has_balancer:
             return self.are_linked(origin, host)
         if not self.are_linked(BALANCER, host):
             return False
@@ -105,7 +148,7 @@ class Reconnect:
 
 @frozen(cache_hash=True)
 class Linked:
-    """Guard: the link between two hosts is up, or is not."""
+    """Guard: the members on two hosts can exchange messages, or cannot."""
 
     first: str
     second: str
@@ -160,7 +203,7 @@ def react(network: Network, event: Event) -> Outcome | None:  # noqa: PLR0911  #
         case Carries(client, host, is_up):
             return Outcome(network) if network.carries(client, host) == is_up else None
         case Linked(first, second, is_up):
-            return Outcome(network) if network.are_linked(first, second) == is_up else None
+            return Outcome(network) if network.are_peers(first, second) == is_up else None
         case Connect(client, host) if network.carries(client, host):
             return Outcome(network, passes=replace(event, held=network.choice_of(host_of(client))))
         case Stranded(client, hosts):
@@ -181,4 +224,15 @@ def react(network: Network, event: Event) -> Outcome | None:  # noqa: PLR0911  #
             return Outcome(replace(network, choices=others if host is None else others | {(chooser, host)}))
         case HasChosen(chooser, host) if network.choice_of(chooser) == host:
             return Outcome(network)
-    return faults.react(network, event)
+    return _change_condition(network, event) or faults.react(network, event)
+
+
+def _change_condition(network: Network, event: Event) -> Outcome | None:
+    match event:
+        case BeginCondition(condition) if condition not in network.conditions:
+            return Outcome(replace(network, conditions=network.conditions | {condition}))
+        case EndCondition(condition) if condition in network.conditions:
+            return Outcome(replace(network, conditions=network.conditions - {condition}))
+        case HasCondition(condition) if condition in network.conditions:
+            return Outcome(network)
+    return None

@@ -20,6 +20,8 @@ def reachable_hosts(
     own = host_of(client)
     if own in control_hosts and is_local(client, own):
         hosts = [own]
+    elif own and network.endpoint.is_distributed:
+        hosts = list(control_hosts)
     else:
         hosts = [host for host in pool if host == network.choice_of(own)] or list(pool)
     return [host for host in hosts if network.carries(client, host)]

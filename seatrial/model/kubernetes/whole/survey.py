@@ -49,7 +49,7 @@ class Survey:
         return [
             peer
             for peer in self.statuses
-            if peer.host in server.voters and self.network.are_linked(server.host, peer.host)
+            if peer.host in server.voters and self.network.are_peers(server.host, peer.host)
         ]
 
     def reaches_quorum(self, server: Status) -> bool:

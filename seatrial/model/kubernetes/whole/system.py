@@ -29,7 +29,7 @@ from seatrial.model.kubernetes.whole import (
 )
 from seatrial.model.kubernetes.whole.actions.kinds import kinds_of
 from seatrial.model.kubernetes.whole.clients import ClusterProxy, ClusterUser
-from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
+from seatrial.model.kubernetes.whole.layout import INTRUDERS, OPERATOR, VIEWER, Layout
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.servers import Group
@@ -76,7 +76,8 @@ HANDLERS: dict[type, Handlers] = {
 def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -> System:
     """Build a cluster whose hosts, links and etcd members can all fail. `protocol` has its rules."""
     rules = make_rules(layout.spec, protocol)
-    rules = replace(rules, identities=(*rules.identities, OPERATOR))
+    identities = (*rules.identities, OPERATOR, VIEWER)
+    rules = replace(rules, identities=identities, spreads_over_zones=layout.spreads_over_zones)
     group = Group(layout.member_hosts, frozenset(layout.founders))
     states = tuple(_initial_states(layout))
     raft_servers = group.initial_states()
@@ -149,6 +150,8 @@ def _initial_states(layout: Layout) -> Iterator[ProcessState]:
                 yield state
     if layout.limits["operations"] or layout.limits["forced_deletions"]:
         yield ClusterUser(OPERATOR.id, OPERATOR)
+    if layout.limits["intrusions"]:
+        yield from (ClusterUser(intruder.id, intruder) for intruder in INTRUDERS)
 
 
 def _bounds(layout: Layout) -> Iterator[Bound]:
@@ -160,6 +163,8 @@ def _bounds(layout: Layout) -> Iterator[Bound]:
     yield Bound("writes", len(spec.plan), User, partial(_requests_of, USER))
     if spec.bare_pods:
         yield Bound("user_pods", len(spec.bare_pods), User, partial(_requests_of, KUBECTL.id))
+    if limits["intrusions"]:
+        yield Bound("intrusions", limits["intrusions"], ClusterUser, _intrusions_of)
     for name in ("deaths", "returns", "failures", "cuts"):
         yield budget(name, getattr(spec.budgets, name))
     for name in ("stops", "operations", "forced_deletions", "member_changes"):
@@ -174,6 +179,10 @@ def _bounds(layout: Layout) -> Iterator[Bound]:
 def _highest_pod_number(store: ReplicatedStore) -> int:
     pods = (pod for pod in store.latest.values(Pod) if not isinstance(pod, BarePod))
     return max((int(pod.name.removeprefix("p")) for pod in pods), default=0)
+
+
+def _intrusions_of(client: User) -> int:
+    return _requests_of(client.id, client) if client.who in INTRUDERS else 0
 
 
 def _requests_of(name: str, client: User) -> int:

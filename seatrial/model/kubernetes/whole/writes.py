@@ -5,7 +5,16 @@ from collections.abc import Iterable, Mapping
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import Lease, Node
-from seatrial.model.kubernetes.api.requests import Answer, Ask, Bind, Create, Delete, Heartbeat, Result
+from seatrial.model.kubernetes.api.requests import (
+    Answer,
+    Ask,
+    Bind,
+    Create,
+    Delete,
+    Heartbeat,
+    Request,
+    Result,
+)
 from seatrial.model.kubernetes.events import CrashMember, Transact
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import apiserver_on, host_of
@@ -24,7 +33,7 @@ def endpoints_of(store: ReplicatedStore, network: Network, host: str) -> list[st
     """Return the members that the API server on a host is connected to. A stacked one has only its own."""
     own = store.member(host)
     members = store.members if own is None else (own,)
-    return [member.id for member in members if member.is_up and network.are_linked(host, member.id)]
+    return [member.id for member in members if member.is_up and network.connects(host, member.id)]
 
 
 def endpoint_of(rules: Kubernetes, store: ReplicatedStore, network: Network, host: str) -> str | None:
@@ -50,7 +59,17 @@ def on_transact(
     if member is None:
         return None
     proposal = Proposal(event.message, member)
+    ask = event.message.payload
+    assert isinstance(ask, Ask)
+    if survey.network.is_over_quota and not _only_deletes(rules, ask.request, store.latest):
+        return Outcome(store, _answers([proposal], Result.REFUSED if ask.number else Result.UNKNOWN))
     return None if proposal in store.queued else Outcome(replace(store, queued=(*store.queued, proposal)))
+
+
+def _only_deletes(rules: Kubernetes, request: Request, data: Data) -> bool:
+    """Return whether a request needs no space. The graceful deletion of a pod first updates it."""
+    effect = effect_of(rules, request, data)
+    return isinstance(effect, StoreWrite) and effect.value is None
 
 
 def on_stuck(rules: WholeCluster, store: ReplicatedStore, event: Stuck, survey: Survey) -> Outcome | None:
@@ -60,7 +79,7 @@ def on_stuck(rules: WholeCluster, store: ReplicatedStore, event: Stuck, survey: 
 
 
 def on_append(rules: WholeCluster, store: ReplicatedStore, event: Append, survey: Survey) -> Outcome | None:
-    linked = {host for host in store.hosts if survey.network.are_linked(host, event.leader)}
+    linked = {host for host in store.hosts if survey.network.are_peers(host, event.leader)}
     forwarded = [
         proposal
         for proposal in store.queued

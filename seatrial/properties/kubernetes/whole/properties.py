@@ -220,6 +220,7 @@ PROPERTIES = (
     components.no_pod_goes_to_a_tainted_node,
     traffic.health_check_is_accurate,
     traffic.forwards_only_to_healthy,
+    evolve(access.unauthorised_is_refused, is_replaceable=True),
     raft_witnesses.leader_replaced,
     store.write_acknowledged,
     witnesses.host_died,

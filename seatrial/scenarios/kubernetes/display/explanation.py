@@ -56,6 +56,7 @@ def faults_in(states: Locals) -> Iterator[str]:
     if isinstance(faults, Network):
         if faults.links:
             yield describe_cuts(faults.links)
+        yield from map(str, sorted(faults.conditions))
         return
     for member in view_of(states).etcd.members:
         if member.is_cut_off:

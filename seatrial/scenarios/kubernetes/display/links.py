@@ -39,7 +39,7 @@ def host_names(hosts: Collection[str], endpoint: Endpoint = Endpoint.RELIABLE) -
 
     If the endpoint is no load balancer, its links are those of the users.
     """
-    entrance = say("the users") if endpoint.is_direct else say("the load balancer")
+    entrance = say("the load balancer") if endpoint.has_balancer else say("the users")
     return [entrance if host == BALANCER else Identifier(host) for host in sorted(hosts, key=_order)]
 
 

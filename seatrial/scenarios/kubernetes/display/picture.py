@@ -14,9 +14,11 @@ from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Thing
 from seatrial.model.kubernetes.api.requests import Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.spec import BALANCER, host_of
+from seatrial.model.kubernetes.runtime import State
+from seatrial.model.kubernetes.spec import BALANCER, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.layout import INTRUDERS
 from seatrial.properties.kubernetes.view import committed
 from seatrial.properties.kubernetes.view_parts import (
     ComponentView,
@@ -37,6 +39,7 @@ KINDS: dict[str, Literal["agent", "gateway", "controller", "store"]] = {
     "etcd": "store",
     "kubelet": "agent",
     "proxy": "agent",
+    "runtime": "agent",
     **dict.fromkeys(("scheduler", *CONTROLLERS), "controller"),
 }
 
@@ -204,7 +207,7 @@ class ClusterPicture:
             yield say("revision {}", revision)
         elif revision is not None and isinstance(process, Apiserver) and self._is_behind(revision):
             yield say("stale cache")
-        if component.name == "proxy" and component.is_up:
+        if component.name == "proxy" and (component.is_up or host.routes):
             yield say("sends to {}", self._destinations(host.routes))
         if component.name == "etcd":
             member = next(member for member in self.store.members if member.id == host.name)
@@ -241,6 +244,8 @@ class ClusterPicture:
         state, expected = states[str(sandbox.state)]
         others = [other for other in self.view.sandboxes if other is not sandbox]
         shares_address = any(other.address == sandbox.address for other in others)
+        if len(containers := self._containers(sandbox)) > 1:
+            state = say("{}, {}/{} ready", state, containers.count(State.RUNNING), len(containers))
         notes = [clauses(state, Identifier(f"IP {sandbox.address}") if shares_address else None)]
         if pod is None:
             notes.append(say("not in the API"))
@@ -252,6 +257,11 @@ class ClusterPicture:
         is_twice = any(other.pod == sandbox.pod for other in others)
         is_alarming = is_astray or is_twice or shares_address or sandbox.state == "failed"
         return Part(Identifier(sandbox.pod), tuple(notes), "workload", is_alarming=is_alarming)
+
+    def _containers(self, sandbox: SandboxView) -> tuple[State, ...]:
+        kubelet = self.processes[kubelet_on(sandbox.host)]
+        assert isinstance(kubelet, Kubelet)
+        return next(item.containers for item in kubelet.sandboxes if item.address == sandbox.address)
 
     def _outage(self) -> Iterator[Fact]:
         """Say why the API is unavailable, unless the line on etcd already does."""
@@ -293,7 +303,7 @@ class ClusterPicture:
     def _requests(self) -> Iterator[Fact]:
         """Yield the user's latest request, and the acknowledged objects that a read omitted."""
         for user in self.users:
-            client = Identifier(user.id if host_of(user.id) else "kubectl")
+            client = Identifier(user.id if host_of(user.id) or user.who in INTRUDERS else "kubectl")
             if user.waits is not None:
                 yield Fact(say("{}: {}", client, say("{}: {}", user.waits, say("no answer yet"))))
             elif user.outcomes:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from seatrial.core.liveness import LivenessProperty
-from seatrial.model.kubernetes.api.objects import Lease, Node
+from seatrial.model.kubernetes.api.objects import Lease, Node, Scale
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind
 from seatrial.model.kubernetes.whole.layout import Layout
@@ -35,6 +35,8 @@ ENDPOINT_PHRASES = {
     Endpoint.BALANCER: say("a load balancer on one host that can fail"),
     Endpoint.VIP: say("a virtual IP that moves among the control-plane nodes"),
     Endpoint.FIXED: say("clients that use only the API server on cp1"),
+    Endpoint.PER_NODE: say("a load balancer on every node"),
+    Endpoint.KEEPALIVED: say("keepalived and haproxy on the control-plane nodes"),
 }
 
 
@@ -81,6 +83,10 @@ def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
         yield say("the holder of the virtual IP checks only TCP")
     elif not layout.uses_readyz:
         yield say("the load balancer checks only TCP")
+    if layout.spreads_over_zones:
+        yield say("each workload is spread over the zones")
+    if any(isinstance(value, Scale) and value.needs_majority_ for value in layout.spec.stored):
+        yield say("db needs a majority of its pods")
     counts = (
         say("zones: {}", len({*layout.zones.values()})),
         say("spare hosts: {}", spares),

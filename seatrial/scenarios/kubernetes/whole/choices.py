@@ -131,14 +131,15 @@ class StagedVerbs(WholeClusterVerbs):
     def _leases(self, role: Role) -> Sequence[Hashable]:
         hosts = sorted(map(host_of, self._serving_apiservers()))
         components = {host: self._local(component_on(host, role)) for host in hosts}
-        if any(component.leads for component in components.values()):
+        if self._network.is_over_quota or any(component.leads for component in components.values()):
             return ()
         return [
             ("lease", role, host) for host, component in components.items() if component.memory is not None
         ]
 
     def _turn(self, client: str) -> None:
-        if self._stops_for_placements and client == component_on(host_of(client), Role.SCHEDULER):
+        may_bind = self._stops_for_placements and not self._network.is_over_quota
+        if may_bind and client == component_on(host_of(client), Role.SCHEDULER):
             nodes = self._feasible_nodes(client)
             if len(nodes) > 1:
                 raise _PlacementDue(*(("place", client, node) for node in nodes))

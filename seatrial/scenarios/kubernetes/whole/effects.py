@@ -53,10 +53,17 @@ def _longest(durations: Sequence[Duration]) -> Duration:
 
 def _writes(courses: Courses, wait: Duration) -> Effect:
     heading = say("API writes")
-    for course in courses:
-        if cause := course.unmet.get(writes_succeed.name):
-            return Effect(heading, "fails", say("FAIL until repair"), cause=cause)
-    return _pause(heading, wait)
+    failing = [course for course in courses if writes_succeed.name in course.unmet]
+    if not failing:
+        return _pause(heading, wait)
+    worst = min(failing, key=lambda course: course.after.has_api)
+    if not worst.after.has_api:
+        text = say("FAIL until repair")
+    elif worst.after.is_over_quota:
+        text = say("FAIL until repair, but reads work")
+    else:
+        text = say("some FAIL until repair")
+    return Effect(heading, "fails", text, cause=worst.unmet[writes_succeed.name])
 
 
 def _new_pods(courses: Courses, wait: Duration) -> Effect:
@@ -92,8 +99,10 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
         is_restored = all(course.after.workloads[index].is_restored for course in courses)
         text = say("serves") if is_restored else say("serves, on stale routes")
         return Effect(heading, "ok", text, serving=replicas)
-    status: Literal["reduced", "down"] = "reduced" if serving else "down"
+    status: Literal["reduced", "down"] = "reduced" if serving >= workload.needed else "down"
     share = say("{some} of {all}", some=serving, all=replicas) if serving else say("DOWN")
+    if 0 < serving < workload.needed:
+        share = say("DOWN ({})", share)
     if finally_serving == serving:
         if serving >= min(course.before.workloads[index].serving for course in courses):
             text = say("{}, as before", share)

@@ -10,6 +10,7 @@ from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.scenarios.kubernetes.display.explanation import view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
@@ -37,7 +38,7 @@ from seatrial.scenarios.kubernetes.whole.settled_key import (
 )
 from seatrial.support.text import Identifier, joined, say
 
-SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS))
+SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 """The budgets with which 0 leaves out some incidents."""
 
 
@@ -60,7 +61,7 @@ class ClusterFailures(StagedVerbs):
         *SWITCHES,
         *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
         *("terms", "batches", "user-pods", "writes", "pods", "placements"),
-        *("operations", "forced-deletions", "member-changes"),
+        *("operations", "forced-deletions", "member-changes", "intrusions"),
     )
 
     def __init__(self, script: Script, memo: set[Hashable]) -> None:
@@ -75,7 +76,7 @@ class ClusterFailures(StagedVerbs):
             if name in given and (name not in SWITCHES or values[name]):
                 remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
                 raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
-        if not values["deaths"] and not values["cuts"]:
+        if not any(values[name] for name in ("deaths", "cuts", *KINDS)):
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
         may_have_scaled = values["operations"]
         most_replicas = values["pods"] if may_have_scaled else values["replicas"]
@@ -98,22 +99,32 @@ class ClusterFailures(StagedVerbs):
             assumed.append(say("the load balancer never fails (--api-endpoint balancer lets it)"))
         if endpoint is Endpoint.BALANCER:
             assumed.append(say("API clients reach the load balancer while it is up"))
+        if endpoint is Endpoint.PER_NODE:
+            assumed.append(say("users try every API server, as the nodes do"))
         if endpoint is not Endpoint.FIXED and uses_readyz(values):
             assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
-        if is_new and not values[FIRST_NODES.name]:
-            assumed.append(say("pods start spread over nodes, not zones (--first-nodes places them)"))
+        if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
+            assumed.append(say("pods start spread over nodes, not zones (--spread-zones changes that)"))
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
         options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
         omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
-        return say("assumed: {}", joined("; ", assumed)), omitted
+        lines = [say("assumed: {}", joined("; ", assumed)), omitted]
+        if off := [kind for kind in KINDS.values() if not values[kind.name]]:
+            switches = Identifier(" ".join(f"--{kind.name} 1" for kind in off))
+            lines.append(
+                say("also not checked: {}. Add them with {}", [kind.omission for kind in off], switches)
+            )
+        return *lines, say("not modelled: DNS, overload, and clients that hang on a lost server")
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
         if not layout_of(values).zones:
             return [say("NOT CHECKED: losing the only zone, which stops everything; see --zones")]
         if [incident.verb for incident in interruption] == [ClusterFailures.crash_zone.__name__]:
+            if values["spread-zones"] or values["stateful-quorum"]:
+                return []
             return [say("all replicas may start in that zone; --first-nodes chooses their nodes")]
         return []
 
@@ -189,7 +200,8 @@ class ClusterFailures(StagedVerbs):
         pods = self._view.pods if self.script.parameters[FIRST_NODES.name] else ()
         zones: dict[str | None, list[tuple[Any, ...]]] = {}
         for host in (*self._hosts, BALANCER):
-            damage = (host in network.dead, sum(host in link for link in network.links))
+            conditions = sorted(item.name for item in network.conditions if item.host == host)
+            damage = (host in network.dead, sum(host in link for link in network.links), *conditions)
             own = tuple(pod.name for pod in pods if pod.node == host)
             zones.setdefault(zone_of.get(host), []).append((role_of(host, network.endpoint), damage, own))
         return tuple(sorted(tuple(sorted(hosts)) for hosts in zones.values()))

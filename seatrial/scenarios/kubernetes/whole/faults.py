@@ -14,6 +14,7 @@ from seatrial.core.incidents import Incident
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.conditions import KINDS, Condition, ConditionKind
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.support.text import Identifier, say
@@ -100,7 +101,7 @@ class Verb:
     Attributes:
         name: The method of the cluster.
         kind: The kind of the model's action that it takes.
-        budget: The parameter that limits those actions.
+        budget: The parameter that limits those actions, if any.
         applies: Whether the verb can be called.
         describe: Its sentence in reports.
         button: Its label in ``play``, unless the console has a control of its own.
@@ -108,7 +109,7 @@ class Verb:
 
     name: str
     kind: str
-    budget: str
+    budget: str | None
     applies: Callable[..., bool]
     describe: Callable[..., str]
     button: Callable[..., str] | None = None
@@ -121,7 +122,7 @@ class Fault:
     Attributes:
         targets: Lists the arguments of its verbs.
         repair: The verb that undoes it, unless that is `HEAL`.
-        category: ``host``, ``zone`` or ``partition``.
+        category: ``host``, ``zone``, ``partition`` or ``condition``.
         is_counted: Whether it is one of the failures in "survives any 2 hosts", or the like.
         shape: Returns the name of its box in the picture, if a click on that causes or repairs it.
     """
@@ -161,6 +162,32 @@ def _restart(describe: Callable[..., str], button: Callable[..., str]) -> Verb:
     applies = Situation.may_return
     return Verb(
         name="restart", kind="return", budget="returns", applies=applies, describe=describe, button=button
+    )
+
+
+def _condition(kind: ConditionKind) -> Fault:
+    def targets(situation: Situation) -> list[Arguments]:
+        return [(member.name,) for member in situation.view.etcd.members] if kind.is_per_member else [()]
+
+    def is_in_force(situation: Situation, host: str = "") -> bool:
+        return Condition(kind.name, host) in situation.network.conditions
+
+    def may_begin(situation: Situation, host: str = "") -> bool:
+        return situation.is_up(host) and not is_in_force(situation, host)
+
+    def verb(name: str, action: str, applies: Callable[..., bool], text: Callable[[str], str]) -> Verb:
+        def describe(_: Situation, host: str = "") -> str:
+            return text(host)
+
+        return Verb(name=name, kind=action, budget=None, applies=applies, describe=describe, button=describe)
+
+    cause, repair = kind.verbs
+    return Fault(
+        targets=targets,
+        failure=verb(cause, kind.name, may_begin, kind.onset),
+        repair=verb(repair, "mend", is_in_force, kind.repair),
+        category="condition",
+        is_counted=False,
     )
 
 
@@ -246,6 +273,7 @@ FAULTS = (
         category="partition",
         is_counted=False,
     ),
+    *map(_condition, KINDS.values()),
 )
 """The order decides which of several outages is shown, and so its trace id. Add new faults at the end."""
 

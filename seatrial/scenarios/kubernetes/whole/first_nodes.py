@@ -13,6 +13,7 @@ from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.clusters import address
+from seatrial.scenarios.kubernetes.whole.layout import next_nodes
 
 BASE = 16
 """More than the number of hosts that run pods."""
@@ -104,13 +105,15 @@ def other_placements(
 ) -> Iterator[int]:
     """Yield the other values of the parameter that spread the pods evenly, in any order of creation.
 
+    With ``spread-zones``, each workload is even over the zones, and the pods are even within each zone.
+
     Args:
         layout: The cluster with the default placement.
         values: Its parameters.
         by_host: Whether to tell symmetric hosts and zones apart.
         by_name: The classes whose pods are told apart.
     """
-    hosts = _pod_hosts(values)
+    hosts = list(map(NodeName, _pod_hosts(values)))
     pods = _initial_pods(layout)
     labels = [pod.name if type(pod) in by_name else type(pod).__name__ for pod in pods]
 
@@ -125,17 +128,26 @@ def other_placements(
     fewest, fuller_hosts = divmod(len(pods), len(hosts))
     seen = {key([pod.node for pod in pods])}
 
-    def extend(nodes: tuple[str, ...]) -> Iterator[int]:
+    def choices(nodes: Sequence[NodeName]) -> list[NodeName]:
+        if not values["spread-zones"]:
+            may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
+            return [host for host in hosts if nodes.count(host) < fewest + may_exceed]
+        candidates = next_nodes(values, hosts, layout.zones, nodes)
+        lightest = {
+            layout.zones[host]: nodes.count(host)
+            for host in sorted(candidates, key=nodes.count, reverse=True)
+        }
+        return [host for host in candidates if nodes.count(host) == lightest[layout.zones[host]]]
+
+    def extend(nodes: tuple[NodeName, ...]) -> Iterator[int]:
         if key(nodes) in seen:
             return
         seen.add(key(nodes))
         if len(nodes) == len(pods):
             yield _encode(nodes, hosts)
             return
-        may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
-        for host in hosts:
-            if nodes.count(host) < fewest + may_exceed:
-                yield from extend((*nodes, host))
+        for host in choices(nodes):
+            yield from extend((*nodes, host))
 
     return extend(())
 

@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
-from seatrial.scenarios.kubernetes.whole.health import health_of, restored_replicas
+from seatrial.scenarios.kubernetes.whole.health import health_of, needed_replicas, restored_replicas
 from seatrial.support.text import Identifier, say
 
 
@@ -43,7 +43,7 @@ def new_pod_runs(states: Locals) -> PropertyResult:
 @always(Shape.ALL, object, cites="")
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
-    return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET))
+    return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET), accepts_majority=True)
 
 
 @always(Shape.ALL, object, cites="")
@@ -52,12 +52,19 @@ def keeps_serving(states: Locals) -> PropertyResult:
     return health_of(states, view_of(states)).interruption
 
 
-def missing_replicas(states: Locals, workloads: Collection[str]) -> PropertyResult:
-    """Describe the first of some workloads that does not have its replicas running on Ready nodes."""
+def missing_replicas(
+    states: Locals, workloads: Collection[str], *, accepts_majority: bool = False
+) -> PropertyResult:
+    """Describe the first of some workloads that does not have its replicas running on Ready nodes.
+
+    If it `accepts_majority`, a workload that needs a majority may lack the rest.
+    """
     owners = restored_replicas(view_of(states))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     for scale in store.latest.values(Scale):
         count = owners.count(scale.name)
+        if accepts_majority and scale.needs_majority_ and count >= needed_replicas(scale):
+            continue
         if scale.name in workloads and count != scale.replicas:
             return say(
                 "{} has {} of its {} replicas on Ready nodes", Identifier(scale.name), count, scale.replicas

@@ -5,12 +5,13 @@ from collections.abc import Collection, Sequence
 from attrs import frozen
 
 from seatrial.model.kubernetes.api.objects import Scale
-from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
+from seatrial.model.kubernetes.spec import BALANCER, USER, kubelet_on, proxy_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.raft.quorum import majority
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.display.explanation import Locals
 from seatrial.support.text import Identifier, say
@@ -20,13 +21,15 @@ from seatrial.support.text import Identifier, say
 class Workload:
     """A Deployment or a StatefulSet, with the number of its replicas that serve.
 
-    It `is_restored` if the API shows all of them running on Ready nodes.
+    It `is_restored` if the API shows all of them running on Ready nodes. It is down while fewer than
+    `needed` serve.
     """
 
     name: str
     replicas: int
     serving: int
     is_restored: bool
+    needed: int = 1
 
 
 @frozen
@@ -41,6 +44,8 @@ class Health:
         nodes: The kubelets that reach one of those.
         is_full: Whether there are Ready nodes for pods, and none has room for another.
         workloads: Those that should have replicas.
+        has_api: Whether users reach an API server that serves.
+        is_over_quota: Whether etcd refuses writes.
     """
 
     members: int
@@ -50,12 +55,19 @@ class Health:
     nodes: int
     is_full: bool
     workloads: tuple[Workload, ...]
+    has_api: bool = True
+    is_over_quota: bool = False
 
     @property
     def interruption(self) -> str | None:
         """Which workload does not serve, if any."""
-        names = (Identifier(workload.name) for workload in self.workloads if not workload.serving)
-        return next((say("no replica of {} serves", name) for name in names), None)
+        for workload in self.workloads:
+            name = Identifier(workload.name)
+            if not workload.serving:
+                return say("no replica of {} serves", name)
+            if workload.serving < workload.needed:
+                return say("{} has no majority: {} of {} replicas", name, workload.serving, workload.replicas)
+        return None
 
 
 def health_of(states: Locals, view: KubernetesView) -> Health:
@@ -63,7 +75,9 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     network = next(local for local in states if isinstance(local, Network))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     clients = connected_clients(view, network)
-    sides = [_serving_replicas(view, side, clients) for side in main_sides(view, network)]
+    cases = [
+        [_serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)
+    ]
     restored = restored_replicas(view)
     room = [
         node.capacity - sum(pod.node == node.name for pod in view.pods)
@@ -81,13 +95,32 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
             Workload(
                 scale.name,
                 scale.replicas,
-                min(side.count(scale.name) for side in sides),
+                min(_count_serving(scale, sides) for sides in cases),
                 restored.count(scale.name) == scale.replicas,
+                needed_replicas(scale),
             )
             for scale in sorted(store.latest.values(Scale), key=lambda scale: scale.name != DEPLOYMENT)
             if scale.replicas
         ),
+        has_api=reaches_api(view, network),
+        is_over_quota=network.is_over_quota,
     )
+
+
+def reaches_api(view: KubernetesView, network: Network) -> bool:
+    """Return whether some request of a user reaches an API server that serves."""
+    return any(host in view.serving for host in reachable_hosts(network, USER, (), view.balancer or ()))
+
+
+def needed_replicas(scale: Scale) -> int:
+    """Return the fewest replicas with which a workload works."""
+    return majority(scale.replicas) if scale.needs_majority_ else 1
+
+
+def _count_serving(scale: Scale, sides: Sequence[Sequence[str]]) -> int:
+    """Count a workload's replicas on some sides of a partition. A majority must be on one side."""
+    counts = [side.count(scale.name) for side in sides]
+    return max(counts) if scale.needs_majority_ else sum(counts)
 
 
 def restored_replicas(view: KubernetesView) -> list[str]:
@@ -104,7 +137,7 @@ def connected_clients(view: KubernetesView, network: Network) -> set[str]:
     """Return the running kubelets and kube-proxies that reach an API server that serves."""
     control_hosts = [host.name for host in view.control_planes]
     serving = set(view.serving)
-    running = [kubelet_on(host.name) for host in view.hosts if host.runs("kubelet")]
+    running = [kubelet_on(host.name) for host in view.hosts if host.runs("kubelet") and host.runs("runtime")]
     running += [proxy_on(host.name) for host in view.hosts if host.runs("proxy")]
     return {
         client
@@ -113,8 +146,11 @@ def connected_clients(view: KubernetesView, network: Network) -> set[str]:
     }
 
 
-def main_sides(view: KubernetesView, network: Network) -> list[set[str]]:
-    """Return the sides of a partition on which users may be: the largest that they are not cut off from."""
+def main_sides(view: KubernetesView, network: Network) -> list[list[set[str]]]:
+    """Return the sides of a partition that users reach, for each case that the links leave open.
+
+    Users reach the largest side that they are not cut off from, and both sides of a cut link between zones.
+    """
     sides: list[set[str]] = []
     for host in (host for host in view.hosts if host.is_up):
         linked = [side for side in sides if any(network.are_linked(host.name, other) for other in side)]
@@ -139,7 +175,11 @@ def main_sides(view: KubernetesView, network: Network) -> list[set[str]]:
             main += outside or [set()]
         else:
             main += _largest(outside)
-    return main
+    sites = [side for side in sides if len(side) > 1 and side.isdisjoint(cut_off)]
+    zones = [{zone_of.get(host) for host in side} for side in sites]
+    if BALANCER not in zone_of and len(sites) > 1 and sum(map(len, zones)) == len(set().union(*zones)):
+        return [sites]
+    return [[side] for side in main]
 
 
 def _largest(sides: Sequence[set[str]]) -> list[set[str]]:

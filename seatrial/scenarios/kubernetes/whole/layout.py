@@ -1,6 +1,6 @@
 """Turn the parameters of a whole cluster into its hosts, zones and initial objects."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.core.parameter import Values
 from seatrial.core.process import replace
@@ -18,8 +18,10 @@ from seatrial.model.kubernetes.api.objects import (
 )
 from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
+from seatrial.model.kubernetes.control_plane.scheduler import in_emptiest_zones
 from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import Topology, external, stacked
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET, stateful_name
@@ -38,6 +40,7 @@ LIMITS = (
     "member-changes",
     "restores",
     "placements",
+    "intrusions",
 )
 
 
@@ -59,7 +62,7 @@ def layout_of(values: Values) -> Layout:
         name: DetailedNode(name, capacity, zone=zones[name]) if zones else Node(name, capacity)
         for name, capacity in capacities.items()
     }
-    pods = list(_pods(values, [host for host in pod_hosts if host not in spares]))
+    pods = list(_pods(values, [host for host in pod_hosts if host not in spares], zones))
     stored: list[Value] = [
         *pods,
         Endpoints(SERVICE, frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)),
@@ -72,7 +75,7 @@ def layout_of(values: Values) -> Layout:
     names = [*(f"p{number}" for number in range(1, values["pods"] + 1)), *bare_pods]
     largest_scale = values["pods"] // 2
     if values["stateful-replicas"]:
-        stored.append(Scale(STATEFUL_SET, values["stateful-replicas"]))
+        stored.append(Scale(STATEFUL_SET, values["stateful-replicas"], bool(values["stateful-quorum"])))
         components.append(Role.STATEFUL_SET)
         names += map(stateful_name, range(max(values["stateful-replicas"], largest_scale)))
     spec = Spec(
@@ -81,6 +84,7 @@ def layout_of(values: Values) -> Layout:
             Worker(
                 name,
                 capacity,
+                containers=values["containers"],
                 runs=tuple((pod.name, pod.uid) for pod in pods if pod.node == name),
                 has_proxy=True,
             )
@@ -112,6 +116,8 @@ def layout_of(values: Values) -> Layout:
         uses_readyz=uses_readyz(values),
         limits={name.replace("-", "_"): values[name] for name in LIMITS},
         endpoint=endpoint,
+        conditions=tuple(kind for kind in KINDS.values() if values[kind.name]),
+        spreads_over_zones=bool(values["spread-zones"]),
     )
 
 
@@ -138,13 +144,28 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
     return zones
 
 
-def _pods(values: Values, hosts: Sequence[NodeName]) -> Iterator[Pod]:
-    """Yield the initial pods, on the hosts in turn. The controllers create those that do not fit."""
+def _pods(values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str]) -> Iterator[Pod]:
+    """Yield the initial pods, each on the emptiest host. The controllers create those that do not fit."""
     wanted = [Pod(f"p{number}") for number in range(1, values["replicas"] + 1)]
     wanted += [StatefulPod(stateful_name(ordinal)) for ordinal in range(values["stateful-replicas"])]
-    places = [(node, slot) for slot in range(1, values["capacity"] + 1) for node in hosts]
-    for uid, (pod, (node, slot)) in enumerate(zip(wanted, places, strict=False), 1):
-        yield replace(pod, uid=uid, node=node, address=address(node, slot))
+    nodes: list[NodeName] = []
+    for uid, pod in enumerate(wanted, 1):
+        if candidates := next_nodes(values, hosts, zones, nodes):
+            node = min(candidates, key=nodes.count)
+            nodes.append(node)
+            yield replace(pod, uid=uid, node=node, address=address(node, nodes.count(node)))
+
+
+def next_nodes(
+    values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str], used: Sequence[NodeName]
+) -> list[NodeName]:
+    """Return the hosts that can take the next initial pod, given those of the earlier ones."""
+    feasible = [host for host in hosts if used.count(host) < values["capacity"]]
+    if not values["spread-zones"]:
+        return feasible
+    replicas = values["replicas"]
+    siblings = used if len(used) < replicas else used[replicas:]
+    return in_emptiest_zones(feasible, siblings, zones)
 
 
 def _object_name(index: int) -> str:

@@ -11,6 +11,7 @@ from attrs import field, frozen
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.lists import AmbiguousList, read_json_names
 from seatrial.core.parameter import MAX_SIZE, EventsParameter, OptionalParameter, Parameter, Values
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS, LABELS
 from seatrial.scenarios.kubernetes.whole.typed_zones import (
@@ -27,6 +28,7 @@ MAX_HOSTS = 7
 
 MAX_WORKERS = 10
 MAX_REPLICAS = 20
+MAX_CONTAINERS = 4
 MAX_SPARE_HOSTS = 6
 MAX_POD_NAMES = 1000
 
@@ -300,6 +302,9 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         *placements,
         OptionalParameter("replicas", "pods of the Deployment web", 2, maximum=MAX_REPLICAS),
         OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
+        off("stateful-quorum", "1 makes db work only while a majority of its pods does", maximum=1),
+        off("spread-zones", "1 spreads the pods of each workload over the zones", maximum=1),
+        OptionalParameter("containers", "containers in each pod", 1, minimum=1, maximum=MAX_CONTAINERS),
         OptionalParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
         HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
         ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
@@ -321,6 +326,11 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         ),
         Placement("spare-zones", "the zones that the spare hosts fill in turn", 0, max_hosts=MAX_SPARE_HOSTS),
         off("restores", "restores of etcd from a backup", is_fault=True),
+        *(
+            off(kind.name, f"1 adds a fault: {kind.summary}", maximum=1, is_fault=True)
+            for kind in KINDS.values()
+        ),
+        off("intrusions", "requests of an anonymous user, and of one who may only view", is_fault=True),
         Parameter("writes", "objects that the user creates", 3, minimum=1, maximum=MAX_SIZE),
         Parameter(
             "pods", "the highest number in a pod's name", _enough_names, minimum=1, maximum=MAX_POD_NAMES
@@ -345,8 +355,8 @@ def _enough_names(values: Values) -> int:
 
 def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameter values are inconsistent."""
-    if values["pods"] < values["replicas"]:
-        return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
+    if problem := _validate_workloads(values):
+        return problem
     if ENDPOINTS[values["api-endpoint"]] is Endpoint.FIXED and values["health-check"]:
         return "--health-check has no effect with --api-endpoint fixed, which checks nothing; remove it"
     hosts = max(values["control-planes"], values["workers"], values.get("members", 0))
@@ -358,6 +368,16 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
         is_newer = parameter.name not in {*FIRST_REVISION_PARAMETERS, "revision"}
         if is_newer and values[parameter.name] != parameter.default_value(values):
             return f"the model of revision 1 has no {parameter.option}; remove it, or use a newer run"
+    return None
+
+
+def _validate_workloads(values: Mapping[str, Any]) -> str | None:
+    if values["pods"] < values["replicas"]:
+        return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
+    if values["stateful-quorum"] and not values["stateful-replicas"]:
+        return "--stateful-quorum has no effect without a StatefulSet; add --stateful-replicas 3"
+    if values["spread-zones"] and values["zones"] == 1 and not _named_zones(values):
+        return "--spread-zones has no effect in one zone; add --zones 3"
     return None
 
 

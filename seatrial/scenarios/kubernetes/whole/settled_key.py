@@ -69,7 +69,7 @@ def final_key(
 ) -> Hashable:
     """Like `coarse_key` after the last incident and its election, when links matter only by their effects."""
     sides = main_sides(view, network)
-    if len(sides) > 1:
+    if len(sides) > 1 or len(sides[0]) > 1:
         return coarse_key(store, network, states)
     facts = _facts(store, evolve(network, links=frozenset()), states)
     unbound = facts.pop("")
@@ -78,7 +78,7 @@ def final_key(
     for host in view.hosts:
         name = host.name
         facts[name] += (
-            f"reach {name in sides[0]} {kubelet_on(name) in clients} {proxy_on(name) in clients}",
+            f"reach {name in sides[0][0]} {kubelet_on(name) in clients} {proxy_on(name) in clients}",
             f"etcd {name in connected} {host.api}",
         )
     for name in view.serving:
@@ -128,6 +128,7 @@ def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]
         frozenset(_facts(store, network, states).items()),
         network.links,
         network.cut,
+        network.conditions,
         _log_ranks(servers),
         _ranks([server.durable.current_term for server in servers]),
         tuple(lease.holder for lease in store.latest.values(Leadership)),
@@ -152,10 +153,8 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
         facts[node.name].append(f"node {node.capacity} {node.tainted} {node.no_execute}")
     for member in store.members:
         facts[member.id].append(f"member {member.is_up} {store.is_vacant(member.id)}")
-    for host in network.dead:
-        facts[host].append("dead")
-    for host in chain(*network.links):
-        facts[host].append("cut")
+    for host, fact in _faults(network):
+        facts[host].append(fact)
     routes = {address for local in states if isinstance(local, Proxy) for address in local.backends}
     for local in states:
         for process, fact in _process_facts(local, pods, routes):
@@ -170,13 +169,21 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
     return {host: tuple(sorted(own)) for host, own in facts.items()}
 
 
+def _faults(network: Network) -> Iterator[tuple[str, str]]:
+    yield from ((host, "dead") for host in network.dead)
+    yield from ((condition.host, condition.name) for condition in network.conditions)
+    yield from ((host, "cut") for host in chain(*network.links))
+
+
 def _process_facts(local: Any, pods: Mapping[int, str], routes: Collection[str]) -> Iterator[tuple[str, str]]:
     match local:
         case Kubelet():
-            yield local.id, f"kubelet {type(local.memory).__name__}"
+            yield local.id, f"kubelet {type(local.memory).__name__} {local.has_runtime_}"
             for sandbox in local.sandboxes:
                 state = f"{sandbox.containers} {sandbox.is_ending} {sandbox.address in routes}"
                 yield local.id, f"sandbox {pods.get(sandbox.uid)} {state}"
+        case Proxy(is_up=False):
+            yield local.id, "stopped proxy"
         case Component(memory=None):
             yield local.id, f"stopped {local.role}"
         case Apiserver():

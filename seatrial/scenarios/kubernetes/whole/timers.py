@@ -20,8 +20,15 @@ FAILED_CHECKS = 3
 CHECK_TIMEOUT = 10
 
 # kube-vip: --leaseDuration and --leaseRetry.
-VIP_LEASE_DURATION = 5
-VIP_RETRY_PERIOD = 1
+VIP_LEASE_DURATION = 15
+VIP_RETRY_PERIOD = 2
+
+# keepalived: a backup takes over after three advertisements (advert_int) and a skew of up to one more.
+VRRP_TAKEOVER = 4
+
+# k3s: the interval of the agent's health checks, and the timeout of its dialer.
+AGENT_CHECK_INTERVAL = 1
+AGENT_DIAL_TIMEOUT = 10
 
 # Kubernetes: RecommendedDefaultLeaderElectionConfiguration, and JitterFactor of client-go.
 LEASE_DURATION = 15
@@ -59,6 +66,8 @@ ENDPOINT_FAILOVER = {
     Endpoint.BALANCER: HEALTH_CHECK,
     Endpoint.VIP: _takeover("vip-lease", VIP_LEASE_DURATION, VIP_RETRY_PERIOD),
     Endpoint.FIXED: NO_WAIT,
+    Endpoint.PER_NODE: Duration(0, AGENT_CHECK_INTERVAL + AGENT_DIAL_TIMEOUT, ("agent-check",)),
+    Endpoint.KEEPALIVED: Duration(0, VRRP_TAKEOVER, ("vrrp",)) + HEALTH_CHECK,
 }
 """Until no client is sent to a lost API server."""
 

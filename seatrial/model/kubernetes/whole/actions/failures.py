@@ -10,7 +10,8 @@ from seatrial.model.kubernetes.faults import FAULTS, CutOff, Die, Heal, Lives, R
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, kubelet_on, processes_on, proxy_on
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole.actions.parts import PASSED, elected_programs
-from seatrial.model.kubernetes.whole.events import Disconnect, IfPossible, Lost
+from seatrial.model.kubernetes.whole.conditions import BeginCondition, ConditionKind, EndCondition
+from seatrial.model.kubernetes.whole.events import Disconnect, IfPossible, Lost, SwitchRuntime
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import CutLinks, Endpoint, HealLinks, Link, Reconnect
 from seatrial.model.kubernetes.whole.servers import Group
@@ -82,17 +83,43 @@ def programs(layout: Layout, group: Group) -> Iterator[tuple[str, str, Parts, Pa
         yield str(node), "kubelet", ((kubelet_on(node), Crash()),), ((kubelet_on(node), Restart()),)
 
 
+def _all_programs(layout: Layout, group: Group) -> Iterator[tuple[str, str, Parts, Parts]]:
+    """Add the programs that a restore leaves running."""
+    yield from programs(layout, group)
+    for node in map(str, layout.spec.nodes if layout.limits["stops"] else ()):
+        yield node, "kube-proxy", ((proxy_on(node), Crash()),), ((proxy_on(node), Restart()),)
+        stop = ((FAULTS, Lives(node)), (kubelet_on(node), SwitchRuntime(is_up=False)))
+        yield node, "runtime", stop, ((kubelet_on(node), SwitchRuntime(is_up=True)),)
+
+
 def stops(layout: Layout, group: Group) -> Iterator[Action]:
-    for host, name, stop, _ in programs(layout, group) if layout.limits["stops"] else ():
+    for host, name, stop, _ in _all_programs(layout, group) if layout.limits["stops"] else ():
         text = say("{} on {} stops", Identifier(name), host)
         yield Action("stop", (*stop, (FAULTS, Spend("stops"))), description=text, unit=(host, name))
 
 
 def resumptions(layout: Layout, group: Group) -> Iterator[Action]:
     if layout.limits["stops"] or layout.limits["restores"]:
-        for host, name, _, start in programs(layout, group):
+        for host, name, _, start in _all_programs(layout, group):
             text = say("{} on {} starts again", Identifier(name), host)
             yield Action("resume", ((FAULTS, Lives(host)), *start), description=text, unit=(host, name))
+
+
+# Conditions
+
+
+def onsets(layout: Layout, kind: ConditionKind) -> Iterator[Action]:
+    for condition in kind.conditions(layout.member_hosts):
+        parts = ((FAULTS, BeginCondition(condition)), (FAULTS, Lives(condition.host)))
+        yield Action(kind.name, parts, description=kind.onset(condition.host))
+
+
+def mendings(layout: Layout) -> Iterator[Action]:
+    for kind in layout.conditions:
+        for condition in kind.conditions(layout.member_hosts):
+            yield Action(
+                "mend", ((FAULTS, EndCondition(condition)),), description=kind.repair(condition.host)
+            )
 
 
 # Links

@@ -7,11 +7,12 @@ from seatrial.core.system import Action, ActionKind
 from seatrial.model.kubernetes.actions import on_nodes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.whole.actions import failures, members, messages, operations, traffic
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.servers import Group
 
-FAULT_KINDS = frozenset({"fail", "cut", "cut-link", "die", "stop", "halt", "early-time-out"})
-REPAIR_KINDS = frozenset({"heal", "heal-link", "return", "resume"})
+FAULT_KINDS = frozenset({"fail", "cut", "cut-link", "die", "stop", "halt", "early-time-out", *KINDS})
+REPAIR_KINDS = frozenset({"heal", "heal-link", "return", "resume", "mend"})
 
 BACKGROUND_KINDS = frozenset({"propose", "send", "apply", "time-out"})
 """Raft's fast work. ``quorum`` is left to chance, so that a deposed leader may linger in fuzzed runs."""
@@ -87,6 +88,8 @@ def _operations(layout: Layout, group: Group) -> Kinds:
         yield "scale", "an operator scales a workload", operations.scalings(layout)
         yield "delete", "an operator deletes an object", operations.deletions(layout)
         yield "pin", "a worker stays with one API server", operations.pins(layout)
+    if limits["intrusions"]:
+        yield "intrude", "a user without permission sends a request", traffic.intrusions()
     if limits["forced_deletions"]:
         yield "force-delete", "an operator deletes a pod by force", operations.forced_deletions(layout)
     if limits["member_changes"]:
@@ -111,6 +114,9 @@ def _faults(layout: Layout, group: Group) -> Kinds:
     yield "stop", "one program stops", failures.stops(layout, group)
     yield "die", "a host fails", failures.deaths(layout, group)
     yield "early-time-out", "an etcd member times out in any situation", members.early_timeouts(group)
+    yield "mend", "a quota, a disk or a certificate is repaired", failures.mendings(layout)
+    for kind in layout.conditions:
+        yield kind.name, kind.summary, failures.onsets(layout, kind)
 
 
 def _workers(layout: Layout) -> Spec:

@@ -47,7 +47,9 @@ def _order(kind: str, request: Request, guards: Parts = (), counter: str = "oper
 
 
 def pins(layout: Layout) -> Iterator[Action]:
-    for worker, host in product(layout.workers, layout.control_hosts):
+    for worker, host in product(
+        () if layout.endpoint.is_distributed else layout.workers, layout.control_hosts
+    ):
         parts = ((FAULTS, Choose(worker, host)), (FAULTS, Spend("operations")))
         yield Action(
             "pin", parts, description=say("{} keeps its connections to {}", worker, apiserver_on(host))

@@ -7,8 +7,8 @@ from seatrial.core.process import Message, ProcessId
 from seatrial.core.system import Action, Parts
 from seatrial.model.kubernetes import events as basic
 from seatrial.model.kubernetes.actions import external
-from seatrial.model.kubernetes.api.objects import NodeName, Role
-from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
+from seatrial.model.kubernetes.api.objects import NodeName, Role, Thing
+from seatrial.model.kubernetes.api.requests import Ask, Create, Heartbeat
 from seatrial.model.kubernetes.control_plane.decision import Preferred
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
@@ -30,7 +30,8 @@ from seatrial.model.kubernetes.whole.actions.parts import (
     survey,
     through_servers,
 )
-from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
+from seatrial.model.kubernetes.whole.conditions import QUOTA, Condition, HasCondition
+from seatrial.model.kubernetes.whole.layout import INTRUDERS, OPERATOR, Layout
 from seatrial.model.kubernetes.whole.network import (
     Carries,
     Choose,
@@ -79,11 +80,13 @@ def renewals(layout: Layout) -> Iterator[Action]:
 def exits(layout: Layout, group: Group) -> Iterator[Action]:
     """Yield the exits of leaders that cannot renew their lease. A new process is on standby at once."""
     for host in layout.control_hosts:
-        fails = (*survey(group, events.CheckStore(host)), (apiserver_on(host), PASSED))
+        causes: list[Parts] = [(*survey(group, events.CheckStore(host)), (apiserver_on(host), PASSED))]
+        if QUOTA in layout.conditions:
+            causes.append(((FAULTS, HasCondition(Condition(QUOTA.name))),))
         for program, processes in elected_programs(layout, host).items():
             restarts = tuple(product(processes, (basic.Crash(), basic.Restart())))
             text = say("the {} on {} cannot renew its lease, and exits", program, host)
-            for process in processes:
+            for process, fails in product(processes, causes):
                 yield Action("exit", ((process, events.Leads()), *fails, *restarts), description=text)
 
 
@@ -122,7 +125,10 @@ def _routes(layout: Layout, client: ProcessId) -> Iterator[tuple[ProcessId, Part
         yield apiserver_on(own), ()
         return
     for host in layout.control_hosts:
-        yield apiserver_on(host), ((FAULTS, Connect(client, host)), (BALANCER, PASSED))
+        if layout.endpoint.is_distributed:
+            yield apiserver_on(host), ((FAULTS, Carries(client, host)),)
+        else:
+            yield apiserver_on(host), ((FAULTS, Connect(client, host)), (BALANCER, PASSED))
 
 
 # Users
@@ -140,12 +146,21 @@ def submissions(layout: Layout) -> Iterator[Action]:
             yield Action("submit", parts, description=say("{} asks {}: {}", USER, via, event.request))
 
 
+def intrusions() -> Iterator[Action]:
+    for intruder in INTRUDERS:
+        request = Create(Thing(f"{intruder.id}-object"))
+        text = say("{} asks {}: {}", intruder.id, BALANCER, request)
+        yield Action("intrude", ((intruder.id, events.Order(request)),), description=text)
+
+
 def request_timeouts(layout: Layout) -> Iterator[Action]:
     users = [USER]
     if layout.spec.bare_pods:
         users.append(KUBECTL.id)
     if layout.limits["operations"] or layout.limits["forced_deletions"]:
         users.append(OPERATOR.id)
+    if layout.limits["intrusions"]:
+        users += [intruder.id for intruder in INTRUDERS]
     for user in users:
         yield Action("give-up", ((user, basic.GiveUp()),), description=say("{} gives up waiting", user))
 

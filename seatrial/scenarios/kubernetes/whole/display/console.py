@@ -8,8 +8,11 @@ from attrs import evolve
 from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
 from seatrial.core.headline import Importance
 from seatrial.core.picture import Host, Picture, wire_target
+from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.spec import BALANCER, USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.conditions import EXPIRY
+from seatrial.model.kubernetes.whole.layout import INTRUDERS
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.properties.kubernetes.view import KubernetesView
@@ -20,6 +23,7 @@ from seatrial.scenarios.kubernetes.display.links import host_names
 from seatrial.scenarios.kubernetes.whole.display.headlines import endpoint_events
 from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
 from seatrial.scenarios.kubernetes.whole.faults import VERBS, Situation, possible_verbs
+from seatrial.scenarios.kubernetes.whole.health import reaches_api
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -27,7 +31,10 @@ class WholeClusterConsole(Console):
     """A failure takes effect at once. The cluster reacts when the player lets time pass."""
 
     view: KubernetesView
-    verbs = (*dict.fromkeys(verb.name for verb in VERBS), "cut", "create_pod", "settle")
+    verbs = (
+        *dict.fromkeys(verb.name for verb in VERBS),
+        *("cut", "create_pod", "settle", "stop", "start", "fail_container", "write_as"),
+    )
     opening = (SETTLE,)
     is_default = True
 
@@ -58,6 +65,28 @@ class WholeClusterConsole(Console):
             yield evolve(self._link(host.name, BALANCER), target=wire_target(host.name, "above"))
         for first, second in combinations(self.view.etcd.members, 2):
             yield evolve(self._link(first.name, second.name), group=say("More network failures"))
+        for pod in dict.fromkeys(self.view.running):
+            call = Call("fail_container", (str(pod),))
+            yield Control(say("a container of {} fails", pod), (call,), group=say("Other failures"))
+        yield from self._program_controls()
+        for user in (str(intruder.id) for intruder in INTRUDERS):
+            call = Call("write_as", (user,))
+            yield Control(
+                say("write as {}", Identifier(user)), (call,), group=say("Users without permission")
+            )
+
+    def _program_controls(self) -> Iterator[Control]:
+        for host in (host for host in self.view.hosts if host.is_up):
+            programs = ["etcd"] if host.member is not None else []
+            if host.api is not None:
+                programs += ["apiserver", "scheduler", "controller-manager"]
+            if host.api is not None or host in self.view.workers:
+                programs += ["kubelet", "kube-proxy", "runtime"]
+            for program in programs:
+                is_up = host.runs(program)
+                text = say("stop {} on {}" if is_up else "start {} on {}", Identifier(program), host.name)
+                call = Call("stop" if is_up else "start", (str(host.name), program))
+                yield Control(text, (call,), group=say("Stop or start a program"))
 
     def _fault_controls(self) -> Iterator[Control]:
         store = next(local for local in self.locals if isinstance(local, ReplicatedStore))
@@ -66,7 +95,9 @@ class WholeClusterConsole(Console):
             if verb.button is None:
                 continue
             control = Control(verb.button(situation, *arguments), (Call(verb.name, arguments),))
-            if fault.shape is None:
+            if fault.category == "condition":
+                yield evolve(control, group=say("Other failures"))
+            elif fault.shape is None:
                 yield evolve(control, group=say("More network failures"))
             else:
                 yield evolve(control, target=fault.shape(*arguments))
@@ -88,7 +119,7 @@ class WholeClusterConsole(Console):
 
     def _link(self, *ends: str) -> Control:
         endpoint = self._network.endpoint
-        names = host_names(ends, endpoint) if endpoint.is_direct else ends
+        names = host_names(ends, endpoint) if not endpoint.has_balancer else ends
         if ends in self.view.cut_links:
             return Control(say("reconnect {} and {}", *names), reconnecting([ends], self.view.cut_links))
         return Control(say("disconnect {} and {}", *names), (Call("cut", ends),))
@@ -122,11 +153,26 @@ class WholeClusterConsole(Console):
                 yield say("mark {} for deletion", pod.name)
 
     def terminal(self) -> list[str]:
+        return [*self._kubectl(), *self._requests_of_a_pod()]
+
+    def _requests_of_a_pod(self) -> Iterator[str]:
+        """Yield who answers the first running pod, through the Service and at another pod's address."""
+        for source in self.view.running[:1]:
+            others = [pod.address for pod in self.view.pods if pod.address and pod.name != source]
+            yield ""
+            for target in (SERVICE, *others[:1]):
+                names = (name or say("no answer") for name in self.view.responders(source, target))
+                yield say("{}  # {}", Identifier(f"{source}$ curl {target}"), joined(", ", names))
+
+    def _kubectl(self) -> list[str]:
         command = Identifier("$ kubectl get nodes,pods")
-        if outage := self.view.outage:
+        outage = self.view.outage
+        if outage and not (self._network.is_over_quota and reaches_api(self.view, self._network)):
             hosts = [host.name for host in self.view.control_planes]
             reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
-            if any(self.view[host].runs("apiserver") for host in reached):
+            if self._network.has(EXPIRY):
+                error = "Unable to connect to the server: x509: certificate has expired"
+            elif any(self.view[host].runs("apiserver") for host in reached):
                 error = "Error from server: etcdserver: request timed out"
             else:
                 error = "Unable to connect to the server: i/o timeout"

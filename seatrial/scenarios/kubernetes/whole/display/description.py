@@ -54,8 +54,9 @@ class FullClusterDescription(KubernetesDescription):
 
     def summary(self, local: Any) -> str | None:
         summary = self._for(local).summary(local)
-        if isinstance(local, Network) and local.links:
-            cuts = describe_cuts(local.links, local.endpoint)
+        if isinstance(local, Network) and (local.links or local.conditions):
+            texts = (describe_cuts(local.links, local.endpoint), *map(str, sorted(local.conditions)))
+            cuts = joined("; ", filter(None, texts))
             return joined("; ", (summary, cuts)) if local.dead or local.cut else cuts
         return summary
 
@@ -103,9 +104,12 @@ class FullClusterDescription(KubernetesDescription):
 
 def _network_fields(network: Network) -> Fields:
     choices = (say("{} turns to {}", *pair) for pair in sorted(network.choices))
-    return [
+    fields = [
         (say("hosts down"), joined(", ", host_names(network.dead)) or "none"),
         (say("clients cut off"), joined(", ", sorted(network.cut)) or "none"),
         (say("cut links"), describe_cuts(network.links, network.endpoint) or "none"),
         (say("chosen servers"), joined(", ", choices) or "none"),
     ]
+    if network.conditions:
+        fields.append((say("other faults"), joined("; ", map(str, sorted(network.conditions)))))
+    return fields

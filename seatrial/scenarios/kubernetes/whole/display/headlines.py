@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 
 from seatrial.core.headline import Headline
 from seatrial.core.system import Action
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.scenarios.kubernetes.display import headlines as basic
@@ -13,7 +14,7 @@ from seatrial.scenarios.kubernetes.display.links import describe_cuts
 from seatrial.support.text import say
 
 SELF_EXPLANATORY: dict[str, Callable[[str], Headline]] = {
-    **dict.fromkeys(("cut", "heal", "stop", "join", "backup", "halt", "restore", "pin"), key),
+    **dict.fromkeys(("cut", "heal", "stop", "join", "backup", "halt", "restore", "pin", "mend", *KINDS), key),
     **dict.fromkeys(("exit", "failed-read", "retire"), Headline),
     **dict.fromkeys(("early-time-out", "read"), minor),
 }

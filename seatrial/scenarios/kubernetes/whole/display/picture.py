@@ -7,6 +7,7 @@ from attrs import evolve
 
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire, Zone
 from seatrial.model.kubernetes.spec import BALANCER
+from seatrial.model.kubernetes.whole.conditions import QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view_parts import ComponentView, HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts
@@ -50,6 +51,11 @@ class WholeClusterPicture(ClusterPicture):
             case Endpoint.VIP:
                 note = say("held by {}", pool)
                 yield Host(say("virtual IP"), note=note, above=above, below="connected", ids=[BALANCER])
+            case Endpoint.PER_NODE | Endpoint.KEEPALIVED:
+                is_per_node = self.endpoint is Endpoint.PER_NODE
+                name = say("each node's balancer") if is_per_node else Identifier("keepalived, haproxy")
+                note = say("forwards to {}", pool)
+                yield Host(name, note=note, above=above, below="connected", ids=[BALANCER])
             case Endpoint.FIXED:
                 note = say("clients use only {}", self.control_planes[0].name)
                 yield Host(say("no load balancer"), note=note, above=above, below="connected")
@@ -112,7 +118,7 @@ class WholeClusterPicture(ClusterPicture):
         return super()._node(host) if host.node.is_ready else say("API: NotReady")
 
     def _components(self, host: HostView) -> Iterator[Part]:
-        """Add the container runtime, which fails only with its host.
+        """Add the container runtime.
 
         Beside workers, a control-plane node runs no pods, so its kube-proxy's routes are left out.
         """
@@ -127,8 +133,8 @@ class WholeClusterPicture(ClusterPicture):
                 )  # the full name leaves no room for a star
             elif part.name == "kubelet":
                 yield part
-                yield Part(Identifier("container runtime"), is_down=not host.is_up)
-            else:
+                yield Part(Identifier("container runtime"), is_down=not host.runs("runtime"))
+            elif part.name != "runtime":
                 yield part
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
@@ -138,6 +144,8 @@ class WholeClusterPicture(ClusterPicture):
             yield say("may time out")
         elif component.name == "etcd" and host.member is None:
             yield say("not a member")
+        elif component.name == "etcd" and Condition(STALL.name, host.name) in self.view.conditions:
+            yield say("disk stalled")
         else:
             yield from super()._notes(host, component)
 
@@ -149,7 +157,10 @@ class WholeClusterPicture(ClusterPicture):
     @property
     def _is_endpoint_lost(self) -> bool:
         """Whether an endpoint that can fail keeps users from the API servers that work."""
-        return self.endpoint is not Endpoint.RELIABLE and bool(self.view.serving and self.view.outage)
+        can_fail = (
+            self.endpoint is not Endpoint.RELIABLE and Condition(QUOTA.name) not in self.view.conditions
+        )
+        return can_fail and bool(self.view.serving and self.view.outage)
 
     def _requests(self) -> Iterator[Fact]:
         """During an outage, an earlier success would read as if the API still worked."""
@@ -163,4 +174,5 @@ class WholeClusterPicture(ClusterPicture):
     def _health(self) -> Iterator[Fact]:
         if self.links:
             yield Fact(describe_cuts(self.links, self.endpoint), is_alarming=True)
+        yield from (Fact(str(condition), is_alarming=True) for condition in self.view.conditions)
         yield from super()._health()

@@ -45,7 +45,7 @@ def pods_converge(states: Locals) -> PropertyResult:
     for name, kubelet in expected.kubelets.items():
         if name in expected.informed:
             problems += _wrong_sandboxes(expected, name)
-        for sandbox in in_order(kubelet.sandboxes) if kubelet.memory is not None else ():
+        for sandbox in in_order(kubelet.sandboxes) if kubelet.works else ():
             if not sandbox.is_running:
                 problems.append(say("the container of {} on {} is not restarted", sandbox.pod, name))
     return next(iter(problems), None)

@@ -5,7 +5,7 @@ load balancer's pool is read, but ``health-check-is-accurate`` and ``routes-conv
 """
 
 from functools import cached_property
-from itertools import combinations
+from itertools import combinations, product
 from typing import Any
 
 from seatrial.core.process import replace
@@ -61,7 +61,7 @@ class Expectations:
         voters = configurations.pop()
         running = [status.host for status in survey.statuses if status.host in voters]
         for quorum in combinations(running, majority(len(voters))):
-            if all(self.network.are_linked(*pair) for pair in combinations(quorum, 2)):
+            if all(self.network.are_peers(*pair) for pair in product(quorum, repeat=2)):
                 return {*quorum}
         return set()
 
@@ -102,7 +102,8 @@ class Expectations:
         return self._has(Role.NODE_LIFECYCLE)
 
     def _has(self, role: Role) -> bool:
-        return any(self.locals[component_on(host, role)].memory is not None for host in self.apiservers)
+        components = (self.locals[component_on(host, role)] for host in self.apiservers)
+        return not self.network.is_over_quota and any(item.memory is not None for item in components)
 
     def reaches_api(self, client: str) -> bool:
         """Return whether the links allow a kubelet or a proxy to use an API server that works."""
@@ -111,20 +112,21 @@ class Expectations:
     @property
     def owes_writes(self) -> bool:
         """A TCP health check leaves API servers without a quorum in the pool, and any write may meet one."""
-        return bool(self.backends) and {*self.pool} <= {*self.backends}
+        return bool(self.backends) and {*self.pool} <= {*self.backends} and not self.network.is_over_quota
 
     # Nodes
 
     @cached_property
     def reachable(self) -> set[str]:
         """The nodes whose kubelet runs and reaches the API."""
-        running = (kubelet for kubelet in self.kubelets.values() if kubelet.memory is not None)
+        running = (kubelet for kubelet in self.kubelets.values() if kubelet.works)
         return {kubelet.node for kubelet in running if self.reaches_api(kubelet.id)}
 
     @cached_property
     def informed(self) -> set[str]:
         """The `reachable` nodes, except those whose pods a restore has changed unnoticed."""
-        return {name for name in self.reachable if not _has_missed_restore(self.kubelets[name])}
+        can_report = set() if self.network.is_over_quota else self.reachable
+        return {name for name in can_report if not _has_missed_restore(self.kubelets[name])}
 
     def pauses_evictions(self, node: str, ready: set[str]) -> bool:
         """Return whether no node is `ready`, or a node's zone is unhealthy but not wholly lost."""

@@ -176,7 +176,8 @@ class _Recovery(Races):
 
     def _repair(self) -> bool:
         """Repair one fault, and return whether there was one. The programs of a host start together."""
-        actions = list(filter(self._is_repair, self.script.candidates("return", "resume", "heal", "join")))
+        repairs = self.script.candidates("return", "resume", "heal", "join", "mend")
+        actions = list(filter(self._is_repair, repairs))
         self._recovery.random.shuffle(actions)
         for action in actions:
             self._recovery.begin(str(action))

@@ -63,6 +63,11 @@ class RaftRoutine(KubernetesVerbs):
         """Take an enabled action that has this event, and return whether there was one."""
         return any(map(self.script.try_take, self.script.with_event(event)))
 
+    def _allow(self, parameter: str, what: str, minimum: int = 1) -> None:
+        """Give the model the actions of a parameter that is too low by default."""
+        if self.script.parameters[parameter] < minimum:
+            self.script.grow(parameter, minimum, what)
+
     def _flush(self) -> None:
         """Deliver the messages that can arrive, and let the others time out."""
         self._drain()

@@ -5,9 +5,19 @@ from itertools import combinations
 from typing import Literal, get_args
 
 from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.model.kubernetes.events import FailContainer
 from seatrial.model.kubernetes.faults import Die, Heal, Return
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.conditions import (
+    EXPIRY,
+    QUOTA,
+    STALL,
+    BeginCondition,
+    Condition,
+    ConditionKind,
+    EndCondition,
+)
 from seatrial.model.kubernetes.whole.events import Campaign, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, CutLinks, Endpoint, HealLinks, Link
 from seatrial.model.kubernetes.whole.survey import Query
@@ -17,7 +27,7 @@ from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 from seatrial.support.text import listed
 
-Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet"]
+Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet", "kube-proxy", "runtime"]
 
 
 class FaultVerbs(WholeRoutine):
@@ -89,6 +99,19 @@ class FaultVerbs(WholeRoutine):
         if not self.script.try_take(actions[host, program]):
             raise self.script.impossible(what, reason)
 
+    def fail_container(self, pod: str, number: int = 1) -> None:
+        """Make one container of a running pod fail. Its kubelet restarts it in `settle`, if it can."""
+        count = self.script.parameters["containers"]
+        if type(number) is not int or not 1 <= number <= count:
+            raise WrongUsage(f"invalid number: {number!r}; use 1 to {count}, or pass more containers")
+        pods = [*dict.fromkeys([*(item.name for item in self._view.pods), *self._view.running])]
+        if pod not in pods:
+            raise unknown_name("pod", str(pod), pods, owner="the cluster")
+        what = f"make container {number} of {pod} fail"
+        self._allow("failures", what)
+        if not self._try(FailContainer(pod, number - 1)):
+            raise self.script.impossible(what, "it is not running")
+
     def elect(self, host: str) -> None:
         """Make a member etcd's leader, as if heartbeats had stalled and it had timed out first."""
         self._known([host], "elect", self._store.hosts)
@@ -113,6 +136,45 @@ class FaultVerbs(WholeRoutine):
             return "its member is not running"
         return "its log is outdated" if survey.reaches_quorum(status) else "it reaches no quorum"
 
+    # Conditions
+
+    def exceed_quota(self) -> None:
+        """Make etcd exceed its quota. Reads work, and writes are refused unless they only delete."""
+        self._begin(QUOTA)
+
+    def free_space(self) -> None:
+        """Compact and defragment etcd, and disarm its alarm."""
+        self._end(QUOTA)
+
+    def stall_disk(self, host: str) -> None:
+        """Stall the disk of an etcd member. Its process stays up, but answers no request."""
+        self._known([host], "stall_disk", self._store.hosts)
+        self._begin(STALL, host)
+
+    def recover_disk(self, host: str) -> None:
+        """Let a stalled disk work again."""
+        self._known([host], "recover_disk", self._store.hosts)
+        self._end(STALL, host)
+
+    def expire_certificates(self) -> None:
+        """Let the control plane's certificates expire. No client can use the API, and the pods go on."""
+        self._begin(EXPIRY)
+
+    def renew_certificates(self) -> None:
+        """Renew the certificates, and let the programs load them."""
+        self._end(EXPIRY)
+
+    def _begin(self, kind: ConditionKind, host: str = "") -> None:
+        what = f"add the fault that {kind.onset(host)}"
+        self._allow(kind.name, what)
+        if not self._try(BeginCondition(Condition(kind.name, host))):
+            reason = "the host is down" if host in self._network.dead else "it has already happened"
+            raise self.script.impossible(what, reason)
+
+    def _end(self, kind: ConditionKind, host: str = "") -> None:
+        if not self._try(EndCondition(Condition(kind.name, host))):
+            raise self.script.impossible(f"repair the fault that {kind.onset(host)}", "it has not happened")
+
     # Links
 
     def cut(self, first: str, second: str) -> None:
@@ -120,7 +182,11 @@ class FaultVerbs(WholeRoutine):
         link = frozenset(self._known((first, second), "cut", [*self._hosts, BALANCER]))
         if len(link) == 1:
             raise WrongUsage(f"{first} has no link to itself; name two hosts")
-        if BALANCER in link and self._network.endpoint.is_direct and link.isdisjoint(self._control_hosts):
+        if (
+            BALANCER in link
+            and not self._network.endpoint.has_balancer
+            and link.isdisjoint(self._control_hosts)
+        ):
             raise WrongUsage(
                 "this cluster has no load balancer; cut the link to a control-plane node instead"
             )
@@ -148,6 +214,8 @@ class FaultVerbs(WholeRoutine):
         self._known([host], "pin", self._control_hosts)
         if self._network.endpoint.is_direct:
             raise WrongUsage("every worker already uses one API server, as the cluster has no load balancer")
+        if self._network.endpoint.is_distributed:
+            raise WrongUsage("a worker cannot be pinned with this api_endpoint; use cut() instead")
         self._allow("operations", f"pin {worker}")
         self._try(Choose(worker, host))
 
@@ -208,8 +276,3 @@ class FaultVerbs(WholeRoutine):
         if zone not in zones.values():
             raise unknown_name("zone", str(zone), sorted({*zones.values()}), owner="the cluster")
         return [host for host, own in zones.items() if own == zone]
-
-    def _allow(self, parameter: str, what: str, minimum: int = 1) -> None:
-        """Give the model the actions of a parameter that is too low by default."""
-        if self.script.parameters[parameter] < minimum:
-            self.script.grow(parameter, minimum, what)

@@ -9,6 +9,8 @@ from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.api.requests import Listing, Result
 from seatrial.model.kubernetes.events import ServeCached, Show
 from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
+from seatrial.model.kubernetes.whole.conditions import EXPIRY
+from seatrial.model.kubernetes.whole.layout import INTRUDERS
 from seatrial.model.kubernetes.whole.network import Choose, Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.whole.writes import endpoints_of
@@ -21,9 +23,24 @@ class RequestVerbs(WholeRoutine):
     """`via` is a control-plane host, or None for the load balancer. Servers get requests in turn."""
 
     def write(self, via: str | None = None) -> WriteResult:
-        """Create an object, and return ``"acknowledged"``, ``"timeout"`` or ``"unreachable"``."""
+        """Create an object, and return the result.
+
+        It is ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``.
+        """
         host = self._route_in_turn(via, len(self._local(USER).outcomes))
         return self._write(via, host)
+
+    def write_as(self, user: Literal["anonymous", "viewer"]) -> WriteResult:
+        """Write as a user without a certificate, or as one who may only view. It should be ``"refused"``."""
+        known = [str(intruder.id) for intruder in INTRUDERS]
+        if user not in known:
+            raise unknown_name("user", str(user), known, owner="write_as()")
+        self._allow("intrusions", f"write as {user}")
+        self._prepare_request()
+        host = self._backend
+        self.script.take_first(self._at(user, "intrude"), f"write as {user}")
+        self._finish_request()
+        return self._result_of(user, host)
 
     def read(self, via: str | None = None, *, cached: bool = False) -> ReadResult:
         """List the objects. A `cached` read may be stale, and is ``"refused"`` once the cache is dropped."""
@@ -108,7 +125,7 @@ class RequestVerbs(WholeRoutine):
             self._try(Choose(apiserver_on(host), member))
 
     def _is_unreachable(self, host: str | None) -> bool:
-        return host is None or not self._local(apiserver_on(host)).is_up
+        return host is None or not self._local(apiserver_on(host)).is_up or self._network.has(EXPIRY)
 
     def _write(self, via: str | None, host: str | None) -> WriteResult:
         if (pending := self._local(USER).waits) is not None:
@@ -117,7 +134,10 @@ class RequestVerbs(WholeRoutine):
         self.script.take_first(self._at(USER, "submit"), "write")
         self._finish_request()
         self._try(Choose(USER, None))
-        request, answer = self._local(USER).outcomes[-1]
+        return self._result_of(USER, host)
+
+    def _result_of(self, user: str, host: str | None) -> WriteResult:
+        request, answer = self._local(user).outcomes[-1]
         failure = "unreachable" if self._is_unreachable(host) else "timeout"
         result = WriteResult(failure if answer is Result.UNKNOWN else answer.value)
         result.name = request.value.name

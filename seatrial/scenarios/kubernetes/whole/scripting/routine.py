@@ -82,8 +82,9 @@ class WholeRoutine(RaftRoutine):
             for sandbox in in_order(kubelet.sandboxes):
                 if not sandbox.is_running:
                     self._try(EndSandbox(sandbox.pod))
-                    self._try(RestartContainer(sandbox.pod, 0))
-                    self._try(StartContainer(sandbox.pod, 0))
+                    for number in range(kubelet.containers):
+                        self._try(RestartContainer(sandbox.pod, number))
+                        self._try(StartContainer(sandbox.pod, number))
         for client in self._clients():
             self._turn(client)
 
@@ -92,7 +93,10 @@ class WholeRoutine(RaftRoutine):
         local = self._local(client)
         if not isinstance(local, Component) and client not in self._connected:
             return
-        situation = self._situation(local)
+        is_over_quota = self._network.is_over_quota
+        if is_over_quota and isinstance(local, Component):  # it cannot renew a lease
+            return
+        situation = None if is_over_quota else self._situation(local)
         if situation in self._idle:
             return
         length = self.script.length
@@ -134,8 +138,8 @@ class WholeRoutine(RaftRoutine):
         pool = self._pool
         connected = set()
         for local in self.script.locals:
-            is_running = (isinstance(local, Kubelet) and local.memory is not None) or (
-                isinstance(local, Proxy) and local.is_up
+            is_running = (
+                local.works if isinstance(local, Kubelet) else isinstance(local, Proxy) and local.is_up
             )
             if is_running and serving.intersection(
                 reachable_hosts(self._network, local.id, control_hosts, pool)

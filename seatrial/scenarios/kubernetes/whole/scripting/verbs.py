@@ -1,5 +1,7 @@
 """The verbs of a whole cluster, with those of its operator."""
 
+from itertools import product
+
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Scale
@@ -68,7 +70,8 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def _order(self, request: Request, parameter: str = "operations") -> None:
         what = str(request)
-        self._require_api(what)
+        if not (isinstance(request, Delete) and self._network.is_over_quota and self._view.serving):
+            self._require_api(what)
         self._allow(parameter, what)
         if self._submit(self.script.with_event(events.Order(request)), what) is Result.REFUSED:
             raise self.script.impossible(what, "the API server refuses it")
@@ -207,7 +210,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         self._take_all("reset")
         if not self._try(Query(events.RestoreBackup(bool(bump_revision)))):
             raise self.script.impossible("restore etcd", "the hosts of all members are down")
-        kubelets = {(host, "kubelet") for host in self._hosts}
+        on_nodes = set(product(self._hosts, ("kubelet", "kube-proxy", "runtime")))
         for action in self.script.candidates("resume"):
-            if action.unit not in kubelets:
+            if action.unit not in on_nodes:
                 self.script.try_take(action)
