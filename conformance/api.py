@@ -26,7 +26,7 @@ def pod_path(pod: Json) -> str:
 
 
 class Api:
-    """Keeps one connection per thread."""
+    """Keeps one connection per thread. With an empty token, it sends none."""
 
     def __init__(
         self,
@@ -37,6 +37,8 @@ class Api:
         host: str = HOST,
         source: str = HOST,
         timeout: float = 4,
+        identity: Path | None = None,
+        verify: bool = True,
     ) -> None:
         # The timeout is short, so that an etcd election delays a heartbeat by less than the grace period.
         self._timeout = timeout
@@ -44,6 +46,11 @@ class Api:
         self._source = source
         self._port = port
         self._tls = ssl.create_default_context(cafile=certificate)
+        if identity:
+            self._tls.load_cert_chain(identity)
+        if not verify:
+            self._tls.check_hostname = False
+            self._tls.verify_mode = ssl.CERT_NONE
         self._token = token
         self._connections: dict[int, http.client.HTTPSConnection] = {}
 
@@ -60,7 +67,9 @@ class Api:
             )
         connection = self._connections[thread]
         encoding = "merge-patch+json" if method == "PATCH" else "json"
-        headers = {"Authorization": f"Bearer {self._token}", "Content-Type": f"application/{encoding}"}
+        headers = {"Content-Type": f"application/{encoding}"}
+        if self._token:
+            headers["Authorization"] = f"Bearer {self._token}"
         try:
             connection.request(method, path, None if body is None else json.dumps(body), headers)
             response = connection.getresponse()

@@ -9,21 +9,14 @@ from collections.abc import Callable
 from pathlib import Path
 
 from conformance.api import pod_path
+from conformance.claims import expect
 from conformance.controlplane import EVICTION_SECONDS, ControlPlane, control_plane
+from conformance.faults import FAULT_BEHAVIOURS
 from conformance.manifests import Workload, control_plane_node, manifest, node
 from conformance.schema import default_plugins, differences
 from conformance.settling import observe, settle
 from conformance.snapshot import is_ready, is_terminating, unreachable_effects
 from conformance.waiting import SpoiledError, pause, wait_for, within
-
-
-class RefutedError(Exception):
-    """The real control plane contradicts a claim."""
-
-
-def _expect(holds: object, otherwise: str) -> None:
-    if not holds:
-        raise RefutedError(otherwise)
 
 
 def _tainted(plane: ControlPlane, effect: str) -> set[str]:
@@ -40,7 +33,7 @@ def control_plane_nodes_count(programs: Path) -> None:
         plane.kubelets.silence("w1", "w2")
         placed = [pod for pod in settle(plane).of_kind("Pod") if "nodeName" in pod["spec"]]
         evicted = sum(map(is_terminating, placed))
-        _expect(evicted == 4, f"{evicted} of 4 pods were evicted")
+        expect(evicted == 4, f"{evicted} of 4 pods were evicted")
 
 
 def total_silence_removes_no_execute(programs: Path) -> None:
@@ -53,8 +46,8 @@ def total_silence_removes_no_execute(programs: Path) -> None:
         settle(plane)
         # By a race, one of the other nodes may be tainted as the controller stops evicting.
         evicting = _tainted(plane, "NoExecute")
-        _expect("w1" not in evicting and len(evicting) <= 1, f"NoExecute is on {sorted(evicting)}")
-        _expect(len(_tainted(plane, "NoSchedule")) == 3, "a silent node lacks NoSchedule")
+        expect("w1" not in evicting and len(evicting) <= 1, f"NoExecute is on {sorted(evicting)}")
+        expect(len(_tainted(plane, "NoSchedule")) == 3, "a silent node lacks NoSchedule")
 
 
 def unhealthy_zone_threshold(programs: Path) -> None:
@@ -71,7 +64,7 @@ def unhealthy_zone_threshold(programs: Path) -> None:
         count = len(evicting.intersection(names))
         # By a race, one node may be tainted before the controller classifies the zone.
         as_claimed = count <= 1 if stops[silent, size] else count == silent
-        _expect(as_claimed, f"with {silent} of {size} nodes silent, {count} got NoExecute")
+        expect(as_claimed, f"with {silent} of {size} nodes silent, {count} got NoExecute")
 
 
 def scale_down_prefers_pending(programs: Path) -> None:
@@ -96,7 +89,7 @@ def scale_down_prefers_pending(programs: Path) -> None:
         wait_for("the newer pod to run", lambda: any(map(is_ready, plane.api.items("v1", "Pod"))))
         scale(1)
         (survivor,) = plane.api.items("v1", "Pod")
-        _expect(survivor["metadata"]["uid"] == newer["metadata"]["uid"], "the running pod was deleted")
+        expect(survivor["metadata"]["uid"] == newer["metadata"]["uid"], "the running pod was deleted")
 
 
 def scheduler_exits_without_lease(programs: Path) -> None:
@@ -110,30 +103,25 @@ def scheduler_exits_without_lease(programs: Path) -> None:
         )
         plane.processes.require_running("scheduler")
         plane.api.request("PATCH", lease, {"spec": {"holderIdentity": "rival", "leaseDurationSeconds": 3600}})
-        _expect(within(60, lambda: plane.processes.exit_code("scheduler") is not None), "it kept running")
-        _expect("Leaderelection lost" in plane.processes.log("scheduler"), "it exited for another reason")
+        expect(within(60, lambda: plane.processes.exit_code("scheduler") is not None), "it kept running")
+        expect("Leaderelection lost" in plane.processes.log("scheduler"), "it exited for another reason")
 
 
 def wiped_member_does_not_rejoin(programs: Path) -> None:
     """A wiped etcd follower refuses to start as a new member, and panics as an existing one."""
     with control_plane(programs, members=3) as plane:
-
-        def leadership(member: str) -> tuple[bool, int]:
-            status = json.loads(plane.etcdctl(member, "endpoint", "status", "-w", "json"))[0]["Status"]
-            return status["leader"] == status["header"]["member_id"], status["raftTerm"]
-
-        follower, witness = [member for member in plane.members if not leadership(member)[0]][:2]
-        before = leadership(witness)
+        follower, witness = [member for member in plane.members if not plane.leadership(member)[0]][:2]
+        before = plane.leadership(witness)
         for state, message in (("new", "has already been bootstrapped"), ("existing", "panic: tocommit")):
             plane.processes.kill(follower)
             shutil.rmtree(plane.directory / follower, ignore_errors=True)
             plane.start_member(follower, state)
             exited = within(60, lambda: plane.processes.exit_code(follower) is not None)
             # Only the leader that has seen the member's old log makes it panic.
-            if leadership(witness) != before:
+            if plane.leadership(witness) != before:
                 raise SpoiledError("overload: etcd elected another leader")
-            _expect(exited, f"it kept running with --initial-cluster-state={state}")
-            _expect(message in plane.processes.log(follower), f"it exited without saying {message!r}")
+            expect(exited, f"it kept running with --initial-cluster-state={state}")
+            expect(message in plane.processes.log(follower), f"it exited without saying {message!r}")
 
 
 def every_field_is_classified(programs: Path) -> None:
@@ -142,7 +130,7 @@ def every_field_is_classified(programs: Path) -> None:
         openapi = json.loads(plane.processes.run("kubectl", "get", "--raw", "/openapi/v2"))
         plugins = default_plugins(plane.processes.run("kube-apiserver", "--help"))
     found = differences(openapi, plugins)
-    _expect(not found, "\n  ".join(found))
+    expect(not found, "\n  ".join(found))
 
 
 Behaviour = Callable[[Path], None]
@@ -155,4 +143,5 @@ BEHAVIOURS: tuple[Behaviour, ...] = (
     scheduler_exits_without_lease,
     wiped_member_does_not_rejoin,
     every_field_is_classified,
+    *FAULT_BEHAVIOURS,
 )

@@ -2,7 +2,7 @@
 
 import json
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from http import HTTPStatus
 from pathlib import Path
@@ -49,21 +49,22 @@ TOLERATION_FLAGS = (
 class ControlPlane:
     """The processes of one cluster. Its etcd members are named cp1, cp2 and so on."""
 
-    def __init__(self, programs: Path, directory: Path, members: int) -> None:
+    def __init__(self, programs: Path, directory: Path, members: int, etcd_scheme: str = "http") -> None:
         self.directory = directory
         self.processes = Processes(programs, directory)
         self.members = [f"cp{number + 1}" for number in range(members)]
-        self._client_urls = {member: f"http://{HOST}:{free_port()}" for member in self.members}
+        self.client_urls = {member: f"{etcd_scheme}://{HOST}:{free_port()}" for member in self.members}
         self._peer_urls = {member: f"http://{HOST}:{free_port()}" for member in self.members}
-        self._port = free_port()
-        token = write_credentials(directory, [HOST])
-        write_kubeconfig(directory / "kubeconfig", f"https://{HOST}:{self._port}", token)
-        self.api = Api(self._port, directory / "cert", token)
+        self.port = free_port()
+        self.token = write_credentials(directory, [HOST])
+        write_kubeconfig(directory / "kubeconfig", f"https://{HOST}:{self.port}", self.token)
+        self.api = Api(self.port, directory / "cert", self.token)
         self.kubelets = Kubelets(self.api)
         self.webhook = Webhook(self.api, self.kubelets, directory)
 
-    def start_member(self, member: str, state: str = "new") -> None:
-        client, peer = self._client_urls[member], self._peer_urls[member]
+    def start_member(self, member: str, state: str = "new", flags: Sequence[str] = ()) -> None:
+        """Start a member. The flags override the usual ones."""
+        client, peer = self.client_urls[member], self._peer_urls[member]
         self.processes.start(
             member,
             "etcd",
@@ -74,15 +75,20 @@ class ControlPlane:
             *(f"--listen-client-urls={client}", f"--advertise-client-urls={client}"),
             *(f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}"),
             *("--pre-vote", "--unsafe-no-fsync", "--heartbeat-interval=200", "--election-timeout=1500"),
+            *flags,
         )
 
-    def start_apiserver(self) -> None:
+    def start_apiserver(self, flags: Sequence[str] = (), members: Sequence[str] = ()) -> None:
+        """Start an API server that uses the members, or all. The flags override the usual ones."""
+        replaced = {flag.partition("=")[0] for flag in flags}
+        usual = [flag for flag in APISERVER_FLAGS if flag.partition("=")[0] not in replaced]
         self.processes.start(
             "apiserver",
             "kube-apiserver",
-            f"--etcd-servers={','.join(self._client_urls.values())}",
-            *(f"--bind-address={HOST}", f"--advertise-address={HOST}", f"--secure-port={self._port}"),
-            *APISERVER_FLAGS,
+            f"--etcd-servers={','.join(self.client_urls[member] for member in members or self.members)}",
+            *(f"--bind-address={HOST}", f"--advertise-address={HOST}", f"--secure-port={self.port}"),
+            *usual,
+            *flags,
             *TOLERATION_FLAGS,
         )
 
@@ -93,11 +99,11 @@ class ControlPlane:
 
         wait_for("the API server", serving)
 
-    def start_manager(self) -> None:
+    def start_manager(self, *, leader_election: bool = False) -> None:
         self.processes.start(
             "manager",
             "kube-controller-manager",
-            *("--kubeconfig=kubeconfig", "--secure-port=0", "--leader-elect=false"),
+            *("--kubeconfig=kubeconfig", "--secure-port=0", f"--leader-elect={leader_election}"),
             f"--controllers={','.join(f'{name}-controller' for name in CONTROLLERS)}",
             *("--node-monitor-period=1s", f"--node-monitor-grace-period={GRACE_SECONDS}s"),
             *("--pvclaimbinder-sync-period=2s", "--flex-volume-plugin-dir=flex"),
@@ -117,7 +123,12 @@ class ControlPlane:
         self.processes.start("scheduler", "kube-scheduler", "--config=scheduler.json", "--secure-port=0")
 
     def etcdctl(self, member: str, *arguments: str) -> str:
-        return self.processes.run("etcdctl", f"--endpoints={self._client_urls[member]}", *arguments)
+        return self.processes.run("etcdctl", f"--endpoints={self.client_urls[member]}", *arguments)
+
+    def leadership(self, member: str) -> tuple[bool, int]:
+        """Return whether the member takes itself for the leader, and its term."""
+        status = json.loads(self.etcdctl(member, "endpoint", "status", "-w", "json"))[0]["Status"]
+        return status.get("leader") == status["header"]["member_id"], status["raftTerm"]
 
     def dump(self) -> str:
         """Return the input of `seatrial audit`, produced by the documented command."""
@@ -143,15 +154,22 @@ class ControlPlane:
 
 
 @contextmanager
-def control_plane(programs: Path, members: int = 1) -> Iterator[ControlPlane]:
-    """Start an empty cluster. On exit, end its processes and delete its files."""
+def unstarted_plane(programs: Path, members: int = 1, etcd_scheme: str = "http") -> Iterator[ControlPlane]:
+    """Prepare a cluster whose processes the caller starts. On exit, end them and delete its files."""
     with ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="seatrial-conformance-")))
-        plane = ControlPlane(programs, directory, members)
+        plane = ControlPlane(programs, directory, members, etcd_scheme)
         stack.enter_context(closing(plane.api))
         stack.enter_context(closing(plane.kubelets))
         stack.enter_context(closing(plane.processes))
         stack.enter_context(closing(plane.webhook))
+        yield plane
+
+
+@contextmanager
+def control_plane(programs: Path, members: int = 1) -> Iterator[ControlPlane]:
+    """Start an empty cluster. On exit, end its processes and delete its files."""
+    with unstarted_plane(programs, members) as plane:
         for member in plane.members:
             plane.start_member(member)
         plane.start_apiserver()

@@ -68,6 +68,9 @@ class Processes:
             raise SpoiledError(f"{program} failed: {result.stderr.strip()}")
         return result.stdout
 
+    def pid(self, name: str) -> int:
+        return self._running[name].pid
+
     def exit_code(self, name: str) -> int | None:
         return self._running[name].poll()
 

@@ -8,7 +8,7 @@ from enum import Enum
 
 import click
 
-from conformance.behaviours import RefutedError
+from conformance.claims import RefutedError
 from conformance.waiting import STOP, SpoiledError, StoppedError, pause
 
 ATTEMPTS = 3

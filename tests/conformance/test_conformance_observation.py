@@ -7,7 +7,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parents[2]))
 
-from conformance.behaviours import RefutedError
+from conformance.claims import RefutedError
 from conformance.draining import refused_pods
 from conformance.manifests import MIRROR, UNREACHABLE
 from conformance.runner import Status, run_all
