@@ -116,7 +116,7 @@ def _link(trace: Trace, address: str) -> str:
     if is_from_plugin(trace.scenario) or trust_options(trace.scenario, trace.mutant, trace.property_source):
         raise WrongUsage(
             "the trace needs your own code; to hand it out as one page, use seatrial replay TRACE --play -o "
-            "page.html for Raft, or else seatrial show TRACE -o page.html"
+            "page.html if it can be animated, or else seatrial show TRACE -o page.html"
         )
     return address + encode_link({"trace": trace_field(trace.as_json())})
 

@@ -118,9 +118,9 @@ class Network(Faults):
         return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
 
 
-def is_local(client: str, host: str) -> bool:
-    """Return whether a client bypasses the load balancer. With kubeadm, kube-proxy never does."""
-    return host_of(client) == host and client != proxy_on(host)
+def is_local(client: str, host: str, endpoint: Endpoint = Endpoint.RELIABLE) -> bool:
+    """Return whether a client bypasses the load balancer. kube-proxy does so in k3s, but not with kubeadm."""
+    return host_of(client) == host and (client != proxy_on(host) or endpoint is Endpoint.PER_NODE)
 
 
 @frozen(cache_hash=True)

@@ -18,7 +18,7 @@ def reachable_hosts(
         pool: Those behind the API endpoint.
     """
     own = host_of(client)
-    if own in control_hosts and is_local(client, own):
+    if own in control_hosts and is_local(client, own, network.endpoint):
         hosts = [own]
     elif own and network.endpoint.is_distributed:
         hosts = list(control_hosts)

@@ -105,6 +105,8 @@ class ClusterFailures(StagedVerbs):
             assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
         if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
             assumed.append(say("pods start spread over nodes, not zones (--spread-zones changes that)"))
+        if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
+            assumed.append(say("the pods of db start on different nodes, if there are enough"))
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]

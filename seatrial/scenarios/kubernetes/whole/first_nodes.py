@@ -129,10 +129,10 @@ def other_placements(
     seen = {key([pod.node for pod in pods])}
 
     def choices(nodes: Sequence[NodeName]) -> list[NodeName]:
+        candidates = next_nodes(values, hosts, layout.zones, nodes)
         if not values["spread-zones"]:
             may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
-            return [host for host in hosts if nodes.count(host) < fewest + may_exceed]
-        candidates = next_nodes(values, hosts, layout.zones, nodes)
+            return [host for host in candidates if nodes.count(host) < fewest + may_exceed]
         lightest = {
             layout.zones[host]: nodes.count(host)
             for host in sorted(candidates, key=nodes.count, reverse=True)

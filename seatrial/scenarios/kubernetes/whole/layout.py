@@ -161,11 +161,13 @@ def next_nodes(
 ) -> list[NodeName]:
     """Return the hosts that can take the next initial pod, given those of the earlier ones."""
     feasible = [host for host in hosts if used.count(host) < values["capacity"]]
-    if not values["spread-zones"]:
-        return feasible
-    replicas = values["replicas"]
-    siblings = used if len(used) < replicas else used[replicas:]
-    return in_emptiest_zones(feasible, siblings, zones)
+    is_stateful = len(used) >= values["replicas"]
+    siblings = used[values["replicas"] :] if is_stateful else used
+    if values["spread-zones"]:
+        feasible = in_emptiest_zones(feasible, siblings, zones)
+    if is_stateful and values["stateful-quorum"]:  # such a database keeps its pods on different nodes
+        feasible = in_emptiest_zones(feasible, siblings, {host: host for host in hosts})
+    return feasible
 
 
 def _object_name(index: int) -> str:

@@ -26,9 +26,9 @@ VIP_RETRY_PERIOD = 2
 # keepalived: a backup takes over after three advertisements (advert_int) and a skew of up to one more.
 VRRP_TAKEOVER = 4
 
-# k3s: the interval of the agent's health checks, and the timeout of its dialer.
+# k3s: an agent checks every second that its tunnel to a server is up, which waits for remotedialer's pings.
 AGENT_CHECK_INTERVAL = 1
-AGENT_DIAL_TIMEOUT = 10
+TUNNEL_TIMEOUT = 60
 
 # Kubernetes: RecommendedDefaultLeaderElectionConfiguration, and JitterFactor of client-go.
 LEASE_DURATION = 15
@@ -66,7 +66,7 @@ ENDPOINT_FAILOVER = {
     Endpoint.BALANCER: HEALTH_CHECK,
     Endpoint.VIP: _takeover("vip-lease", VIP_LEASE_DURATION, VIP_RETRY_PERIOD),
     Endpoint.FIXED: NO_WAIT,
-    Endpoint.PER_NODE: Duration(0, AGENT_CHECK_INTERVAL + AGENT_DIAL_TIMEOUT, ("agent-check",)),
+    Endpoint.PER_NODE: Duration(0, TUNNEL_TIMEOUT + AGENT_CHECK_INTERVAL, ("tunnel",)),
     Endpoint.KEEPALIVED: Duration(0, VRRP_TAKEOVER, ("vrrp",)) + HEALTH_CHECK,
 }
 """Until no client is sent to a lost API server."""

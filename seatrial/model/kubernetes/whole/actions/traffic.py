@@ -121,7 +121,7 @@ def _clients(layout: Layout) -> Iterator[tuple[ProcessId, Role, NodeName | None]
 def _routes(layout: Layout, client: ProcessId) -> Iterator[tuple[ProcessId, Parts]]:
     """Yield each API server that a client may use, with the guards of the way there."""
     own = host_of(client)
-    if own in layout.control_hosts and is_local(client, own):
+    if own in layout.control_hosts and is_local(client, own, layout.endpoint):
         yield apiserver_on(own), ()
         return
     for host in layout.control_hosts:
