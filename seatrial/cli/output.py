@@ -166,7 +166,7 @@ def _narrative(trace: Trace) -> "Narrative | None":
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
 
     try:
-        return narrate(replay(trace))
+        return narrate(replay(trace), has_pictures=False)
     except Exception as error:
         message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
         if message is None:  # a bug in seatrial

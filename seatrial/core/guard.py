@@ -120,6 +120,8 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
 def _repeated(action: Action) -> set[ProcessId]:
     """Return the processes that have several parts in an action."""
     processes = [process for process, _ in action.parts]
+    if len(set(processes)) == len(processes):
+        return set()
     return {process for process in processes if processes.count(process) > 1}
 
 
@@ -158,6 +160,8 @@ def _is_valid(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> b
     sends: object = outcome.sends
     if type(sends) is not tuple:
         return False
+    if outcome.local is before and not sends:
+        return True
     try:
         hash(sends if outcome.local is before else (outcome.local, sends))
         for message in sends:

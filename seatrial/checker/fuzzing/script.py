@@ -48,7 +48,8 @@ class ScriptedExecution(ABC):
         self._execution = Execution(Table(self.system, self.case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
-        self._indexes: dict[tuple[str, ...], list[int]] = {}
+        self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}
+        """For some kinds, their actions that need no message, and the indexes of those that need one."""
         self._by_event: dict[Event, list[Action]] = {}
         for action in self._static:
             for _, event in action.parts:
@@ -64,8 +65,8 @@ class ScriptedExecution(ABC):
         """Raise `Violated` if the last step has violated a property."""
 
     def _move(self, action: Action) -> Move:
-        is_static = action.branch is None and action in self._static
-        return self._static[action] if is_static else self._execution.table.move_of(action)
+        move = self._static.get(action) if action.message is None and action.branch is None else None
+        return move or self._execution.table.move_of(action)
 
     @property
     def state(self) -> GlobalState:
@@ -113,14 +114,27 @@ class ScriptedExecution(ABC):
         return self._execution.table.witnesses(self._execution.ever_reached)
 
     def candidates(self, *kinds: str) -> list[Action]:
-        if kinds not in self._indexes:
-            names = [kind.name for kind in self.system.kinds]
-            self._indexes[kinds] = [index for index, name in enumerate(names) if not kinds or name in kinds]
-        moves = [move for index in self._indexes[kinds] for move in self._execution.candidates(index)]
-        if not self._execution.in_flight or len(moves) < 2:
-            return [move.action for move in moves]
-        ages = {packet: age for age, packet in enumerate(self._execution.in_flight)}
-        return [move.action for move in sorted(moves, key=lambda move: ages.get(move.packet, -1))]  # type: ignore[arg-type]  # None has no age
+        table = self._execution.table
+        if kinds not in self._candidates:
+            chosen = [
+                index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds
+            ]
+            self._candidates[kinds] = (
+                [
+                    move.action
+                    for index in chosen
+                    if index not in table.message_kinds
+                    for move in table.static[index]
+                ],
+                [index for index in chosen if index in table.message_kinds],
+            )
+        static, message_kinds = self._candidates[kinds]
+        actions = static.copy()
+        for packet in self._execution.in_flight:
+            for kind in message_kinds:
+                if move := table.message_move(packet, kind):
+                    actions.append(move.action)
+        return actions
 
     def with_event(self, event: Event) -> Sequence[Action]:
         return self._by_event.get(event, ())

@@ -102,6 +102,7 @@ class Table:
         self.inspector = Inspector(properties, raise_model_errors=True)
         self.bits = {prop.name: 2 << index for index, prop in enumerate(properties) if prop.is_witness}
         self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
+        self._kinds = {kind.name: index for index, kind in reversed(list(enumerate(system.kinds)))}
         self.has_messages = False
         self._start_empty()
 
@@ -160,7 +161,7 @@ class Table:
         """Return the move for one of the system's actions."""
         if action in self._branches:
             return self._branches[action]
-        kind = next(index for index, kind in enumerate(self.system.kinds) if kind.name == action.kind)
+        kind = self._kinds[action.kind]
         if action.branch is not None:
             packet = None if action.message is None else self.packet(action.message)
             return self._branches.setdefault(action, self._move(action, kind, packet))

@@ -32,15 +32,16 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.support.text import say
 
 
-def narrate(replayed: Replay) -> Narrative:
-    """Return the narrative of a replayed trace."""
+def narrate(replayed: Replay, *, has_pictures: bool = True) -> Narrative:
+    """Return the narrative of a replayed trace. Text needs no pictures, which are slow to make."""
     trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
     parameters = replayed.parameters
     prop = next(
         (candidate for candidate in scenario.all_properties if candidate.name == trace.property), None
     )
     describer = Describer(scenario)
-    narrator = Narrator(describer, scenario.properties, prop if isinstance(prop, LivenessProperty) else None)
+    liveness = prop if isinstance(prop, LivenessProperty) else None
+    narrator = Narrator(describer, scenario.properties, liveness, has_pictures)
     states, mutant_fields = states_of(replayed.system, replayed.run), dict[str, Any]()
     if trace.mutant is None:
         moments, flights = narrator.describe_run(replayed.system, replayed.run)
@@ -148,6 +149,7 @@ class Narrator:
     describer: Describer
     properties: tuple[Property, ...]
     liveness: LivenessProperty | None = None
+    has_pictures: bool = True
 
     def describe_run(
         self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
@@ -167,7 +169,7 @@ class Narrator:
                 statuses=statuses,
                 cuts=self.describer.cuts(state.locals),
                 same_as=first_visit.get(state),
-                picture=self.describer.picture(state.locals),
+                picture=self.describer.picture(state.locals) if self.has_pictures else None,
             )
             first_visit.setdefault(state, number)
             if number:

@@ -64,6 +64,7 @@ class Inspector:
         self.evaluated: set[str] = set()
         """The names of the properties evaluated at least once."""
         self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
+        self._for_class = cache(self._select_for_class)
         self._check_locals = cache(self._evaluate_locals)
         self.of_local = cache(self.evaluate_local)
         self.of_pair = cache(self.evaluate_pair)
@@ -167,15 +168,20 @@ class Inspector:
         if self._raise_model_errors and isinstance(local, Refusal):
             raise_if_interrupted()
             raise WrongUsage(local.error)
-        return self.evaluate(self._by_shape[Shape.ONE], (local,), local)
+        return self.evaluate(self._for_class(Shape.ONE, local.__class__), (local,), local)
+
+    def _select_for_class(self, shape: Shape, cls: type) -> list[Property]:
+        """Leave out the properties of other classes. A metaclass may judge each value, so those stay."""
+        return [
+            prop for prop in self._by_shape[shape] if type(prop.of) is not type or issubclass(cls, prop.of)
+        ]
 
     def evaluate_pair(self, a: Local, b: Local) -> Observations:
         return self.evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
 
     def evaluate_step(self, before: Local, after: Local) -> Observations:
-        properties = [
-            prop for prop in self._by_shape[Shape.STEP] if not (prop.skips and prop.skips(before, after))
-        ]
+        candidates = self._for_class(Shape.STEP, before.__class__)
+        properties = [prop for prop in candidates if not (prop.skips and prop.skips(before, after))]
         return self.evaluate(properties, (before, after), before, after)
 
     def _evaluate_message(self, message: Message) -> Observations:

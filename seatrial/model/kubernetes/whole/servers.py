@@ -1,7 +1,7 @@
 """The Raft servers of a whole cluster, which have etcd's rules with PreVote, CheckQuorum and membership."""
 
 from collections.abc import Collection, Sequence
-from functools import lru_cache
+from functools import cached_property, lru_cache
 
 from attrs import frozen
 
@@ -30,8 +30,12 @@ class Group:
     hosts: tuple[str, ...]
     founders: frozenset[str]
 
+    @cached_property
+    def servers(self) -> tuple[ServerId, ...]:
+        return tuple(map(server_of, range(len(self.hosts))))
+
     def server_on(self, host: str) -> ServerId:
-        return server_of(self.hosts.index(host))
+        return self.servers[self.hosts.index(host)]
 
     def servers_on(self, hosts: Collection[str]) -> frozenset[ServerId]:
         return frozenset(map(self.server_on, hosts))

@@ -1,5 +1,7 @@
 """A snapshot of the network and the Raft servers, and what follows from it about leaders and quorums."""
 
+from functools import cached_property
+
 from attrs import frozen
 
 from seatrial.core.process import Event
@@ -63,7 +65,7 @@ class Survey:
         """Return the leaders whose heartbeats a member accepts, even those without a quorum."""
         return [status for status in self.statuses if status.leads and host in self.followers_of(status)]
 
-    @property
+    @cached_property
     def leader(self) -> Status | None:
         """The leader that a quorum follows, if any."""
         leaders = (

@@ -1,6 +1,7 @@
 """The steps with which etcd elects a leader, commits requests or gives up on them, for scripted runs."""
 
 from collections.abc import Collection, Sequence
+from functools import lru_cache
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Event
@@ -34,7 +35,8 @@ class RaftRoutine(KubernetesVerbs):
 
     @property
     def _group(self) -> Group:
-        return Group(self._store.hosts, self._store.founders)
+        store = self._store
+        return _group_of(store.hosts, store.founders)
 
     @property
     def _control_hosts(self) -> list[str]:
@@ -54,10 +56,7 @@ class RaftRoutine(KubernetesVerbs):
 
     def _survey(self) -> Survey:
         group = self._group
-        servers = (self._local(group.server_on(host)) for host in group.hosts)
-        return Survey(
-            None, self._network, tuple(status_of(group, server) for server in servers if server.volatile)
-        )
+        return _survey_of(group, self._network, *map(self.script.local, group.servers))
 
     def _try(self, event: Event) -> bool:
         """Take an enabled action that has this event, and return whether there was one."""
@@ -155,3 +154,11 @@ class RaftRoutine(KubernetesVerbs):
 
     def _endpoint(self, host: str) -> str | None:
         return chosen_endpoint(self._store, self._network, host)
+
+
+_group_of = lru_cache(Group)
+
+
+@lru_cache
+def _survey_of(group: Group, network: Network, *servers: Server) -> Survey:
+    return Survey(None, network, tuple(status_of(group, server) for server in servers if server.volatile))

@@ -21,6 +21,8 @@ from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.scenarios.kubernetes.whole.scripting.etcd_routine import RaftRoutine
 
+CLIENTS = (Component, Kubelet, Proxy)
+
 
 class WholeRoutine(RaftRoutine):
     """Adds health checks, exits, watches and timeouts to the routine of the smaller clusters."""
@@ -148,7 +150,8 @@ class WholeRoutine(RaftRoutine):
         return frozenset(connected)
 
     def _progress(self) -> Hashable:
-        return _objects(self._store.latest), tuple(map(_achievements, self.script.locals))
+        clients = [local for local in self.script.locals if isinstance(local, CLIENTS)]
+        return _objects(self._store.latest), tuple(map(_achievements, clients))
 
     def _serving_apiservers(self) -> set[ProcessId]:
         serving = self._survey().serving
