@@ -6,6 +6,7 @@ from seatrial import Cluster
 from seatrial.checker.case import make_case
 from seatrial.core.console import Call
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
@@ -48,7 +49,8 @@ def assert_outage_agrees(cluster):
     """Without an outage, some write succeeds. During one, a write can fail, and kubectl says so."""
     outcomes = cluster.outcomes("write")
     terminal = WholeClusterConsole(cluster.view, locals_of(cluster)).terminal()
-    assert (cluster.outage is None) == any("STATUS" in line for line in terminal)
+    is_read_only = "quota" in (cluster.outage or "")
+    assert (cluster.outage is None or is_read_only) == any("STATUS" in line for line in terminal)
     if cluster.outage is None:
         assert "acknowledged" in outcomes
         assert cluster.balancer
@@ -64,16 +66,18 @@ def everything():
 
 def test_every_kind_of_fault_is_searched_or_disclosed():
     budgets = {"stops": 1, "restores": 1, "member-changes": 1, "operations": 1, "forced-deletions": 1}
-    case = make_case("kubernetes-stacked", budgets)
+    case = make_case("kubernetes-stacked", {**budgets, **dict.fromkeys(KINDS, 1)})
     system = case.system
     disclosed = " ".join(
         ClusterFailures.assumptions(case.scenario.with_defaults(case.parameters), is_new=True)
     )
     searched = {verb.kind for verb in VERBS}
     random = {fault.kind for fault in RANDOM_FAULTS}
-    assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return"}) | random
-    assert {verb.budget for verb in VERBS} <= {*ClusterFailures.budgets}
+    assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return", "mend"}) | random
+    assert {verb.budget for verb in VERBS if verb.budget} <= {*ClusterFailures.budgets}
     assert all(fault.omission in disclosed for fault in RANDOM_FAULTS)
+    off = " ".join(ClusterFailures.assumptions(case.scenario.with_defaults({}), is_new=True))
+    assert all(kind.omission in off and kind.omission not in disclosed for kind in KINDS.values())
 
 
 def test_every_fault_of_the_model_alone_is_an_incident(everything):
@@ -125,6 +129,8 @@ def test_a_fault_has_an_effect_a_control_and_a_repair(everything, fault):
         ("kubernetes-stacked", "vip", "readyz"),
         ("kubernetes-stacked", "vip", "tcp"),
         ("kubernetes-stacked", "fixed", "readyz"),
+        ("kubernetes-stacked", "per-node", "readyz"),
+        ("kubernetes-stacked", "keepalived", "readyz"),
         ("kubernetes-external", "reliable", "readyz"),
         ("kubernetes-external", "vip", "readyz"),
     ],

@@ -50,3 +50,21 @@ def test_the_printed_story_reproduces_the_failure(mutant):
         exec(story, {"RaftMachine": machine_with(mutant)})  # noqa: S102  # as if pasted
     assert pasted.value.trace.id == error.trace.id
     exec(story, {"RaftMachine": machine_with(None)})  # noqa: S102
+
+
+@pytest.mark.parametrize(
+    ("mutant", "verbs"), [("leave-what-failed", 2), ("keep-old-backends", 2), ("stop-when-cut-off", 2)]
+)
+def test_the_whole_clusters_machine_shrinks_a_bug_to_a_few_verbs(mutant, verbs):
+    module = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / "test_whole_machine.py"))
+    machine = module["WholeMachine"]
+    machine.start = Cluster("kubernetes-stacked", mutant=mutant, **module["PARAMETERS"], **module["BOUNDS"])
+    phases = (Phase.generate, Phase.shrink)
+    options = settings(machine.TestCase.settings, max_examples=100, phases=phases, report_multiple_bugs=False)
+    with pytest.raises(AssertionError) as failure:
+        run_state_machine_as_test(seed(0)(machine), settings=options)
+    lines = "\n".join(failure.value.__notes__).splitlines()
+    calls = [
+        line for line in lines if (line.startswith("state.") and "=" in line) or line == "state.settle()"
+    ]
+    assert 0 < len(calls) <= verbs + 1

@@ -22,6 +22,7 @@ from seatrial.model.kubernetes.whole.rules import WholeCluster
 STACKED = "kubernetes-stacked"
 EXTERNAL = "kubernetes-external"
 SMALL = {"workers": 2, "replicas": 1}
+CONDITIONS = {"quota-alarms": 1, "disk-stalls": 1, "expired-certificates": 1}
 
 
 def explored(scenario, given, events, merging, categories=None):
@@ -82,6 +83,17 @@ def without_names(state):
         ),
         pytest.param(
             STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 2, ("partition",), marks=pytest.mark.deep
+        ),
+        pytest.param(
+            STACKED, {**CONDITIONS, "workers": 1, "replicas": 1}, 2, ("condition",), marks=pytest.mark.slow
+        ),
+        pytest.param(STACKED, {**CONDITIONS, **SMALL}, 2, None, marks=pytest.mark.deep),
+        pytest.param(EXTERNAL, {**CONDITIONS, "control-planes": 2, **SMALL}, 2, None, marks=pytest.mark.deep),
+        *(
+            pytest.param(
+                STACKED, {"zones": 2, "api-endpoint": name, **SMALL}, 2, None, marks=pytest.mark.deep
+            )
+            for name in ("per-node", "keepalived")
         ),
         pytest.param(STACKED, {"zones": 3}, 2, None, marks=pytest.mark.deep),
         pytest.param(STACKED, SMALL, 3, ("host",), marks=pytest.mark.deep),

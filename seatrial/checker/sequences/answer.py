@@ -8,11 +8,17 @@ from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Survival
 
 
-def survival_of(graph: Graph, events: int, goals: Sequence[str], verdict: Verdict) -> Survival:
-    """Return the answer for the selected `goals` of a search for `events`, which ended with `verdict`."""
+def survival_of(
+    graph: Graph, events: int, goals: Sequence[str], verdict: Verdict, covered: int | None = None
+) -> Survival:
+    """Return the answer for the selected `goals` of a search for `events`, which ended with `verdict`.
+
+    `covered` is the length up to which it was complete, if the graph also has findings of another search.
+    """
     case = graph.case
     model = failure_model_of(case)
-    covered = _covered_events(graph, events, verdict)
+    if covered is None:
+        covered = covered_events(graph, events, verdict)
     statuses = dict.fromkeys(model.goals, "unchecked")
     for goal in goals:
         is_met = first_outage(graph, [goal]) is None
@@ -64,7 +70,7 @@ def _violation(graph: Graph) -> Finding | None:
     return Finding(state.violation.property, _incidents(state), state.violation.message)
 
 
-def _covered_events(graph: Graph, events: int, verdict: Verdict) -> int:
+def covered_events(graph: Graph, events: int, verdict: Verdict) -> int:
     """Return the length up to which every sequence was searched."""
     if verdict is Verdict.HOLDS:
         return events

@@ -21,8 +21,8 @@ from seatrial.checker.search.verdict import (
     Verdict,
     ignore_progress,
 )
-from seatrial.checker.sequences.answer import first_outage, survival_of
-from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, needs_settling
+from seatrial.checker.sequences.answer import covered_events, first_outage, survival_of
+from seatrial.checker.sequences.graph import Graph, Rebuild, Settled, failure_model_of, needs_settling
 from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import recorded_run, start_of
@@ -34,6 +34,7 @@ from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, Branching, System
+from seatrial.support.collector import collecting_rarely
 from seatrial.support.text import say
 
 MAX_EVENTS = 20
@@ -92,24 +93,33 @@ def check_sequences(
         case = evolve(case, system=start.rest(), start=start)
     merging = merging_for(case)
 
-    def search(*, merges_starts: bool) -> tuple[Graph, Result]:
-        graph = Graph(case, goals, merging, categories, horizon=events, merges_starts=merges_starts)
+    def search(merging: Merging, length: int, *, merges_starts: bool) -> tuple[Graph, Result]:
+        graph = Graph(case, goals, merging, categories, horizon=length, merges_starts=merges_starts)
         graph.start()
-        return graph, explore(graph, events, rebuild, limits, on_progress)
+        return graph, explore(graph, length, rebuild, limits, on_progress)
 
     unfinished = None
-    with deadline, case.checking_determinism():
+    with deadline, case.checking_determinism(), collecting_rarely():
+        found = []
+        if merging is Merging.NONE and events > 1:  # merging may hide a run, but invents none
+            merged, _ = search(Merging.COARSE, events, merges_starts=False)
+            found = [*merged.states, *merged.interims]
+        # After a violation, it only remains to fill in the table, and to see if one event causes another.
+        length = 1 if any(state.violation for state in found) else events
         # Starts that differ only in names can be many, so a limit may end their search like a further one.
-        has_more_starts = _has_symmetric_starts(case, events, merging)
-        graph, result = search(merges_starts=has_more_starts)
-        if has_more_starts and result.verdict is Verdict.HOLDS:
-            larger, outcome = search(merges_starts=False)
+        has_more_starts = _has_symmetric_starts(case, length, merging)
+        graph, result = search(merging, length, merges_starts=has_more_starts)
+        if has_more_starts and result.verdict is Verdict.HOLDS and length == events:
+            larger, outcome = search(merging, length, merges_starts=False)
             if _is_requested_stop(outcome, larger, limits) and _failed(larger) <= _failed(graph):
                 unfinished = outcome
             else:
                 graph = larger
                 result = outcome
-    report = _report(graph, events, goals, result, never)
+    covered = covered_events(graph, length, result.verdict)
+    if covered < events:
+        result = _add_findings(graph, result, found)
+    report = _report(graph, events, covered, goals, result, never)
     if unfinished is not None:
         purpose = say("first placements that differ only in names")
         summary = SearchSummary(purpose, {}, unfinished, None, ())
@@ -117,6 +127,18 @@ def check_sequences(
     if report.trace is not None and case.mutant:
         assert_replays(report.trace)
     return report
+
+
+def _add_findings(graph: Graph, result: Result, found: Sequence[Settled]) -> Result:
+    """Give an unfinished search the outages and the violation that another has found."""
+    if result.verdict is Verdict.VIOLATED:
+        return result
+    graph.interims += [state for state in found if state.failures]
+    violations = [state for state in found if state.violation]
+    if not violations:
+        return result
+    graph.states.append(violations[0])
+    return evolve(result, verdict=Verdict.VIOLATED)
 
 
 def _has_symmetric_starts(case: Case, events: int, merging: Merging) -> bool:
@@ -229,14 +251,15 @@ def explore(
 
 
 def _report(
-    graph: Graph, events: int, goals: Sequence[str], result: Result, never: Collection[str]
+    graph: Graph, events: int, covered: int, goals: Sequence[str], result: Result, never: Collection[str]
 ) -> Report:
     case = graph.case
     if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stopped_by:
         result = evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=case.rule_monitor.stopped_by)
+        covered = min(covered, covered_events(graph, events, result.verdict))
     if result.verdict is Verdict.HOLDS and not graph.edges:
         raise WrongUsage("--events has no failure to try in this cluster; allow more kinds of failure")
-    survival = survival_of(graph, events, goals, result.verdict)
+    survival = survival_of(graph, events, goals, result.verdict, covered)
     failed = [goal for goal, status in survival.goals.items() if status == "violated"]
     is_complete = result.verdict is Verdict.HOLDS
     primary_verdict = result.verdict

@@ -153,7 +153,10 @@ class KubernetesView(ClusterView):
         addresses: Sequence[str | None] = [name]
         if name == SERVICE:
             addresses = self[origin].routes or [None]
-        elif "/" not in name:
+        elif "/" in name:
+            if name.partition("/")[0] not in self:
+                raise WrongUsage(f"unknown address {name!r}; use a pod's .address, such as 'w1/1'")
+        else:
             known = {pod.name: pod.address for pod in self.pods}
             if name not in known:
                 raise unknown_name("pod or Service", str(name), [*known, SERVICE], owner="the cluster")

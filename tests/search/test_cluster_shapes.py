@@ -1,0 +1,154 @@
+"""``check --events`` on other endpoints, spread replicas and a database that needs a majority."""
+
+from collections import Counter
+from itertools import product
+
+import pytest
+
+from seatrial import Cluster, WrongUsage
+from seatrial.checker.case import make_case
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.sequences.search import check_sequences
+from seatrial.checker.trace.replay import replay
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements
+from seatrial.scenarios.kubernetes.whole.layout import layout_of
+
+pytestmark = pytest.mark.slow
+
+STACKED = "kubernetes-stacked"
+SMALL = {"workers": 2, "replicas": 1}
+
+
+def survival_of(given, scenario=STACKED):
+    return check_sequences(scenario, given, events=1).survival
+
+
+def row_with(survival, words):
+    return next(row for row in survival.table if any(words in event for event in row.events))
+
+
+def test_users_reach_both_zones_of_a_cut_link():
+    given = {"control-plane-zones": "a,a,b", "worker-zones": "a,b,b,b", "first-nodes": "w1,w2"}
+    assert row_with(survival_of(given), "lose their link")["web"].serving == 2
+
+
+def test_a_majority_must_be_on_one_side_of_a_cut_link():
+    given = {"zones": 2, "workers": 2, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1}
+    assert row_with(survival_of(given), "lose their link")["db"].status == "down"
+
+
+@pytest.mark.parametrize(("endpoint", "seconds"), [("vip", 24), ("per-node", 61), ("keepalived", 40)])
+def test_each_endpoint_has_its_own_timers(endpoint, seconds):
+    survival = survival_of({"api-endpoint": endpoint, "cuts": 0, **SMALL}, "kubernetes-external")
+    assert row_with(survival, "cp1 dies")["writes"].seconds.high == seconds
+
+
+def test_the_cells_tell_failing_writes_apart():
+    conditions = {"quota-alarms": 1, "disk-stalls": 1, "expired-certificates": 1}
+    survival = survival_of({"control-planes": 1, **conditions, **SMALL}, "kubernetes-external")
+    expected = {
+        "cp1 dies": "FAIL until repair",
+        "db1 is cut off": "some FAIL until repair",
+        "quota": "FAIL until repair, but reads work",
+        "db1 stalls": "some FAIL until repair",
+        "certificates": "FAIL until repair",
+    }
+    assert expected == {words: row_with(survival, words)["writes"].text for words in expected}
+    assert all(row_with(survival, words)["web"].status == "ok" for words in expected)
+
+
+def test_zones_that_read_alike_share_a_row():
+    table = survival_of({"control-planes": 5, "zones": 3, "cuts": 0}).table
+    assert [row.failure for row in table if "zone" in row.failure] == ["the zone a, b or c is lost"]
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "evicts"), [("fixed", True), ("per-node", False), ("keepalived", False)]
+)
+def test_agents_outlive_the_server_that_they_registered_with(endpoint, evicts):
+    """As k3s-io/k3s#2907 reports."""
+    cluster = Cluster(STACKED, api_endpoint=endpoint, workers=1)
+    cluster.crash("cp1")
+    cluster.settle()
+    assert any(pod.phase == "Terminating" for pod in cluster.pods) == evicts
+
+
+@pytest.mark.parametrize(("endpoint", "is_ready"), [("reliable", False), ("per-node", True)])
+def test_a_node_that_balances_by_itself_needs_no_link_to_the_users(endpoint, is_ready):
+    cluster = Cluster(STACKED, api_endpoint=endpoint, control_plane_zones="a,a,b", worker_zones="a,b")
+    cluster.isolate_zone("a")
+    cluster.settle()
+    assert cluster["w1"].node.is_ready == is_ready
+
+
+def test_an_isolated_host_claims_the_address_of_keepalived_too():
+    cluster = Cluster(STACKED, api_endpoint="keepalived")
+    cluster.isolate("cp1")
+    cluster.settle()
+    assert cluster.outcomes("write") == {"acknowledged", "timeout"}
+
+
+def test_a_database_survives_a_node_but_not_the_zone_of_its_majority():
+    given = {"worker-zones": "a,a,b,c", "zones": 3, "replicas": 0, "stateful-replicas": 3, "cuts": 0}
+    assert survival_of(given).outage == ("w1 dies",)
+    crowded = survival_of({**given, "stateful-quorum": 1})
+    assert (crowded.outage, crowded.tolerated["host"]) == (("the zone a is lost",), 1)
+    assert row_with(crowded, "zone a")["db"].text == "DOWN (1 of 3) until repair"
+    spread = survival_of({**given, "stateful-quorum": 1, "spread-zones": 1})
+    assert (spread.outage, spread.interruption) == (None, None)
+
+
+@pytest.mark.parametrize("zones", ["a,a,b", "a,a,b,c", "a,b,b,b"])
+@pytest.mark.parametrize("replicas", [2, 3, 4])
+def test_the_spread_placements_are_those_of_a_brute_force(zones, replicas):
+    given = {"worker-zones": zones, "control-plane-zones": "a,a,a", "replicas": replicas, "spread-zones": 1}
+    case = make_case(STACKED, given)
+    values = case.scenario.with_defaults(case.parameters)
+    zone_of = {f"w{number}": zone for number, zone in enumerate(zones.split(","), 1)}
+
+    def is_even(counts):
+        return max(counts) - min(counts) <= 1
+
+    def is_spread(nodes):
+        per_zone = Counter(map(zone_of.get, nodes))
+        loads = [
+            [nodes.count(node) for node in zone_of if zone_of[node] == zone] for zone in zone_of.values()
+        ]
+        return is_even([per_zone[zone] for zone in zone_of.values()]) and all(map(is_even, loads))
+
+    others = other_placements(layout_of(values), values, by_host=True, by_name=())
+    found = {tuple(sorted(FIRST_NODES.display_value(value, values).split(","))) for value in others}
+    found.add(tuple(sorted(pod.node for pod in layout_of(values).spec.stored[:replicas])))
+    assert found == {tuple(sorted(nodes)) for nodes in product(zone_of, repeat=replicas) if is_spread(nodes)}
+
+
+@pytest.mark.parametrize(("spreads", "node"), [(0, "w2"), (1, "w4")])
+def test_a_replacement_is_spread_too(spreads, node):
+    cluster = Cluster(STACKED, worker_zones="a,a,b,b", zones=2, first_nodes="w1,w3", spread_zones=spreads)
+    cluster.crash("w3")
+    cluster.settle()
+    assert cluster["p3"].node == node
+
+
+@pytest.mark.parametrize("name", ["spread-zones", "stateful-quorum"])
+def test_a_switch_without_effect_is_refused(name):
+    with pytest.raises(WrongUsage, match=f"--{name} has no effect"):
+        make_case(STACKED, {name: 1})
+
+
+class SharesAnAddressWhenCrowded(WholeCluster):
+    def free_addresses(self, node, sandboxes):
+        return self.pod_cidr(node) if len(sandboxes) == 3 else super().free_addresses(node, sandboxes)
+
+
+def test_a_mutants_bug_after_two_events_is_found_with_merging_and_is_a_real_run():
+    given = {"control-planes": 1, "replicas": 3, "cuts": 0, "capacity": 4, "first-nodes": "w1,w2,w3"}
+    report = check_sequences(
+        STACKED, given, events=2, mutant=SharesAnAddressWhenCrowded, limits=Limits(states=40)
+    )
+    survival = report.survival
+    assert (survival.violation.name, len(survival.violation.events)) == ("addresses-unique", 2)
+    assert (survival.events, len(survival.table)) == (1, 2)
+    assert "holds" not in survival.goals.values()
+    assert replay(report.trace).finding is not None
