@@ -68,7 +68,8 @@ def follow(page, directory, languages=("shell-session",)):
         if language in languages:
             for command, shown in COMMAND.findall(text):
                 ran = run(command, directory)
-                output = re.sub(r"(?m)^depth \d+: .* MiB\n", "", ran.stdout)  # progress, on a busy machine
+                progress = r"(?m)^(depth \d+: .* MiB|\d+ of \d+ pages done)\n"  # only on a busy machine
+                output = re.sub(progress, "", ran.stdout)
                 assert matches(shown, output), f"$ {command}\n{ran.stdout}"
                 codes.append(ran.returncode)
         elif language == "diff":
