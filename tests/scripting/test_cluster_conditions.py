@@ -84,6 +84,14 @@ def test_a_stalled_member_stays_up_and_only_its_own_node_suffers(host):
     assert cluster.outcomes("write", via=host) == {"acknowledged"}
 
 
+def test_a_stalled_member_can_be_replaced():
+    cluster = settled()
+    cluster.stall_disk("cp1")
+    cluster.settle()
+    cluster.replace_member("cp1")
+    assert (cluster.conditions, cluster.write(via="cp1")) == ((), "acknowledged")
+
+
 def test_api_servers_keep_using_a_stalled_external_member():
     cluster = settled("kubernetes-external")
     cluster.stall_disk("db1")

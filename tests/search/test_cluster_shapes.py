@@ -38,6 +38,17 @@ def test_a_majority_must_be_on_one_side_of_a_cut_link():
     assert row_with(survival_of(given), "lose their link")["db"].status == "down"
 
 
+def test_a_third_zone_without_a_replica_does_not_join_two_halves():
+    zones = {"control-plane-zones": "a,b,c", "worker-zones": "a,b"}
+    survival = survival_of({**zones, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1})
+    assert row_with(survival, "a and b lose their link")["db"].status == "down"
+
+
+def test_either_workload_may_take_the_last_place_in_a_zone():
+    given = {"zones": 2, "capacity": 1, "stateful-replicas": 1, "spread-zones": 1, "cuts": 0}
+    assert row_with(survival_of(given), "the zone a is lost")["web"].status == "down"
+
+
 @pytest.mark.parametrize(("endpoint", "seconds"), [("vip", 24), ("per-node", 61), ("keepalived", 40)])
 def test_each_endpoint_has_its_own_timers(endpoint, seconds):
     survival = survival_of({"api-endpoint": endpoint, "cuts": 0, **SMALL}, "kubernetes-external")
@@ -152,3 +163,19 @@ def test_a_mutants_bug_after_two_events_is_found_with_merging_and_is_a_real_run(
     assert (survival.events, len(survival.table)) == (1, 2)
     assert "holds" not in survival.goals.values()
     assert replay(report.trace).finding is not None
+
+
+def test_an_interrupted_search_with_merging_ends_the_check_and_keeps_the_table():
+    depths = []
+
+    def interrupt_at_second_events(progress):
+        depths.append(progress.depth)
+        if progress.depth:
+            raise KeyboardInterrupt
+
+    given = {"control-planes": 1, "cuts": 0, **SMALL}
+    report = check_sequences(
+        STACKED, given, events=2, mutant=SharesAnAddressWhenCrowded, on_progress=interrupt_at_second_events
+    )
+    assert (report.result.interrupted, sum(depths)) == (True, 1)
+    assert (report.survival.events, len(report.survival.table)) == (1, 2)

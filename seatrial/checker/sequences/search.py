@@ -1,10 +1,10 @@
 """Run the reference engine over the graph of settled states, and report what the system survives."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case
@@ -22,7 +22,7 @@ from seatrial.checker.search.verdict import (
     ignore_progress,
 )
 from seatrial.checker.sequences.answer import covered_events, first_outage, survival_of
-from seatrial.checker.sequences.graph import Graph, Rebuild, Settled, failure_model_of, needs_settling
+from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, needs_settling
 from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import recorded_run, start_of
@@ -40,6 +40,16 @@ from seatrial.support.text import say
 MAX_EVENTS = 20
 
 GRAPH = ProcessId("graph")
+
+
+@frozen
+class _Search:
+    """A search that has `covered` all sequences of some length. That of more starts may be `unfinished`."""
+
+    graph: Graph
+    result: Result
+    covered: int
+    unfinished: Result | None = None
 
 
 def check_sequences(
@@ -91,35 +101,21 @@ def check_sequences(
         at_each_step = [prop for prop in case.checked if not needs_settling(prop)]
         start = start_of(recorded_run(start_from), case.whole_system, at_each_step)
         case = evolve(case, system=start.rest(), start=start)
-    merging = merging_for(case)
 
-    def search(merging: Merging, length: int, *, merges_starts: bool) -> tuple[Graph, Result]:
+    def search(merging: Merging, length: int, *, merges_starts: bool) -> _Search:
         graph = Graph(case, goals, merging, categories, horizon=length, merges_starts=merges_starts)
         graph.start()
-        return graph, explore(graph, length, rebuild, limits, on_progress)
+        result = explore(graph, length, rebuild, limits, on_progress)
+        return _Search(graph, result, covered_events(graph, length, result.verdict))
 
-    unfinished = None
+    merging = merging_for(case)
     with deadline, case.checking_determinism(), collecting_rarely():
-        found = []
-        if merging is Merging.NONE and events > 1:  # merging may hide a run, but invents none
-            merged, _ = search(Merging.COARSE, events, merges_starts=False)
-            found = [*merged.states, *merged.interims]
-        # After a violation, it only remains to fill in the table, and to see if one event causes another.
-        length = 1 if any(state.violation for state in found) else events
-        # Starts that differ only in names can be many, so a limit may end their search like a further one.
-        has_more_starts = _has_symmetric_starts(case, length, merging)
-        graph, result = search(merging, length, merges_starts=has_more_starts)
-        if has_more_starts and result.verdict is Verdict.HOLDS and length == events:
-            larger, outcome = search(merging, length, merges_starts=False)
-            if _is_requested_stop(outcome, larger, limits) and _failed(larger) <= _failed(graph):
-                unfinished = outcome
-            else:
-                graph = larger
-                result = outcome
-    covered = covered_events(graph, length, result.verdict)
-    if covered < events:
-        result = _add_findings(graph, result, found)
-    report = _report(graph, events, covered, goals, result, never)
+        if merging is Merging.NONE and events > 1:
+            finished = _search_merged_first(search, case, events, limits)
+        else:
+            finished = _search_all_starts(search, case, events, merging, limits)
+    report = _report(finished, events, goals, never)
+    unfinished = finished.unfinished
     if unfinished is not None:
         purpose = say("first placements that differ only in names")
         summary = SearchSummary(purpose, {}, unfinished, None, ())
@@ -129,16 +125,41 @@ def check_sequences(
     return report
 
 
-def _add_findings(graph: Graph, result: Result, found: Sequence[Settled]) -> Result:
-    """Give an unfinished search the outages and the violation that another has found."""
-    if result.verdict is Verdict.VIOLATED:
-        return result
-    graph.interims += [state for state in found if state.failures]
-    violations = [state for state in found if state.violation]
-    if not violations:
-        return result
-    graph.states.append(violations[0])
-    return evolve(result, verdict=Verdict.VIOLATED)
+def _search_all_starts(
+    search: Callable[..., _Search], case: Case, events: int, merging: Merging, limits: Limits
+) -> _Search:
+    """Starts that differ only in names can be many, so a limit may end their search like a further one."""
+    has_more_starts = _has_symmetric_starts(case, events, merging)
+    first = search(merging, events, merges_starts=has_more_starts)
+    if not has_more_starts or first.result.verdict is not Verdict.HOLDS:
+        return first
+    larger = search(merging, events, merges_starts=False)
+    is_stopped = _is_requested_stop(larger.result, larger.graph, limits)
+    if is_stopped and _failed(larger.graph) <= _failed(first.graph):
+        return evolve(first, unfinished=larger.result)
+    return larger
+
+
+def _search_merged_first(search: Callable[..., _Search], case: Case, events: int, limits: Limits) -> _Search:
+    """Search single events, then all with full merging, and then all without.
+
+    Merging may hide a run, but invents none. So its findings count, and its passes do not.
+    """
+    single = search(Merging.NONE, 1, merges_starts=_has_symmetric_starts(case, 1, Merging.NONE))
+    if single.result.verdict is not Verdict.HOLDS:
+        return single
+    merged = search(Merging.COARSE, events, merges_starts=False)
+    best = evolve(single, result=merged.result)
+    if merged.result.verdict is Verdict.HOLDS:
+        best = _search_all_starts(search, case, events, Merging.NONE, limits)
+        if best.result.verdict in {Verdict.HOLDS, Verdict.VIOLATED}:
+            return best
+        if not best.covered:
+            best = evolve(single, result=best.result)
+    found = (*merged.graph.states, *merged.graph.interims)
+    best.graph.interims += [state for state in found if state.failures]
+    best.graph.states += [state for state in found if state.violation]
+    return best
 
 
 def _has_symmetric_starts(case: Case, events: int, merging: Merging) -> bool:
@@ -250,9 +271,10 @@ def explore(
     return reference.search(system, [is_safe], limits)
 
 
-def _report(
-    graph: Graph, events: int, covered: int, goals: Sequence[str], result: Result, never: Collection[str]
-) -> Report:
+def _report(search: _Search, events: int, goals: Sequence[str], never: Collection[str]) -> Report:
+    graph = search.graph
+    result = search.result
+    covered = search.covered
     case = graph.case
     if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stopped_by:
         result = evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=case.rule_monitor.stopped_by)

@@ -113,7 +113,7 @@ def other_placements(
         by_host: Whether to tell symmetric hosts and zones apart.
         by_name: The classes whose pods are told apart.
     """
-    hosts = list(map(NodeName, _pod_hosts(values)))
+    hosts = _pod_hosts(values)
     pods = _initial_pods(layout)
     labels = [pod.name if type(pod) in by_name else type(pod).__name__ for pod in pods]
 
@@ -125,31 +125,44 @@ def other_placements(
             zones.setdefault(layout.zones.get(host), []).append((role, str(host in layout.spec.dead), *own))
         return tuple(sorted(tuple(sorted(zone)) for zone in zones.values()))
 
-    fewest, fuller_hosts = divmod(len(pods), len(hosts))
     seen = {key([pod.node for pod in pods])}
 
-    def choices(nodes: Sequence[NodeName]) -> list[NodeName]:
-        candidates = next_nodes(values, hosts, layout.zones, nodes)
-        if not values["spread-zones"]:
-            may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
-            return [host for host in candidates if nodes.count(host) < fewest + may_exceed]
-        lightest = {
-            layout.zones[host]: nodes.count(host)
-            for host in sorted(candidates, key=nodes.count, reverse=True)
-        }
-        return [host for host in candidates if nodes.count(host) == lightest[layout.zones[host]]]
-
-    def extend(nodes: tuple[NodeName, ...]) -> Iterator[int]:
+    def extend(nodes: list[NodeName | None]) -> Iterator[int]:
         if key(nodes) in seen:
             return
         seen.add(key(nodes))
-        if len(nodes) == len(pods):
+        if None not in nodes:
             yield _encode(nodes, hosts)
             return
-        for host in choices(nodes):
-            yield from extend((*nodes, host))
+        # Either workload may get its next pod first. That matters only if the workloads have constraints.
+        waiting: dict[type | None, int] = {}
+        for index, pod in enumerate(pods):
+            if nodes[index] is None:
+                waiting.setdefault(type(pod) if has_constraints else None, index)
+        for index in waiting.values():
+            for host in _even_choices(layout, values, pods[index], nodes):
+                longer = nodes.copy()
+                longer[index] = host
+                yield from extend(longer)
 
-    return extend(())
+    has_constraints = values["spread-zones"] or values["stateful-quorum"]
+    return extend([None] * len(pods))
+
+
+def _even_choices(
+    layout: Layout, values: Values, pod: Pod, nodes: Sequence[NodeName | None]
+) -> list[NodeName]:
+    """Return the hosts for an initial pod that keep the load even. `nodes` has those of the pods so far."""
+    hosts = list(map(NodeName, _pod_hosts(values)))
+    placed = [(other, node) for other, node in zip(_initial_pods(layout), nodes, strict=True) if node]
+    candidates = next_nodes(values, hosts, layout.zones, placed, pod)
+    if not values["spread-zones"]:
+        fewest, fuller_hosts = divmod(len(nodes), len(hosts))
+        may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
+        return [host for host in candidates if nodes.count(host) < fewest + may_exceed]
+    by_load = sorted(candidates, key=nodes.count, reverse=True)
+    lightest = {layout.zones[host]: nodes.count(host) for host in by_load}
+    return [host for host in candidates if nodes.count(host) == lightest[layout.zones[host]]]
 
 
 def role_of(host: str, endpoint: Endpoint) -> str:

@@ -18,6 +18,14 @@ from seatrial.support.text import Identifier, say
 
 
 @frozen
+class Replica:
+    """A replica that serves."""
+
+    workload: str
+    host: str
+
+
+@frozen
 class Workload:
     """A Deployment or a StatefulSet, with the number of its replicas that serve.
 
@@ -95,7 +103,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
             Workload(
                 scale.name,
                 scale.replicas,
-                min(_count_serving(scale, sides) for sides in cases),
+                min(_count_serving(scale, sides, network) for sides in cases),
                 restored.count(scale.name) == scale.replicas,
                 needed_replicas(scale),
             )
@@ -117,10 +125,12 @@ def needed_replicas(scale: Scale) -> int:
     return majority(scale.replicas) if scale.needs_majority_ else 1
 
 
-def _count_serving(scale: Scale, sides: Sequence[Sequence[str]]) -> int:
-    """Count a workload's replicas on some sides of a partition. A majority must be on one side."""
-    counts = [side.count(scale.name) for side in sides]
-    return max(counts) if scale.needs_majority_ else sum(counts)
+def _count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Network) -> int:
+    """Count a workload's replicas on some sides of a partition. A majority must be linked to one of them."""
+    hosts = [replica.host for side in sides for replica in side if replica.workload == scale.name]
+    if not scale.needs_majority_:
+        return len(hosts)
+    return max((sum(network.are_linked(leader, host) for host in hosts) for leader in hosts), default=0)
 
 
 def restored_replicas(view: KubernetesView) -> list[str]:
@@ -186,8 +196,10 @@ def _largest(sides: Sequence[set[str]]) -> list[set[str]]:
     return [side for side in sides if len(side) == max(map(len, sides))]
 
 
-def _serving_replicas(view: KubernetesView, side: Collection[str], clients: Collection[str]) -> Sequence[str]:
-    """Return the workload of each replica that runs on one side, and that traffic is still sent to.
+def _serving_replicas(
+    view: KubernetesView, side: Collection[str], clients: Collection[str]
+) -> Sequence[Replica]:
+    """Return each replica that runs on one side, and that traffic is still sent to.
 
     While a kube-proxy reaches the API, it drops the pods of a node that does not. Otherwise, routes stay.
     """
@@ -196,13 +208,13 @@ def _serving_replicas(view: KubernetesView, side: Collection[str], clients: Coll
     routes = {address for host in informed or hosts for address in host.routes}
     bare = {pod.name for pod in view.pods if pod.is_bare}
     wanted = {pod.name for pod in view.pods if pod.phase == "Running"}
-    workloads = []
+    replicas = []
     for sandbox in (sandbox for host in hosts for sandbox in host.sandboxes):
         is_dropped = informed and (kubelet_on(sandbox.host) not in clients or sandbox.pod not in wanted)
         if sandbox.state != "running" or sandbox.pod in bare or is_dropped:
             continue
         if sandbox.pod.startswith(STATEFUL_SET):
-            workloads.append(STATEFUL_SET)
+            replicas.append(Replica(STATEFUL_SET, sandbox.host))
         elif sandbox.address in routes:
-            workloads.append(DEPLOYMENT)
-    return workloads
+            replicas.append(Replica(DEPLOYMENT, sandbox.host))
+    return replicas

@@ -150,22 +150,26 @@ def _pods(values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str]) -
     wanted += [StatefulPod(stateful_name(ordinal)) for ordinal in range(values["stateful-replicas"])]
     nodes: list[NodeName] = []
     for uid, pod in enumerate(wanted, 1):
-        if candidates := next_nodes(values, hosts, zones, nodes):
+        if candidates := next_nodes(values, hosts, zones, list(zip(wanted, nodes, strict=False)), pod):
             node = min(candidates, key=nodes.count)
             nodes.append(node)
             yield replace(pod, uid=uid, node=node, address=address(node, nodes.count(node)))
 
 
 def next_nodes(
-    values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str], used: Sequence[NodeName]
+    values: Values,
+    hosts: Sequence[NodeName],
+    zones: Mapping[str, str],
+    placed: Sequence[tuple[Pod, NodeName]],
+    pod: Pod,
 ) -> list[NodeName]:
-    """Return the hosts that can take the next initial pod, given those of the earlier ones."""
+    """Return the hosts that can take an initial pod, given those of the pods that are `placed`."""
+    used = [node for _, node in placed]
     feasible = [host for host in hosts if used.count(host) < values["capacity"]]
-    is_stateful = len(used) >= values["replicas"]
-    siblings = used[values["replicas"] :] if is_stateful else used
+    siblings = [node for other, node in placed if type(other) is type(pod)]
     if values["spread-zones"]:
         feasible = in_emptiest_zones(feasible, siblings, zones)
-    if is_stateful and values["stateful-quorum"]:  # such a database keeps its pods on different nodes
+    if isinstance(pod, StatefulPod) and values["stateful-quorum"]:  # it keeps its pods on different nodes
         feasible = in_emptiest_zones(feasible, siblings, {host: host for host in hosts})
     return feasible
 

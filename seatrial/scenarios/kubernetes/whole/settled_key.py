@@ -14,7 +14,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.incidents import FieldKind
-from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Leadership, Node, Pod
+from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Leadership, Node, Pod, Scale
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -69,7 +69,8 @@ def final_key(
 ) -> Hashable:
     """Like `coarse_key` after the last incident and its election, when links matter only by their effects."""
     sides = main_sides(view, network)
-    if len(sides) > 1 or len(sides[0]) > 1:
+    needs_links = any(scale.needs_majority_ for scale in store.latest.values(Scale))
+    if len(sides) > 1 or len(sides[0]) > 1 or needs_links:
         return coarse_key(store, network, states)
     facts = _facts(store, evolve(network, links=frozenset()), states)
     unbound = facts.pop("")

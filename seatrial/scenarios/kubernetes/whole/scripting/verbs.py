@@ -10,6 +10,7 @@ from seatrial.model.kubernetes.events import Save
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import links_between
+from seatrial.model.kubernetes.whole.conditions import STALL, Condition, EndCondition
 from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
 from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
@@ -178,6 +179,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
                 reason = f"the zone {zone} is down; restart the host, or add a new one"
                 raise self.script.impossible(f"start a new member on {host}", reason)
             self._boot(host)
+        self._try(EndCondition(Condition(STALL.name, host)))  # a new member has a new disk
         self._take_all("reset")
         if not any(self._try(events.Join(host, source)) for source in self._store.hosts):
             reason = "it reaches no running member that has it in its configuration"
