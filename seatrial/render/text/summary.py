@@ -103,7 +103,7 @@ def _body(report: Report, language: str) -> Iterator[_Paragraph]:
     if report.survival:
         scope = [*survival_scope(report)]
         notes = (*unfinished_lines(report, report.survival), *survival_caveats(report, report.survival))
-        caveats = [_OPTION_HINT.sub("", localize(note, language)) for note in notes]
+        caveats = [_OPTION_HINT.sub("", localize(_abridged(note), language)) for note in notes]
     elif scope and report.other_searches and not report.trace:
         scope = [say("{} (in the first search)", scope[0])]
     yield from _details(scope[:1])

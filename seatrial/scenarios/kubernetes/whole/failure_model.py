@@ -109,16 +109,21 @@ class ClusterFailures(StagedVerbs):
             assumed.append(say("the pods of db start on different nodes, if there are enough"))
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
+        assumed.append(say("no DNS failure, overload or client that hangs on a lost server"))
         omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
+        omissions += [
+            say("{} ({})", kind.omission, Identifier(f"--{kind.name} 1"))
+            for kind in KINDS.values()
+            if not values[kind.name]
+        ]
         options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
-        omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
-        lines = [say("assumed: {}", joined("; ", assumed)), omitted]
-        if off := [kind for kind in KINDS.values() if not values[kind.name]]:
-            switches = Identifier(" ".join(f"--{kind.name} 1" for kind in off))
-            lines.append(
-                say("also not checked: {}. Add them with {}", [kind.omission for kind in off], switches)
-            )
-        return *lines, say("not modelled: DNS, overload, and clients that hang on a lost server")
+        brief = say(
+            "not checked: failures during a recovery, other partitions, and more that --verbose lists"
+        )
+        omitted = say(
+            "not checked: {}. Try simulate on this cluster with {}", omissions, options, brief=brief
+        )
+        return say("assumed: {}", joined("; ", assumed)), omitted
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
