@@ -62,7 +62,12 @@ def test_second_click_repairs_each_part_of_the_picture(scenario):
     assert sorted(labels) == sorted(re.findall('data-target="(.*?)"', start["picture"][0]))
     for target, label in labels.items():
         (repair,) = (item["text"][0] for item in after(page, label)["controls"] if item["target"] == target)
-        assert start["controls"] == after(page, label, repair)["controls"]
+        assert without_containers(start) == without_containers(after(page, label, repair))
+
+
+def without_containers(state):
+    """A host that restarts has lost its containers."""
+    return [control for control in state["controls"] if not control["move"].startswith("fail_container")]
 
 
 @pytest.mark.slow

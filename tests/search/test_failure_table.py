@@ -243,7 +243,8 @@ def test_a_zone_that_is_cut_off_from_the_balancer_does_not_serve():
 
 @pytest.mark.slow
 def test_a_dead_host_joins_no_sides():
-    cluster = Cluster(STACKED, control_plane_zones="a,b,c", worker_zones="a,b")
+    """With a load balancer on one host, users reach only one side."""
+    cluster = Cluster(STACKED, control_plane_zones="a,b,c", worker_zones="a,b", api_endpoint="balancer")
     cluster.crash_zone("c")
     cluster.settle()
     assert 1 == row_of(report_of(start_from=cluster), "the zones a and b lose their link")["web"].serving

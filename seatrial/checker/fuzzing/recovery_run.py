@@ -12,7 +12,6 @@ from seatrial.checker.fuzzing.script import ScriptedExecution
 from seatrial.checker.fuzzing.shrink import similar_moves
 from seatrial.checker.fuzzing.table import MAX_SIZE, Move
 from seatrial.checker.search.inspection import NONDETERMINISTIC, Inspector
-from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import OutOfStepsError
@@ -90,8 +89,9 @@ class RecoveryRun(ScriptedExecution):
     def _raise_if_violated(self) -> None:
         if not self._execution.is_violated:
             return
-        after = self._snapshots[-1]
-        before = states_of(self.system, self.actions[:-1])[-1]
+        *_, earlier, after = self._snapshots
+        messages = (packet.value for packet, copies in earlier.in_flight.items() for _ in range(copies))
+        before = self.system.global_state(_state(earlier).locals, tuple(messages))
         inspector = Inspector(self.case.checked)
         found = (*inspector.of_step(before, self.state), *inspector.of_state(self.state))
         if not found:

@@ -244,7 +244,7 @@ class ClusterPicture:
         state, expected = states[str(sandbox.state)]
         others = [other for other in self.view.sandboxes if other is not sandbox]
         shares_address = any(other.address == sandbox.address for other in others)
-        if len(containers := self._containers(sandbox)) > 1:
+        if self._is_whole and len(containers := self._containers(sandbox)) > 1:
             state = say("{}, {}/{} ready", state, containers.count(State.RUNNING), len(containers))
         notes = [clauses(state, Identifier(f"IP {sandbox.address}") if shares_address else None)]
         if pod is None:
@@ -257,6 +257,10 @@ class ClusterPicture:
         is_twice = any(other.pod == sandbox.pod for other in others)
         is_alarming = is_astray or is_twice or shares_address or sandbox.state == "failed"
         return Part(Identifier(sandbox.pod), tuple(notes), "workload", is_alarming=is_alarming)
+
+    @property
+    def _is_whole(self) -> bool:
+        return any(host.api for host in self.view.hosts)
 
     def _containers(self, sandbox: SandboxView) -> tuple[State, ...]:
         kubelet = self.processes[kubelet_on(sandbox.host)]
@@ -292,7 +296,7 @@ class ClusterPicture:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
         if any(True for _ in committed(self.store).values(Endpoints)):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
-        if not any(host.api for host in view.hosts) and not self.workers:
+        if not self._is_whole and not self.workers:
             for lease in committed(self.store).values(Lease):
                 if lease.name == "scheduler":
                     yield Fact(say("the scheduler's lease is held by {}", lease.holder))
