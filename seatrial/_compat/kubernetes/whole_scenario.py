@@ -13,7 +13,7 @@ from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import Topology, external, stacked
-from seatrial.properties.kubernetes import pods
+from seatrial.properties.kubernetes import access, pods
 from seatrial.properties.kubernetes.whole.properties import PROPERTIES_OF_THE_WRITE_PATH
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.clusters import W1, W2, W3, address, lease
@@ -79,7 +79,8 @@ def first_revision(scenario: ClusterScenario) -> Scenario:
 
     replaced = (pods.at_most_one, pods.bound_once, pods.unbound_never_runs, pods.no_orphaned_pods)
     former = {prop.name: prop for prop in replaced}
-    kept = (prop for prop in scenario.properties if prop not in PROPERTIES_OF_THE_WRITE_PATH)
+    later = {prop.name for prop in (*PROPERTIES_OF_THE_WRITE_PATH, access.unauthorised_is_refused)}
+    kept = (prop for prop in scenario.properties if prop.name not in later)
     return evolve(
         scenario, spec=spec, build=build, properties=tuple(former.get(prop.name, prop) for prop in kept)
     )
