@@ -200,7 +200,9 @@ def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
 def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_path):
     text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
     assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
-    assert "off: stops, operations, forced-deletions, member-changes, restores, fail (weight 0)" in text
+    conditions = "quota-alarms, disk-stalls, expired-certificates"
+    budgets = "stops, operations, forced-deletions, member-changes, restores"
+    assert f"off: {budgets}, {conditions}, intrusions, fail (weight 0)" in text
 
 
 @pytest.mark.slow
