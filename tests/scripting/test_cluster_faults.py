@@ -73,7 +73,7 @@ def test_every_kind_of_fault_is_searched_or_disclosed():
     )
     searched = {verb.kind for verb in VERBS}
     random = {fault.kind for fault in RANDOM_FAULTS}
-    assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return", "mend"}) | random
+    assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return", "repair"}) | random
     assert {verb.budget for verb in VERBS if verb.budget} <= {*ClusterFailures.budgets}
     assert all(fault.omission in disclosed for fault in RANDOM_FAULTS)
     off = " ".join(ClusterFailures.assumptions(case.scenario.with_defaults({}), is_new=True))

@@ -190,7 +190,7 @@ class Execution:
         if sends and network.capacity is not None and sum(in_flight.values()) > network.capacity:
             self.is_blocked = True
             return None
-        if self._system.quotient is not None and self._system.exceeded(self._state(nodes, in_flight)):
+        if self._system.quotient is not None and self._system.exceeded(self.state_of(nodes, in_flight)):
             return None
         return in_flight
 
@@ -216,7 +216,7 @@ class Execution:
                 packet.result = self.table.mask(self.table.inspector.of_message(packet.value))
             result |= packet.result
         if self.table.inspector.network_properties:
-            result |= self._check_network(self._state(before, earlier_messages))
+            result |= self._check_network(self.state_of(before, earlier_messages))
         if result & ~(self.reached & self.ever_reached):
             self._record(result)
         return sends
@@ -254,7 +254,7 @@ class Execution:
     def _check_network(self, before: GlobalState) -> int:
         """Evaluate the properties that read the messages in flight."""
         inspector = self.table.inspector
-        after = self._state(self.nodes, self.in_flight)
+        after = self.state_of(self.nodes, self.in_flight)
         steps = () if after == before else inspector.of_network(Shape.TRANSITION, before, after)
         return self.table.mask(steps + inspector.of_network(Shape.ALL, after))
 
@@ -282,6 +282,7 @@ class Execution:
                         result |= known
         return result
 
-    def _state(self, nodes: tuple[Node, ...], in_flight: dict[Packet, int]) -> GlobalState:
+    def state_of(self, nodes: tuple[Node, ...], in_flight: dict[Packet, int]) -> GlobalState:
+        """Return the state of the system for some local states and messages."""
         messages = tuple(packet.value for packet, copies in in_flight.items() for _ in range(copies))
         return self._system.global_state(tuple(node.value for node in nodes), messages)

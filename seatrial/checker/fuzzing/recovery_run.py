@@ -90,8 +90,7 @@ class RecoveryRun(ScriptedExecution):
         if not self._execution.is_violated:
             return
         *_, earlier, after = self._snapshots
-        messages = (packet.value for packet, copies in earlier.in_flight.items() for _ in range(copies))
-        before = self.system.global_state(_state(earlier).locals, tuple(messages))
+        before = self._execution.state_of(earlier.nodes, earlier.in_flight)
         inspector = Inspector(self.case.checked)
         found = (*inspector.of_step(before, self.state), *inspector.of_state(self.state))
         if not found:

@@ -14,7 +14,7 @@ from seatrial.core.incidents import Incident
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.actions.failures import links_between
-from seatrial.model.kubernetes.whole.conditions import KINDS, Condition, ConditionKind
+from seatrial.model.kubernetes.whole.conditions import KINDS, ConditionKind
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.support.text import Identifier, say
@@ -170,7 +170,7 @@ def _condition(kind: ConditionKind) -> Fault:
         return [(member.name,) for member in situation.view.etcd.members] if kind.is_per_member else [()]
 
     def is_in_force(situation: Situation, host: str = "") -> bool:
-        return Condition(kind.name, host) in situation.network.conditions
+        return situation.network.has(kind, host)
 
     def may_begin(situation: Situation, host: str = "") -> bool:
         return situation.is_up(host) and not is_in_force(situation, host)
@@ -185,7 +185,7 @@ def _condition(kind: ConditionKind) -> Fault:
     return Fault(
         targets=targets,
         failure=verb(cause, kind.name, may_begin, kind.onset),
-        repair=verb(repair, "mend", is_in_force, kind.repair),
+        repair=verb(repair, "repair", is_in_force, kind.repair),
         category="condition",
         is_counted=False,
     )

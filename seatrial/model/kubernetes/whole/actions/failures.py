@@ -114,11 +114,11 @@ def onsets(layout: Layout, kind: ConditionKind) -> Iterator[Action]:
         yield Action(kind.name, parts, description=kind.onset(condition.host))
 
 
-def mendings(layout: Layout) -> Iterator[Action]:
+def repairs(layout: Layout) -> Iterator[Action]:
     for kind in layout.conditions:
         for condition in kind.conditions(layout.member_hosts):
             yield Action(
-                "mend", ((FAULTS, EndCondition(condition)),), description=kind.repair(condition.host)
+                "repair", ((FAULTS, EndCondition(condition)),), description=kind.repair(condition.host)
             )
 
 

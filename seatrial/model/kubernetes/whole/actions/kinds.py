@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.servers import Group
 
 FAULT_KINDS = frozenset({"fail", "cut", "cut-link", "die", "stop", "halt", "early-time-out", *KINDS})
-REPAIR_KINDS = frozenset({"heal", "heal-link", "return", "resume", "mend"})
+REPAIR_KINDS = frozenset({"heal", "heal-link", "return", "resume", "repair"})
 
 BACKGROUND_KINDS = frozenset({"propose", "send", "apply", "time-out"})
 """Raft's fast work. ``quorum`` is left to chance, so that a deposed leader may linger in fuzzed runs."""
@@ -114,7 +114,7 @@ def _faults(layout: Layout, group: Group) -> Kinds:
     yield "stop", "one program stops", failures.stops(layout, group)
     yield "die", "a host fails", failures.deaths(layout, group)
     yield "early-time-out", "an etcd member times out in any situation", members.early_timeouts(group)
-    yield "mend", "a quota, a disk or a certificate is repaired", failures.mendings(layout)
+    yield "repair", "a quota, a disk or a certificate is repaired", failures.repairs(layout)
     for kind in layout.conditions:
         yield kind.name, kind.summary, failures.onsets(layout, kind)
 

@@ -14,7 +14,9 @@ from seatrial.scenarios.kubernetes.display.links import describe_cuts
 from seatrial.support.text import say
 
 SELF_EXPLANATORY: dict[str, Callable[[str], Headline]] = {
-    **dict.fromkeys(("cut", "heal", "stop", "join", "backup", "halt", "restore", "pin", "mend", *KINDS), key),
+    **dict.fromkeys(
+        ("cut", "heal", "stop", "join", "backup", "halt", "restore", "pin", "repair", *KINDS), key
+    ),
     **dict.fromkeys(("exit", "failed-read", "retire"), Headline),
     **dict.fromkeys(("early-time-out", "read"), minor),
 }

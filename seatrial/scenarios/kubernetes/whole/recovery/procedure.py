@@ -176,7 +176,7 @@ class _Recovery(Races):
 
     def _repair(self) -> bool:
         """Repair one fault, and return whether there was one. The programs of a host start together."""
-        repairs = self.script.candidates("return", "resume", "heal", "join", "mend")
+        repairs = self.script.candidates("return", "resume", "heal", "join", "repair")
         actions = list(filter(self._is_repair, repairs))
         self._recovery.random.shuffle(actions)
         for action in actions:
