@@ -191,6 +191,19 @@ class Quotient:
     describe_difference: Callable[[GlobalState, GlobalState], str]
 
 
+@frozen
+class Relay:
+    """Processes that only add a report of their state to an event, when it is passed through them in order.
+
+    ``combine(event, reports)`` returns the event that the last one passes on. An engine may use it instead of
+    ``react``, so that all events share one ``report(local)`` for each local state.
+    """
+
+    processes: tuple[ProcessId, ...]
+    report: Callable[[Local], Hashable]
+    combine: Callable[[Event, tuple[Any, ...]], Event]
+
+
 @former_fields(met="interned", menu="action_table")
 @frozen
 class System:
@@ -215,6 +228,7 @@ class System:
         reorder: Maps the parts of an action to others with the same effect, which need fewer calls of
             `react`. An engine may use it if no local state exceeds a bound.
         constants: Settings that no state records, by name, for the scenario that has built the system.
+        relay: A shortcut for the joint actions that read the state of several processes.
 
     Raises:
         WrongUsage: If the processes, initial states or actions are malformed.
@@ -241,6 +255,7 @@ class System:
     may_branch: bool = False
     reorder: Callable[[Parts], Parts] | None = field(default=None, eq=False, repr=False)
     constants: Mapping[str, int] = field(factory=dict, eq=False, repr=False, kw_only=True)
+    relay: Relay | None = field(default=None, eq=False, repr=False, kw_only=True)
 
     interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import NamedTuple, Optional
 
-from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
+from seatrial.checker.fuzzing.table import PASSED, RELAY, VIOLATION, Move, Node, Packet, Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.property import Shape
@@ -122,11 +122,14 @@ class Execution:
         passed = PASSED
         is_pruned = False
         depends_on_others = False
-        for process, event in move.parts:
-            node = nodes[process]
+        for process, event in move.stages:
             if event == PASSED:
                 event = passed  # noqa: PLW2901
                 depends_on_others = True
+            if process == RELAY:
+                passed = self.table.relay(nodes, event)
+                continue
+            node = nodes[process]
             reaction = node.reactions[event] if event in node.reactions else self.table.react(node, event)
             if reaction is None:
                 move.obstacle = None if depends_on_others else self.nodes[process]

@@ -10,15 +10,12 @@ from seatrial.checker.case import Case, case_of
 from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
 from seatrial.checker.fuzzing.script import ScriptedExecution
 from seatrial.checker.fuzzing.shrink import similar_moves
-from seatrial.checker.fuzzing.table import MAX_SIZE, Move
+from seatrial.checker.fuzzing.table import Move
 from seatrial.checker.search.inspection import NONDETERMINISTIC, Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import OutOfStepsError
 from seatrial.core.system import Action, GlobalState
-
-MAX_TABLE_SIZE = MAX_SIZE // 8
-"""A test keeps a table for each of several sizes, and recoveries from different states share little."""
 
 
 class RecoveryRun(ScriptedExecution):
@@ -44,7 +41,7 @@ class RecoveryRun(ScriptedExecution):
 
     def start_at(self, execution: Execution | None) -> None:
         """Go to the state of a fuzzed run, or else to the initial state. Further processes start afresh."""
-        if self._execution.table.size >= MAX_TABLE_SIZE:
+        if self.is_full:
             self.clear()
         table = self._execution.table
         self._execution = Execution(table)

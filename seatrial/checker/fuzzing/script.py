@@ -9,7 +9,7 @@ from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution
-from seatrial.checker.fuzzing.table import Move, Node, Table
+from seatrial.checker.fuzzing.table import MAX_SIZE, Move, Node, Table
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
@@ -17,6 +17,9 @@ from seatrial.core.parameter import Values
 from seatrial.core.process import Event, Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.view import with_messages
+
+MAX_TABLE_SIZE = MAX_SIZE // 8
+"""A test keeps a table for each of several sizes, and runs from different states share little."""
 
 
 class Impossible(NotPossible):
@@ -45,7 +48,7 @@ class ScriptedExecution(ABC):
         """Go to the initial state of a case."""
         self.case = case
         self.system: System = without_bounds(self.case.system)
-        self._execution = Execution(Table(self.system, self.case.checked))
+        self._begin(Table(self.system, self.case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}
@@ -57,8 +60,16 @@ class ScriptedExecution(ABC):
         project = self.case.scenario.description.cluster_view.project
         memoize = lru_cache(2 * len(self.system.processes))  # the states before and after a step
         self._project: Callable[[Node], Any] = memoize(lambda node: project(node.value))
+
+    def _begin(self, table: Table) -> None:
+        self._execution = Execution(table)
         self._snapshots = [self._execution.snapshot()]
         self.actions: list[Action] = []
+
+    @property
+    def is_full(self) -> bool:
+        """Whether so many steps are memoized that they should be freed."""
+        return self._execution.table.size >= MAX_TABLE_SIZE
 
     @abstractmethod
     def _raise_if_violated(self) -> None:

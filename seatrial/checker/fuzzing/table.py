@@ -6,6 +6,7 @@ memoized results. `seatrial.checker.fuzzing.execution` runs on them.
 
 from collections import Counter
 from collections.abc import Hashable, Sequence
+from copy import copy
 from typing import Any
 
 from attrs import Factory, define
@@ -24,8 +25,14 @@ MAX_SIZE = 1_000_000
 PASSED = -1
 """In place of an event id: the previous part of a joint action supplies the event."""
 
+RELAY = -1
+"""In place of a process index: all the processes of `System.relay`."""
+
 Reaction = tuple["Node", tuple["Packet", ...], int, bool, tuple[Action, ...]] | None
 """The next local state, sent messages, passed event's id, whether a bound is exceeded, and any branches."""
+
+Reports = tuple[tuple[Hashable, ...], dict[int, int]]
+"""The reports of a relay, and the id of the event that they make of each event."""
 
 
 @define(eq=False)
@@ -53,11 +60,15 @@ class Node:
 
 @define(eq=False)
 class Move:
-    """An action. `kind` is an index into `System.kinds`, and `parts` has process indexes and event ids."""
+    """An action. `kind` is an index into `System.kinds`, and `parts` has process indexes and event ids.
+
+    `stages` is like `parts`, with one part for a `RELAY`.
+    """
 
     action: Action
     kind: int
     parts: tuple[tuple[int, int], ...]
+    stages: tuple[tuple[int, int], ...]
     packet: "Packet | None"
     waits: bool
     is_fault: bool
@@ -103,6 +114,7 @@ class Table:
         self.bits = {prop.name: 2 << index for index, prop in enumerate(properties) if prop.is_witness}
         self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
         self._kinds = {kind.name: index for index, kind in reversed(list(enumerate(system.kinds)))}
+        self._relays = [self._index[process] for process in system.relay.processes] if system.relay else []
         self.has_messages = False
         self._start_empty()
 
@@ -114,6 +126,8 @@ class Table:
         self._branches: dict[Action, Move] = {}
         self._event_ids: dict[Event, int] = {}
         self._events: list[Event] = []
+        self._reports: dict[tuple[Node, ...], Reports] = {}
+        self._relayed: dict[tuple[Hashable, ...], Reports] = {}
         self._no_event = self._event_id(None)
         self.size = 0
         """The number of memoized reactions and property results."""
@@ -137,6 +151,21 @@ class Table:
         node.reactions[event] = reaction
         self.size += 1
         return reaction
+
+    def relay(self, nodes: tuple[Node, ...], event: int) -> int:
+        """Return the event that the processes of `System.relay` pass on."""
+        relay = self.system.relay
+        assert relay is not None
+        relays = tuple([nodes[process] for process in self._relays])
+        if relays not in self._reports:
+            reports = tuple([relay.report(node.value) for node in relays])
+            self._reports[relays] = self._relayed.setdefault(reports, (reports, {}))
+        reports, results = self._reports[relays]
+        if event not in results:
+            results[event] = len(self._events)
+            self._events.append(relay.combine(self._events[event], reports))
+            self.size += 1
+        return results[event]
 
     def packet(self, message: Message) -> Packet:
         """Intern a message."""
@@ -184,6 +213,13 @@ class Table:
             if node.result is None:
                 self.check_local(node)
         return nodes
+
+    def starting_as(self, system: System) -> "Table":
+        """Return a table with these results, for a system that differs only in its initial state."""
+        table = copy(self)
+        table.system = system
+        table.initial = table.nodes_of(system.initial_locals)
+        return table
 
     def within_capacity(self) -> "Table":
         """Return this table or, if it has outgrown `MAX_SIZE`, an empty one. Call this between executions."""
@@ -253,12 +289,24 @@ class Table:
         return event_id
 
     def _move(self, action: Action, kind: int, packet: Packet | None = None) -> Move:
-        parts = [
+        parts = tuple(
             (self._index[process], PASSED if isinstance(event, Passed) else self._event_id(event))
             for process, event in action.parts
-        ]
+        )
+        stages = _with_relay(parts, self._relays) if self._relays else parts
         waits = self.system.kinds[kind].waits_for_urgent
-        return Move(action, kind, tuple(parts), packet, waits, self.system.is_fault(action))
+        return Move(action, kind, parts, stages, packet, waits, self.system.is_fault(action))
+
+
+def _with_relay(parts: tuple[tuple[int, int], ...], relays: Sequence[int]) -> tuple[tuple[int, int], ...]:
+    """Replace the parts that pass an event through some processes by one."""
+    first, *others = relays
+    following = tuple((process, PASSED) for process in others)
+    for start, (process, event) in enumerate(parts):
+        end = start + len(relays)
+        if process == first and parts[start + 1 : end] == following:
+            return (*parts[:start], (RELAY, event), *parts[end:])
+    return parts
 
 
 def _group(properties: Sequence[Property]) -> list[PropertyGroup]:

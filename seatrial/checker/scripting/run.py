@@ -7,7 +7,7 @@ from typing import Any, Self
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.fuzzing.script import Impossible, ScriptedExecution
+from seatrial.checker.fuzzing.script import Impossible, ScriptedExecution, without_bounds
 from seatrial.checker.scripting.bounds import (
     INITIAL_BUDGET,
     Values,
@@ -66,6 +66,17 @@ class Run(ScriptedExecution):
         other = copy(self)
         other.actions, other._snapshots = [*self.actions], [*self._snapshots]  # noqa: SLF001  # our own class
         other._execution = copy(self._execution)  # noqa: SLF001
+        return other
+
+    def continued_at(self, case: Case) -> Self:
+        """Return an empty run of a case that differs only in its initial state. It reuses the memoized steps."""
+        other = copy(self)
+        other.given = case
+        other.case = case
+        other.system = without_bounds(case.system)
+        other.violation = None
+        other._begin(self._execution.table.starting_as(other.system))  # noqa: SLF001
+        other._raise_if_violated()  # noqa: SLF001
         return other
 
     def try_take(self, action: Action) -> bool:

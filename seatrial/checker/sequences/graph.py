@@ -125,6 +125,7 @@ class Graph:
         self._categories = categories
         self._branches = branches
         self._horizon = horizon
+        self._run: Run | None = None
         self._memo: set[Hashable] = set()
         self._arrivals: dict[Hashable, list[Arrival]] = {}
         """The settled states that follow each state in which a choice was due, or that had settled."""
@@ -218,11 +219,12 @@ class Graph:
         return Progress(len(self.states), len(self.edges), depth, waiting, monotonic() - self._started)
 
     def _open(self, path: Path) -> tuple[Run, FailureModel]:
-        """Begin a run where a path ends. Its memoized steps are freed with it."""
+        """Begin a run where a path ends. It inherits the memoized steps of the last one."""
         system = evolve(self.case.system, initial_locals=path.locals, initial_messages=path.state.messages)
         checked = tuple(prop for prop in self.case.checked if prop not in self.settled_properties)
-        run = Run(evolve(self.case, system=system, checked=checked))
-        return run, failure_model_of(self.case)(run, self._memo)
+        case = evolve(self.case, system=system, checked=checked)
+        self._run = Run(case) if self._run is None or self._run.is_full else self._run.continued_at(case)
+        return self._run, failure_model_of(self.case)(self._run, self._memo)
 
     def _arrive(
         self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]

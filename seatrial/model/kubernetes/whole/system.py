@@ -1,10 +1,11 @@
 """Build the transition system of a whole cluster."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from functools import partial
+from typing import Any
 
 from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, React, replace
-from seatrial.core.system import System
+from seatrial.core.system import Relay, System
 from seatrial.model.kubernetes import events as basic
 from seatrial.model.kubernetes.api.objects import BarePod, Pod, ProcessState
 from seatrial.model.kubernetes.cluster import initial_states, make_rules
@@ -91,7 +92,22 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
         react=_reactions(layout, rules, group),
         kinds=tuple(kinds_of(layout, group)),
         bounds=tuple(_bounds(layout)),
+        relay=Relay((FAULTS, *group.servers), partial(_report, group), _survey),
     )
+
+
+def _report(group: Group, local: Local) -> Hashable:
+    if isinstance(local, Server):
+        return local.volatile and servers.status_of(group, local)
+    return local
+
+
+def _survey(event: Event, reports: tuple[Any, ...]) -> Event:
+    """Return what `_reactions` makes of a `Query`. Only a failed step passes on anything else."""
+    if not isinstance(event, Query):
+        return event
+    links, *statuses = reports
+    return Survey(event.question, links, tuple(filter(None, statuses)))
 
 
 def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
