@@ -1,6 +1,6 @@
 """The interface of a scenario's own recovery check, which needs no liveness property."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from random import Random
 
 from attrs import Factory, define, field, frozen
@@ -65,6 +65,8 @@ class Procedure:
         settle: Lets time pass, without a repair. With it, a failure can shrink to a few incidents.
         incidents: The kinds of those actions: faults, repairs and requests.
         retry: Continues a run that has failed a goal, and returns whether the goal is then met.
+        troubles: The names of some situations that random runs rarely bring together.
+        provoke: Causes some of those, from the initial state. It returns the same as `recover`.
     """
 
     recover: Callable[[Attempt], Stall | None]
@@ -72,6 +74,8 @@ class Procedure:
     settle: Callable[[Attempt], None] | None = None
     incidents: Collection[str] = ()
     retry: Callable[[Attempt, Property], bool] | None = None
+    troubles: Sequence[str] = ()
+    provoke: Callable[[Attempt, Sequence[str]], Stall | None] | None = None
 
 
 @frozen

@@ -154,6 +154,12 @@ class NetworkView(ClusterView):
             raise WrongUsage("this view has no messages in flight; take one from the cluster again")
         return InFlight(sorted(messages, key=order_of))
 
+    def __copy__(self) -> Self:
+        return self  # it is immutable, and a new record would lack the messages
+
+    def __deepcopy__(self, memo: object) -> Self:
+        return self
+
 
 def with_messages(view: T, messages: Sequence[Message]) -> T:
     """Add the messages in flight to a new view, if it can show them."""

@@ -31,6 +31,9 @@ SHORT_RUN = 300
 """In fewer steps, faults tend to strike before a system has started up. Half of the recoveries from such runs
 repeat only their incidents, and let the system settle before each."""
 
+TROUBLE_RATE = 0.6
+"""The probability of each trouble in the run that follows a recovery. A pair then meets in about one of three."""
+
 SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""
 
@@ -45,6 +48,7 @@ class Failure:
         recovery_steps: The number of those that belong to the recovery.
         stall: Set if a goal was not reached, rather than a safety property violated.
         has_settled: Whether the procedure waits until nothing changes, so that a stall is a violation.
+        troubles: Those that were provoked, if that took the place of a story and a recovery.
     """
 
     story: tuple[Action, ...]
@@ -54,6 +58,7 @@ class Failure:
     stall: Stall | None
     captions: Sequence[tuple[int, str]]
     has_settled: bool
+    troubles: tuple[str, ...] | None = None
 
     @property
     def is_out_of_steps(self) -> bool:
@@ -103,12 +108,15 @@ class RecoveryCheck:
         attempt = Attempt(self.run, Random(seed), self.goals)  # noqa: S311  # not for secrets
         failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
+        if failure is None and self.procedure.troubles:
+            troubles = [name for name in self.procedure.troubles if attempt.random.random() < TROUBLE_RATE]
+            failure = self.provoke(tuple(troubles), seed)
         if failure is not None and failure.is_out_of_steps and failure.has_settled:
             raise WrongUsage(
                 f"{self.run.case.name} needs more than {self._max_steps:,} recovery steps to settle; "
                 "raise that limit, or remove it"
             )
-        if failure is None or is_paced:
+        if failure is None or is_paced or failure.troubles is not None:
             return failure, failure is None and not attempt.judged
         story = tuple(move.action for move in execution.moves())
         violation = evolve(failure.violation, actions=(*story, *failure.violation.actions))
@@ -123,7 +131,15 @@ class RecoveryCheck:
         self.run.start_at(None)
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
-    def _recover(self, attempt: Attempt, story: Sequence[Action], seed: int) -> Failure | None:
+    def provoke(self, troubles: tuple[str, ...], seed: int) -> Failure | None:
+        """Cause some of the procedure's troubles together, from the initial state."""
+        self.run.start_at(None)
+        attempt = Attempt(self.run, Random(seed), self.goals, self.judged)  # noqa: S311
+        return self._recover(attempt, (), seed, troubles)
+
+    def _recover(
+        self, attempt: Attempt, story: Sequence[Action], seed: int, troubles: tuple[str, ...] | None = None
+    ) -> Failure | None:
         run = self.run
         taken: list[Action] = []
         start = None
@@ -136,7 +152,11 @@ class RecoveryCheck:
             start = run.length
             first_step = start
             run.max_length = lambda: max(first_step, attempt.phase_start) + self._max_steps
-            stall = self.procedure.recover(attempt)
+            if troubles is None:
+                stall = self.procedure.recover(attempt)
+            else:
+                assert self.procedure.provoke is not None
+                stall = self.procedure.provoke(attempt, troubles)
             if stall is None:
                 return None
             violation = Violation(stall.goal, stall.message, tuple(run.actions))
@@ -146,7 +166,7 @@ class RecoveryCheck:
         captions = [(first, reword(text)) for first, text in attempt.captions if first < run.length]
         steps = 0 if start is None else run.length - start
         return Failure(
-            tuple(taken), seed, violation, steps, stall, captions, self.procedure.settle is not None
+            tuple(taken), seed, violation, steps, stall, captions, self.procedure.settle is not None, troubles
         )
 
     def _take(self, attempt: Attempt, action: Action) -> bool:
@@ -239,6 +259,9 @@ class _StoryShrinker:
         self._steps = 0
 
     def run(self) -> None:
+        if self.best.troubles is not None:
+            self._remove_troubles()
+            return
         if self._improves(()):
             return
         if self._check.procedure.settle is not None and not self._keep_only_incidents():
@@ -246,6 +269,12 @@ class _StoryShrinker:
         self._remove_chunks()
         if self._check.procedure.settle is not None and self._keep_only_incidents():
             self._remove_chunks()
+
+    def _remove_troubles(self) -> None:
+        for name in self.best.troubles or ():
+            begin_attempt(len(self.best.violation.actions))
+            others = tuple(other for other in self.best.troubles or () if other != name)
+            self._accept(self._check.provoke(others, self.best.seed))
 
     def _keep_only_incidents(self) -> bool:
         """Try all incidents without the routine steps between them, and then each alone."""
@@ -266,11 +295,14 @@ class _StoryShrinker:
                 self._improves(self.best.story[:start] + self.best.story[start + size :])
 
     def _improves(self, story: Sequence[Action]) -> bool:
-        """Accept a story if it fails in the same way."""
         begin_attempt(len(self.best.violation.actions))
         found = self._check.repeat(story, self.best.seed)
         self._attempts += 1
         self._steps += self._check.run.length
+        return self._accept(found)
+
+    def _accept(self, found: Failure | None) -> bool:
+        """Keep a failure if it is of the same kind as the best one."""
         if found is None or found.is_out_of_steps != self.best.is_out_of_steps:
             return False
         if found.violation.property != self.best.violation.property:

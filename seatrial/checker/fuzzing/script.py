@@ -39,6 +39,7 @@ class ScriptedExecution(ABC):
 
     explicit: frozenset[str] = frozenset()
     taken_by_hand: frozenset[int] = frozenset()  # indices into `actions`
+    _locals: tuple[tuple[Node, ...], tuple[Any, ...]] = (), ()
 
     def __init__(self, case: Case) -> None:
         self._describer = Describer(case.scenario)
@@ -85,7 +86,10 @@ class ScriptedExecution(ABC):
 
     @property
     def locals(self) -> tuple[Any, ...]:
-        return tuple([node.value for node in self._execution.nodes])
+        nodes = self._execution.nodes
+        if self._locals[0] is not nodes:  # verbs often ask several times between two steps
+            self._locals = nodes, tuple([node.value for node in nodes])
+        return self._locals[1]
 
     def local(self, process: str) -> Any:
         return self._execution.nodes[self._positions[process]].value

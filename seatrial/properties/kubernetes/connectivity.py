@@ -36,6 +36,7 @@ class Connectivity:
 
     def __init__(self, network: Network, group: Group, servers: Sequence[ServerPart]) -> None:
         self._network = network
+        self._links_only = replace(network, dead=frozenset(), conditions=frozenset())
         self._group = group
         statuses = tuple(
             Status(host, server.term, server.leads, group.voters_in(server.configuration))
@@ -60,12 +61,14 @@ class Connectivity:
 
     def is_cut_off(self, host: str, control_hosts: Sequence[str]) -> bool:
         """Return whether a worker reaches no API server, or any other host no other member."""
+        if not self._network.links and not self._network.cut:
+            return False
         if self.voters == {host} and host not in control_hosts:
             return not any(self._network.are_linked(host, other) for other in control_hosts)
         if host in control_hosts or host in self._group.hosts:
             return self.is_member_cut_off(host)
         pool = [control_hosts[0]] if self._network.endpoint is Endpoint.FIXED else control_hosts
-        network = replace(self._network, dead=frozenset(), conditions=frozenset())  # these cut no link
+        network = self._links_only
         clients = (kubelet_on(host), proxy_on(host))
         return not all(reachable_hosts(network, client, control_hosts, pool) for client in clients)
 

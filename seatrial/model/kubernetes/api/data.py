@@ -40,10 +40,7 @@ class Data:
 
     def find(self, key: Key) -> Item | None:
         """Return the item for a key, or None if it is absent or deleted."""
-        for item in self.items:
-            if item.key == key:
-                return None if item.value is None else item
-        return None
+        return _by_key(self).get(key)
 
     def pod(self, name: str) -> Pod | None:
         """Return the pod of that name, if there is one."""
@@ -87,3 +84,8 @@ def data_of(values: Iterable[Value]) -> Data:
     for value in values:
         data = data.put(value.key, value)
     return data
+
+
+@lru_cache(CACHE_SIZE)
+def _by_key(data: Data) -> dict[Key, Item]:
+    return {item.key: item for item in data.items if item.value is not None}

@@ -86,6 +86,7 @@ def on_check_health(
 ) -> Outcome:
     is_linked = survey.network.are_linked(BALANCER, event.host)
     is_ready = endpoint_of(rules, store, survey.network, event.host) in survey.serving
+    is_ready &= survey.network.can_hold_address
     if survey.network.endpoint is Endpoint.KEEPALIVED and survey.serving:
         # A host that hears no other claims the virtual IP too, and its haproxy has nowhere to forward to.
         is_ready |= not any(survey.network.are_linked(event.host, member) for member in survey.serving)

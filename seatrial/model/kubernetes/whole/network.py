@@ -86,6 +86,11 @@ class Network(Faults):
     def is_over_quota(self) -> bool:
         return self.has(QUOTA)
 
+    @property
+    def can_hold_address(self) -> bool:
+        """Whether the endpoint needs no write. kube-vip has to renew a lease, which fails over the quota."""
+        return self.endpoint is not Endpoint.VIP or not self.is_over_quota
+
     def are_peers(self, first: str, second: str) -> bool:
         """Return whether two members can exchange Raft messages. One with a stalled disk handles none."""
         if self.conditions and (self.has(STALL, first) or self.has(STALL, second)):
@@ -112,10 +117,17 @@ class Network(Faults):
             return True
         origin = host_of(client)
         if origin and not self.endpoint.has_balancer:
-            return self.are_linked(origin, host)
+            return self.are_linked(origin, host) and not self._may_be_backup(host, origin)
         if not self.are_linked(BALANCER, host):
             return False
         return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
+
+    def _may_be_backup(self, host: str, node: str) -> bool:
+        """Return whether keepalived on a host may leave the address to a control plane that a node has lost."""
+        if self.endpoint is not Endpoint.KEEPALIVED:
+            return False
+        lost = {other for link in self.links if node in link for other in link - {node}}
+        return any(other.startswith("cp") and self.are_linked(host, other) for other in lost - self.dead)
 
 
 def is_local(client: str, host: str, endpoint: Endpoint = Endpoint.RELIABLE) -> bool:

@@ -106,7 +106,7 @@ class ClusterFailures(StagedVerbs):
         if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
             assumed.append(say("pods start spread over nodes, not zones (--spread-zones changes that)"))
         if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
-            assumed.append(say("the pods of db start on different nodes, if there are enough"))
+            assumed.append(say("the pods of db start on different nodes, if those have room"))
         assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
         assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
         assumed.append(say("no DNS failure, overload or client that hangs on a lost server"))

@@ -8,9 +8,15 @@ from seatrial.model.kubernetes.api.requests import Create, Result
 from seatrial.model.kubernetes.spec import KUBECTL, USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
+from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
-from seatrial.scenarios.kubernetes.whole.health import health_of, needed_replicas, restored_replicas
+from seatrial.scenarios.kubernetes.whole.health import (
+    count_serving,
+    health_of,
+    needed_replicas,
+    restored_replicas,
+)
 from seatrial.support.text import Identifier, say
 
 
@@ -57,13 +63,15 @@ def missing_replicas(
 ) -> PropertyResult:
     """Describe the first of some workloads that does not have its replicas running on Ready nodes.
 
-    If it `accepts_majority`, a workload that needs a majority may lack the rest.
+    If it `accepts_majority`, a workload that has a linked majority, and needs no more, may lack the rest.
     """
-    owners = restored_replicas(view_of(states))
+    replicas = restored_replicas(view_of(states))
+    network = next(local for local in states if isinstance(local, Network))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     for scale in store.latest.values(Scale):
-        count = owners.count(scale.name)
-        if accepts_majority and scale.needs_majority_ and count >= needed_replicas(scale):
+        count = sum(replica.workload == scale.name for replica in replicas)
+        has_majority = count_serving(scale, [replicas], network) >= needed_replicas(scale)
+        if accepts_majority and scale.needs_majority_ and has_majority:
             continue
         if scale.name in workloads and count != scale.replicas:
             return say(

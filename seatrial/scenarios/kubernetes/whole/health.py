@@ -19,7 +19,7 @@ from seatrial.support.text import Identifier, say
 
 @frozen
 class Replica:
-    """A replica that serves."""
+    """A running replica."""
 
     workload: str
     host: str
@@ -86,7 +86,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     cases = [
         [_serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)
     ]
-    restored = restored_replicas(view)
+    restored = [replica.workload for replica in restored_replicas(view)]
     room = [
         node.capacity - sum(pod.node == node.name for pod in view.pods)
         for node in view.nodes
@@ -103,7 +103,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
             Workload(
                 scale.name,
                 scale.replicas,
-                min(_count_serving(scale, sides, network) for sides in cases),
+                min(count_serving(scale, sides, network) for sides in cases),
                 restored.count(scale.name) == scale.replicas,
                 needed_replicas(scale),
             )
@@ -125,7 +125,7 @@ def needed_replicas(scale: Scale) -> int:
     return majority(scale.replicas) if scale.needs_majority_ else 1
 
 
-def _count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Network) -> int:
+def count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Network) -> int:
     """Count a workload's replicas on some sides of a partition. A majority must be linked to one of them."""
     hosts = [replica.host for side in sides for replica in side if replica.workload == scale.name]
     if not scale.needs_majority_:
@@ -133,11 +133,11 @@ def _count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Ne
     return max((sum(network.are_linked(leader, host) for host in hosts) for leader in hosts), default=0)
 
 
-def restored_replicas(view: KubernetesView) -> list[str]:
-    """Return the workload of each replica that runs on a Ready node."""
+def restored_replicas(view: KubernetesView) -> list[Replica]:
+    """Return the replicas that run on Ready nodes."""
     ready = {node.name for node in view.nodes if node.is_ready}
     return [
-        STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT
+        Replica(STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT, str(pod.node))
         for pod in view.pods
         if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
     ]

@@ -74,7 +74,8 @@ class Expectations:
     @cached_property
     def candidates(self) -> list[str]:
         """Those of the `apiservers` that pass a health check."""
-        return [host for host in self.apiservers if self.network.are_linked(BALANCER, host)]
+        hosts = self.apiservers if self.network.can_hold_address else []
+        return [host for host in hosts if self.network.are_linked(BALANCER, host)]
 
     @cached_property
     def backends(self) -> list[str]:

@@ -1,6 +1,6 @@
 """Let a cluster settle with its faults, and again after each repair. Check the goals that it owes."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from seatrial.core.parameter import MAX_SIZE
@@ -15,8 +15,9 @@ from seatrial.scenarios.kubernetes.display.explanation import spare_hosts
 from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery.coincidences import NEW_PODS, TROUBLES, Coincidences
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
-from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST, Races
+from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST
 from seatrial.scenarios.kubernetes.whole.recovery.retry import Retry
 from seatrial.scenarios.kubernetes.whole.recovery.settling import SETTLES, WRITES
 from seatrial.support.text import say
@@ -60,7 +61,7 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
         most_replicas = max(most_replicas, values["pods"] // 2) + MAX_BURST
     larger = {
         "writes": min(values["writes"] + 2, MAX_SIZE),
-        "user-pods": min(values["user-pods"] + 2, MAX_SIZE),
+        "user-pods": min(values["user-pods"] + NEW_PODS + 1, MAX_SIZE),
         "pods": min(values["pods"] + 2 * most_replicas, MAX_POD_NAMES),
         "placements": 1,
     }
@@ -70,6 +71,8 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
         settle=lambda attempt: _Recovery(attempt).pause(),
         incidents={*FAULT_KINDS, *REPAIR_KINDS, *OPERATIONS},
         retry=lambda attempt, goal: Retry(attempt).meets(goal),
+        troubles=tuple(TROUBLES),
+        provoke=lambda attempt, troubles: _Recovery(attempt).provoke(troubles),
     )
     goals = [
         goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
@@ -77,10 +80,16 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
     return Recovery(tuple(goal.name for goal in goals), None, INTERVAL, procedure=procedure)
 
 
-class _Recovery(Races):
+class _Recovery(Coincidences):
     def recover(self) -> Stall | None:
+        return self._judge(self._due_goals())
+
+    def provoke(self, troubles: Sequence[str]) -> Stall | None:
+        return self._judge(self._goals_of_troubles(troubles))
+
+    def _judge(self, due_goals: Iterator[Property]) -> Stall | None:
         try:
-            for goal in self._due_goals():
+            for goal in due_goals:
                 if goal.name in self._recovery.goals:
                     self._recovery.judged.add(goal.name)
                     if message := goal(self.script.locals):
@@ -108,6 +117,11 @@ class _Recovery(Races):
             if not self._repair():
                 return
 
+    def _goals_of_troubles(self, troubles: Sequence[str]) -> Iterator[Property]:
+        self.pause()
+        yield from self.coincide(troubles)
+        yield from self._goals_after_settling(tries_requests=False)
+
     def _goals_of_races(
         self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations
     ) -> Iterator[Property]:
@@ -132,7 +146,7 @@ class _Recovery(Races):
             while self._repair():
                 pass
 
-    def _goals_after_settling(self) -> Iterator[Property]:
+    def _goals_after_settling(self, *, tries_requests: bool = True) -> Iterator[Property]:
         self._recovery.begin(SETTLES)
         self._prepare()
         did_fit = convergence.pods_fit(self.script.locals) is None
@@ -140,13 +154,13 @@ class _Recovery(Races):
         self.settle()
         expected = Expectations(self.script.locals)
         settled = self.script.length
-        for host in expected.backends if expected.owes_writes else ():
+        for host in expected.backends if tries_requests and expected.owes_writes else ():
             self._recovery.begin(WRITES)
             self._route(None, host, self._endpoint(host))
             self._write(None, host)
             yield writes_succeed
             self.script.rewind(settled)
-        if expected.owes_new_pod and not self._is_restless:
+        if tries_requests and expected.owes_new_pod and not self._is_restless:
             self._recovery.begin(say("a user creates a pod"))
             self._request(KUBECTL.id)
             self.settle()

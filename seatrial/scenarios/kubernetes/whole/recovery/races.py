@@ -3,7 +3,7 @@
 Messages are late, or workers fail while they are busy. Each race yields the goals that apply on its way.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from seatrial.core.property import Property
 from seatrial.core.system import Action
@@ -114,17 +114,8 @@ class Races(Settling):
         busy = {pod.node for pod in Expectations(self.script.locals).pods}
         workers = sorted(expected.reachable.intersection(busy).difference(self._control_hosts))
         for worker in random.sample(workers, min(len(workers), random.randint(1, 2))):
-            faults: list[Action] = []
-            if self._network.deaths < self.script.parameters["deaths"]:
-                faults += [  # the loss of a whole zone has a unit
-                    death for death in self.script.with_event(Die(worker)) if death.unit is None
-                ]
-            if self._network.cuts < self.script.parameters["cuts"]:
-                faults += self.script.with_event(CutLinks(links_between([worker], self._hosts)))
-            if faults:
-                fault = random.choice(faults)
-                self._recovery.begin(str(fault))
-                self.script.try_take(fault)
+            if faults := self._deaths_of(worker) + self._cuts_of(worker):
+                self._cause([random.choice(faults)])
 
     def delete_by_force(self, expected: Expectations) -> Iterator[Property]:
         """The operator does not wait for a kubelet, even if the pod is already Terminating."""
@@ -137,6 +128,25 @@ class Races(Settling):
             self._commit()
             if force and is_sent:
                 yield convergence.forced_deletion_is_immediate
+
+    def _deaths_of(self, host: str) -> list[Action]:
+        if self._network.deaths >= self.script.parameters["deaths"]:
+            return []
+        deaths = self.script.with_event(Die(host))
+        return [death for death in deaths if death.unit is None]  # the loss of a whole zone has a unit
+
+    def _cuts_of(self, host: str) -> list[Action]:
+        if self._network.cuts >= self.script.parameters["cuts"]:
+            return []
+        return list(self.script.with_event(CutLinks(links_between([host], self._hosts))))
+
+    def _cause(self, incidents: Iterable[Action]) -> bool:
+        """Take the first possible one of some faults or repairs, as a phase of the trace."""
+        for incident in incidents:
+            self._recovery.begin(str(incident))
+            if self.script.try_take(incident):
+                return True
+        return False
 
     def _request(self, user: str) -> None:
         """Send and commit the next request of a user."""

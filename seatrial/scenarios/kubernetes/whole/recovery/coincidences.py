@@ -1,0 +1,87 @@
+"""Bring several troubles together at one worker. Random steps rarely keep one until the next begins."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from seatrial.core.property import Property
+from seatrial.model.kubernetes.api.objects import Role
+from seatrial.model.kubernetes.spec import KUBECTL, kubelet_on, proxy_on
+from seatrial.model.kubernetes.whole.network import HealLinks
+from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
+from seatrial.scenarios.kubernetes.whole.recovery.races import Races
+from seatrial.support.text import say
+
+NEW_PODS = 2
+"""The pods that `crowd` creates: one more than a worker of the default cluster has room for."""
+
+
+class Coincidences(Races):
+    """Each trouble is caused as far as the cluster's faults and their budgets allow, and is left unsettled."""
+
+    def coincide(self, troubles: Sequence[str]) -> Iterator[Property]:
+        """Cause some of `TROUBLES` at a worker that has a pod, and yield the goals that apply on the way."""
+        expected = Expectations(self.script.locals)
+        busy = sorted(expected.reachable.intersection(pod.node for pod in expected.pods))
+        if busy and expected.owes_writes:
+            worker = self._recovery.random.choice(busy)
+            for name in troubles:
+                yield from TROUBLES[name](self, worker) or ()
+
+    def lose_peer(self, worker: str) -> None:
+        """The worker's kube-proxy drops a lost node's endpoints, which nothing has replaced yet."""
+        peers = {str(pod.node) for pod in Expectations(self.script.locals).pods if pod.node} - {worker}
+        if peers and self._cause(self._deaths_of(min(peers))):
+            self._prepare()
+            for role in (Role.NODE_LIFECYCLE, Role.ENDPOINTS):
+                for leader in self._leaders(role):
+                    self._reconcile(leader)
+            self._reconcile(proxy_on(worker))
+
+    def evict(self, worker: str) -> None:
+        """The worker is Ready again before its kubelet has seen that its pods were evicted."""
+        if self._cause(self._cuts_of(worker)):
+            self.pause()
+            self._cause(self.script.with_event(HealLinks()))
+            self._prepare()
+            for monitor in self._leaders(Role.NODE_LIFECYCLE):
+                self._reconcile(monitor)
+
+    def fail(self, worker: str) -> None:
+        """A container fails, and is not restarted yet."""
+        if self._network.failures < self.script.parameters["failures"]:
+            self._cause(self._at(kubelet_on(worker), "fail"))
+
+    def crowd(self, worker: str) -> Iterator[Property]:
+        """The scheduler binds pods faster than it sees the results. The kubelet has not started them yet."""
+        did_fit = convergence.pods_fit(self.script.locals) is None
+        self._recovery.begin(say("a user creates pods in a burst"))
+        self._prepare_request()
+        for _ in range(NEW_PODS):
+            self._request(KUBECTL.id)
+        self._commit(everywhere=True)
+        for scheduler in self._leaders(Role.SCHEDULER) * NEW_PODS:
+            self._prefer(scheduler, worker)
+            self._list(scheduler)
+        self._commit(everywhere=True)
+        if did_fit:
+            yield convergence.pods_fit
+        self._list(kubelet_on(worker))
+
+    def cut_off(self, worker: str) -> None:
+        self._cause(self._cuts_of(worker))
+
+    def _leaders(self, role: Role) -> list[str]:
+        return self._components(Expectations(self.script.locals), role, leads=True)
+
+
+TROUBLES: dict[str, Callable[[Coincidences, str], Iterable[Property] | None]] = {
+    trouble.__name__: trouble
+    for trouble in (
+        Coincidences.lose_peer,
+        Coincidences.evict,
+        Coincidences.fail,
+        Coincidences.crowd,
+        Coincidences.cut_off,
+    )
+}
+"""They happen in this order, in which none ends an earlier one."""
