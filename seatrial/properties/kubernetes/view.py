@@ -21,7 +21,7 @@ from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
-from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, Condition
+from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group, last_configuration
@@ -134,6 +134,8 @@ class KubernetesView(ClusterView):
         if not any(host.runs("apiserver") for host in self.control_planes):
             return say("no API server is up")
         if not self.etcd.has_quorum:
+            if stalled := [condition for condition in self.conditions if condition.name == STALL.name]:
+                return say("etcd has no quorum: {}", stalled)
             return say("etcd has no quorum: {}", self.etcd.health)
         return say("no API server that is up reaches a quorum of etcd")
 
@@ -148,8 +150,12 @@ class KubernetesView(ClusterView):
         running = {sandbox.address: sandbox for sandbox in self.sandboxes if sandbox.state == "running"}
         origin = next((sandbox.host for sandbox in running.values() if sandbox.pod == name_of(source)), None)
         if origin is None:
-            raise WrongUsage(f"{name_of(source)} is not running, so it sends no request; use one of .running")
-        name = name_of(target)
+            raise WrongUsage(
+                f"{name_of(source)} is no running pod, so it sends no request; use one of .running"
+            )
+        name: object = name_of(target)
+        if not isinstance(name, str):  # such as the address of a Pending pod
+            raise WrongUsage(f"invalid target: {name!r}; pass a pod, an address or {SERVICE!r}")
         addresses: Sequence[str | None] = [name]
         if name == SERVICE:
             addresses = self[origin].routes or [None]

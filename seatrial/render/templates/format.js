@@ -44,8 +44,8 @@ const createFormatter = (phrases, texts) => {
       : gettext("With the correct protocol, {} is now: {}.", name, textAt(deviation.summary));
   };
 
-  // Capitalize a sentence, unless it starts with a name such as n1.
-  const capitalize = (text) => (/^[a-z]+ /.test(text) ? text[0].toUpperCase() + text.slice(1) : text);
+  // Capitalize a sentence, unless it starts with a name such as n1 or etcd.
+  const capitalize = (text) => (/^(?!etcd )[a-z]+ /.test(text) ? text[0].toUpperCase() + text.slice(1) : text);
 
   return { isChinese, gettext, textAt, processName, linkName, describePartition, describeAction, describeBounds, describeDeviation, capitalize };
 };

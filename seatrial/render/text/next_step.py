@@ -131,5 +131,6 @@ def restored_defaults(case: Case) -> Iterator[str]:
 def _mutant(case: Case) -> str | None:
     """Return the option for the scenario's first mutant that violates one of the checked properties."""
     checked = {prop.name for prop in case.checked} | {prop.name for prop in case.liveness}
-    names = (test.mutant.name for test in case.scenario.mutation_tests if test.killed_by in checked)
+    tests = (test for test in case.scenario.mutation_tests if not test.needs_fuzzing)
+    names = (test.mutant.name for test in tests if test.killed_by in checked)
     return next((Identifier(f"--mutant {name}") for name in names), None)

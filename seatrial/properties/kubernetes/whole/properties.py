@@ -120,6 +120,14 @@ def latest_and_running_pods(state: ProcessState) -> ProcessState:
     return pods.running_pods(state)
 
 
+def held_and_running_pods(state: ProcessState) -> ProcessState:
+    """Project a local state onto the sandboxes, and the pods of every member, even one that is behind."""
+    if not isinstance(state, ReplicatedStore):
+        return pods.running_pods(state)
+    members = tuple(holder for member in state.members for holder in _holding(member.data, Pod))
+    return _store(state.id, members, disowned=state.disowned)
+
+
 def _without_disowned(states: States, is_exempt: Callable[[str], bool] = lambda _: True) -> States:
     disowned = _store_in(states).disowned
 
@@ -132,10 +140,9 @@ def _without_disowned(states: States, is_exempt: Callable[[str], bool] = lambda 
     return tuple(owned(state) if disowned and isinstance(state, Kubelet) else state for state in states)
 
 
-def _for_owned_pods(prop: Property) -> Property:
-    return evolve(
-        prop, check=lambda states: prop(_without_disowned(states)), projection=latest_and_running_pods
-    )
+def _for_owned_pods(prop: Property, projection: Callable[[ProcessState], ProcessState]) -> Property:
+    """The projection must keep all that the property reads, because results are memoized by it."""
+    return evolve(prop, check=lambda states: prop(_without_disowned(states)), projection=projection)
 
 
 def _at_most_one(states: States) -> PropertyResult:
@@ -210,8 +217,8 @@ PROPERTIES = (
     pods.addresses_unique,
     pods.node_within_capacity,
     evolve(pods.bound_once, check=_bound_once),
-    _for_owned_pods(pods.unbound_never_runs),
-    _for_owned_pods(pods.no_orphaned_pods),
+    _for_owned_pods(pods.unbound_never_runs, latest_and_running_pods),
+    _for_owned_pods(pods.no_orphaned_pods, held_and_running_pods),
     pods.pods_survive_disconnection,
     components.lease_is_taken_when_expired,
     components.leader_holds_lease,

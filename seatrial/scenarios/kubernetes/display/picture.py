@@ -274,7 +274,7 @@ class ClusterPicture:
         if not any(host.runs("apiserver") for host in self.view.control_planes):
             yield Fact(say("no API server is up"), is_alarming=True)
         elif self.view.etcd.has_quorum:
-            yield Fact(say("no API server that is up reaches a quorum of etcd"), is_alarming=True)
+            yield Fact(self.view.outage or "", is_alarming=True)
 
     def _objects(self) -> Iterator[Fact]:
         """Yield the API objects that belong to no host in the picture."""

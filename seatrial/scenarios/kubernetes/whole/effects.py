@@ -10,7 +10,7 @@ from typing import Literal
 from seatrial.core.incidents import Course, Duration, Effect
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.whole import timers
-from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, replicas_restored, writes_succeed
+from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.scenarios.kubernetes.whole.health import Health
 from seatrial.support.text import Identifier, say
 
@@ -74,7 +74,7 @@ def _new_pods(courses: Courses, wait: Duration) -> Effect:
     for course in failing:
         if not course.after.is_full or writes_succeed.name in course.unmet:
             return Effect(heading, "fails", say("FAIL until repair"), cause=course.unmet[new_pod_runs.name])
-    if any(replicas_restored.name in course.unmet for course in courses):
+    if not all(workload.is_restored for course in courses for workload in course.after.workloads):
         text = say("no room for another pod")
     else:
         text = say("replicas restored, no room for another pod")

@@ -76,6 +76,8 @@ class ClusterFailures(StagedVerbs):
             if name in given and (name not in SWITCHES or values[name]):
                 remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
                 raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
+        if "containers" in given and values["containers"] > 1:
+            raise WrongUsage("--containers has no effect on sequences of events; remove it, or use simulate")
         if not any(values[name] for name in ("deaths", "cuts", *KINDS)):
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
         may_have_scaled = values["operations"]

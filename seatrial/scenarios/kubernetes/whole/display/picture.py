@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire, Zone
 from seatrial.model.kubernetes.spec import BALANCER
-from seatrial.model.kubernetes.whole.conditions import QUOTA, STALL, Condition
+from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view_parts import ComponentView, HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts
@@ -139,7 +139,7 @@ class WholeClusterPicture(ClusterPicture):
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
         if component.name == "apiserver" and host.api == "failing":
-            yield say("times out")
+            yield say("expired") if Condition(EXPIRY.name) in self.view.conditions else say("times out")
         elif component.name == "apiserver" and host.api == "degraded":
             yield say("may time out")
         elif component.name == "etcd" and host.member is None:

@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from seatrial.core.property import Property
 from seatrial.model.kubernetes.api.objects import Role
-from seatrial.model.kubernetes.spec import KUBECTL, kubelet_on, proxy_on
+from seatrial.model.kubernetes.faults import Return
+from seatrial.model.kubernetes.spec import KUBECTL, host_of, kubelet_on, proxy_on
 from seatrial.model.kubernetes.whole.network import HealLinks
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
@@ -26,6 +27,15 @@ class Coincidences(Races):
             worker = self._recovery.random.choice(busy)
             for name in troubles:
                 yield from TROUBLES[name](self, worker) or ()
+
+    def fail_over(self, _worker: str) -> None:
+        """The controllers have changed their leader once, and the cluster is whole again."""
+        for host in map(host_of, self._leaders(Role.NODE_LIFECYCLE)):
+            may_return = self._network.returns < self.script.parameters["returns"]
+            if may_return and self._cause(self._deaths_of(host)):
+                self.pause()
+                self._cause(action for action in self.script.with_event(Return(host)) if action.unit is None)
+                self.pause()
 
     def lose_peer(self, worker: str) -> None:
         """The worker's kube-proxy drops a lost node's endpoints, which nothing has replaced yet."""
@@ -70,6 +80,10 @@ class Coincidences(Races):
     def cut_off(self, worker: str) -> None:
         self._cause(self._cuts_of(worker))
 
+    def lose_leader(self, _worker: str) -> None:
+        for host in map(host_of, self._leaders(Role.NODE_LIFECYCLE)):
+            self._cause(self._deaths_of(host))
+
     def _leaders(self, role: Role) -> list[str]:
         return self._components(Expectations(self.script.locals), role, leads=True)
 
@@ -77,11 +91,13 @@ class Coincidences(Races):
 TROUBLES: dict[str, Callable[[Coincidences, str], Iterable[Property] | None]] = {
     trouble.__name__: trouble
     for trouble in (
+        Coincidences.fail_over,
         Coincidences.lose_peer,
         Coincidences.evict,
         Coincidences.fail,
         Coincidences.crowd,
         Coincidences.cut_off,
+        Coincidences.lose_leader,
     )
 }
 """They happen in this order, in which none ends an earlier one."""

@@ -84,6 +84,13 @@ class FaultVerbs(WholeRoutine):
     def start(self, host: str, program: Program) -> None:
         """Start a program that was stopped."""
         self._take_all("reset")
+        self._known([host], "start", self._hosts)
+        is_static_pod = program in {"apiserver", "scheduler", "controller-manager", "etcd"}
+        view = self._view[host]
+        if is_static_pod and view.is_up and view.runs("kubelet") and not view.runs("runtime"):
+            raise self.script.impossible(
+                f"start {program} on {host}", "its runtime is stopped; start that first"
+            )
         self._switch_program(
             "resume", host, program, "it is running, or its host is down, or it is no member"
         )
