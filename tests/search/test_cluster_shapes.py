@@ -12,6 +12,7 @@ from seatrial.checker.sequences.search import check_sequences
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements
+from seatrial.scenarios.kubernetes.whole.goals import replicas_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 
 pytestmark = pytest.mark.slow
@@ -179,3 +180,50 @@ def test_an_interrupted_search_with_merging_ends_the_check_and_keeps_the_table()
     )
     assert (report.result.interrupted, sum(depths)) == (True, 1)
     assert (report.survival.events, len(report.survival.table)) == (1, 2)
+
+
+def test_a_majority_that_is_not_linked_is_not_restored():
+    cluster = Cluster(STACKED, workers=3, replicas=2, stateful_replicas=3, stateful_quorum=1)
+    cluster.cut("w1", "w2")
+    cluster.settle()
+    assert replicas_restored(cluster._run.locals) is None
+    cluster.crash("w3")
+    cluster.settle()
+    assert "db has 2 of its 3 replicas" in replicas_restored(cluster._run.locals)
+
+
+@pytest.mark.parametrize(("endpoint", "status"), [("keepalived", "down"), ("per-node", "ok")])
+def test_workers_lose_keepalived_with_their_link_to_a_zone_that_the_others_hear(endpoint, status):
+    given = {"control-plane-zones": "a,b,c", "worker-zones": "d", "api-endpoint": endpoint}
+    assert row_with(survival_of(given), "a and d lose their link")["web"].status == status
+
+
+def test_kube_vip_loses_its_lease_over_the_quota():
+    cluster = Cluster(STACKED, api_endpoint="vip", **SMALL)
+    cluster.exceed_quota()
+    cluster.settle()
+    assert cluster.read() != "ok"
+    cluster.free_space()
+    cluster.settle()
+    assert cluster.write() == "acknowledged"
+
+
+def test_a_static_pod_needs_its_runtime():
+    cluster = Cluster(STACKED, **SMALL)
+    cluster.stop("cp1", "runtime")
+    cluster.stop("cp1", "etcd")
+    with pytest.raises(WrongUsage, match="its runtime is stopped"):
+        cluster.start("cp1", "etcd")
+    cluster.start("cp1", "runtime")
+    cluster.start("cp1", "etcd")
+
+
+def test_a_request_needs_a_target():
+    cluster = Cluster(STACKED, **SMALL)
+    with pytest.raises(WrongUsage, match="invalid target: None"):
+        cluster.responders("p1", None)
+
+
+def test_events_refuse_containers():
+    with pytest.raises(WrongUsage, match="--containers has no effect"):
+        survival_of({"containers": 2})

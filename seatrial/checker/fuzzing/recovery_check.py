@@ -32,7 +32,7 @@ SHORT_RUN = 300
 repeat only their incidents, and let the system settle before each."""
 
 TROUBLE_RATE = 0.6
-"""The probability of each trouble in the run that follows a recovery. A pair then meets in about one of three."""
+"""The probability of each trouble in the run that follows a recovery. A pair meets in one of three."""
 
 SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""

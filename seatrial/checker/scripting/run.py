@@ -69,7 +69,7 @@ class Run(ScriptedExecution):
         return other
 
     def continued_at(self, case: Case) -> Self:
-        """Return an empty run of a case that differs only in its initial state. It reuses the memoized steps."""
+        """Return an empty run of a case that differs only in its initial state. It shares the caches."""
         other = copy(self)
         other.given = case
         other.case = case

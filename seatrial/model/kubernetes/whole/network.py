@@ -123,7 +123,7 @@ class Network(Faults):
         return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
 
     def _may_be_backup(self, host: str, node: str) -> bool:
-        """Return whether keepalived on a host may leave the address to a control plane that a node has lost."""
+        """Return whether a host may leave keepalived's address to a control plane that a node has lost."""
         if self.endpoint is not Endpoint.KEEPALIVED:
             return False
         lost = {other for link in self.links if node in link for other in link - {node}}

@@ -17,7 +17,7 @@ NEW_PODS = 2
 
 
 class Coincidences(Races):
-    """Each trouble is caused as far as the cluster's faults and their budgets allow, and is left unsettled."""
+    """Each trouble is caused as far as the cluster's faults and their budgets allow."""
 
     def coincide(self, troubles: Sequence[str]) -> Iterator[Property]:
         """Cause some of `TROUBLES` at a worker that has a pod, and yield the goals that apply on the way."""

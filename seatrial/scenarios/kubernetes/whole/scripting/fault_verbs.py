@@ -86,8 +86,8 @@ class FaultVerbs(WholeRoutine):
         self._take_all("reset")
         self._known([host], "start", self._hosts)
         is_static_pod = program in {"apiserver", "scheduler", "controller-manager", "etcd"}
-        view = self._view[host]
-        if is_static_pod and view.is_up and view.runs("kubelet") and not view.runs("runtime"):
+        stopped = [component.name for component in self._view[host].components if not component.is_up]
+        if is_static_pod and "runtime" in stopped:
             raise self.script.impossible(
                 f"start {program} on {host}", "its runtime is stopped; start that first"
             )
