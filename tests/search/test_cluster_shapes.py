@@ -5,7 +5,7 @@ from itertools import product
 
 import pytest
 
-from seatrial import Cluster, WrongUsage
+from seatrial import CheckFailed, Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.sequences.search import check_sequences
@@ -198,8 +198,9 @@ def test_workers_lose_keepalived_with_their_link_to_a_zone_that_the_others_hear(
     assert row_with(survival_of(given), "a and d lose their link")["web"].status == status
 
 
-def test_kube_vip_loses_its_lease_over_the_quota():
-    cluster = Cluster(STACKED, api_endpoint="vip", **SMALL)
+@pytest.mark.parametrize("health_check", ["readyz", "tcp"])
+def test_kube_vip_loses_its_lease_over_the_quota(health_check):
+    cluster = Cluster(STACKED, api_endpoint="vip", health_check=health_check, **SMALL)
     cluster.exceed_quota()
     cluster.settle()
     assert cluster.read() != "ok"
@@ -227,3 +228,33 @@ def test_a_request_needs_a_target():
 def test_events_refuse_containers():
     with pytest.raises(WrongUsage, match="--containers has no effect"):
         survival_of({"containers": 2})
+
+
+class DeletesEagerly(WholeCluster):
+    def deletes_immediately(self, pod, *, force):
+        return True
+
+
+@pytest.mark.parametrize("down", [(), ("cp3",)])
+def test_a_member_that_is_behind_hides_no_orphan(down):
+    cluster = Cluster(STACKED, mutant=DeletesEagerly)
+    cluster.settle()
+    for host in down:
+        cluster.crash(host)
+        cluster.settle()
+    cluster.scale("web", 1)
+    with pytest.raises(CheckFailed, match="no-orphaned-pods"):
+        cluster.reconcile("replicaset")
+
+
+def test_users_lose_keepalived_with_their_link_to_a_control_plane_until_it_dies():
+    cluster = Cluster(STACKED, api_endpoint="keepalived", **SMALL)
+    cluster.cut("balancer", "cp1")
+    cluster.cut("w1", "cp1")
+    cluster.settle()
+    assert cluster.outage
+    assert cluster["w1"].is_cut_off
+    cluster.crash("cp1")
+    cluster.settle()
+    assert cluster.write() == "acknowledged"
+    assert not cluster["w1"].is_cut_off

@@ -73,6 +73,7 @@ class Run(ScriptedExecution):
         other = copy(self)
         other.given = case
         other.case = case
+        other._build = lambda _: case  # noqa: SLF001
         other.system = without_bounds(case.system)
         other.violation = None
         other._begin(self._execution.table.starting_as(other.system))  # noqa: SLF001

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from attrs import frozen
 
 from seatrial.core.process import replace
-from seatrial.model.kubernetes.spec import kubelet_on, proxy_on
+from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group
@@ -36,7 +36,7 @@ class Connectivity:
 
     def __init__(self, network: Network, group: Group, servers: Sequence[ServerPart]) -> None:
         self._network = network
-        self._links_only = replace(network, dead=frozenset(), conditions=frozenset())
+        self._links_only = replace(network, dead=network.dead - {BALANCER}, conditions=frozenset())
         self._group = group
         statuses = tuple(
             Status(host, server.term, server.leads, group.voters_in(server.configuration))

@@ -7,7 +7,7 @@ from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.events import Show
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.spec import BALANCER, host_of
+from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.whole import events
@@ -84,9 +84,8 @@ def on_miss_quorum(
 def on_check_health(
     rules: Kubernetes, store: ReplicatedStore, event: events.CheckHealth, survey: Survey
 ) -> Outcome:
-    is_linked = survey.network.are_linked(BALANCER, event.host)
+    is_linked = survey.network.can_serve_users(event.host)
     is_ready = endpoint_of(rules, store, survey.network, event.host) in survey.serving
-    is_ready &= survey.network.can_hold_address
     if survey.network.endpoint is Endpoint.KEEPALIVED and survey.serving:
         # A host that hears no other claims the virtual IP too, and its haproxy has nowhere to forward to.
         is_ready |= not any(survey.network.are_linked(event.host, member) for member in survey.serving)

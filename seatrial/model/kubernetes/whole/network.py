@@ -86,10 +86,11 @@ class Network(Faults):
     def is_over_quota(self) -> bool:
         return self.has(QUOTA)
 
-    @property
-    def can_hold_address(self) -> bool:
-        """Whether the endpoint needs no write. kube-vip has to renew a lease, which fails over the quota."""
-        return self.endpoint is not Endpoint.VIP or not self.is_over_quota
+    def can_serve_users(self, host: str) -> bool:
+        """Return whether the endpoint can lead users to a host. kube-vip loses its lease over the quota."""
+        if self.endpoint is Endpoint.VIP and self.is_over_quota:
+            return False
+        return self.are_linked(BALANCER, host) and not self._may_be_backup(host, BALANCER)
 
     def are_peers(self, first: str, second: str) -> bool:
         """Return whether two members can exchange Raft messages. One with a stalled disk handles none."""
@@ -118,12 +119,12 @@ class Network(Faults):
         origin = host_of(client)
         if origin and not self.endpoint.has_balancer:
             return self.are_linked(origin, host) and not self._may_be_backup(host, origin)
-        if not self.are_linked(BALANCER, host):
+        if not self.are_linked(BALANCER, host) or self._may_be_backup(host, BALANCER):
             return False
         return not origin or (self.are_linked(origin, BALANCER) and self.are_linked(origin, host))
 
     def _may_be_backup(self, host: str, node: str) -> bool:
-        """Return whether a host may leave keepalived's address to a control plane that a node has lost."""
+        """Return whether a host may leave keepalived's address to a control plane that a client has lost."""
         if self.endpoint is not Endpoint.KEEPALIVED:
             return False
         lost = {other for link in self.links if node in link for other in link - {node}}

@@ -120,14 +120,6 @@ def latest_and_running_pods(state: ProcessState) -> ProcessState:
     return pods.running_pods(state)
 
 
-def held_and_running_pods(state: ProcessState) -> ProcessState:
-    """Project a local state onto the sandboxes, and the pods of every member, even one that is behind."""
-    if not isinstance(state, ReplicatedStore):
-        return pods.running_pods(state)
-    members = tuple(holder for member in state.members for holder in _holding(member.data, Pod))
-    return _store(state.id, members, disowned=state.disowned)
-
-
 def _without_disowned(states: States, is_exempt: Callable[[str], bool] = lambda _: True) -> States:
     disowned = _store_in(states).disowned
 
@@ -140,9 +132,13 @@ def _without_disowned(states: States, is_exempt: Callable[[str], bool] = lambda 
     return tuple(owned(state) if disowned and isinstance(state, Kubelet) else state for state in states)
 
 
-def _for_owned_pods(prop: Property, projection: Callable[[ProcessState], ProcessState]) -> Property:
-    """The projection must keep all that the property reads, because results are memoized by it."""
-    return evolve(prop, check=lambda states: prop(_without_disowned(states)), projection=projection)
+def _for_owned_pods(prop: Property) -> Property:
+    """Judge the committed pods. A member that is behind or down still has those that were deleted."""
+
+    def check(states: States) -> PropertyResult:
+        return prop(tuple(map(latest_and_running_pods, _without_disowned(states))))
+
+    return evolve(prop, check=check, projection=latest_and_running_pods)
 
 
 def _at_most_one(states: States) -> PropertyResult:
@@ -217,8 +213,8 @@ PROPERTIES = (
     pods.addresses_unique,
     pods.node_within_capacity,
     evolve(pods.bound_once, check=_bound_once),
-    _for_owned_pods(pods.unbound_never_runs, latest_and_running_pods),
-    _for_owned_pods(pods.no_orphaned_pods, held_and_running_pods),
+    _for_owned_pods(pods.unbound_never_runs),
+    _for_owned_pods(pods.no_orphaned_pods),
     pods.pods_survive_disconnection,
     components.lease_is_taken_when_expired,
     components.leader_holds_lease,

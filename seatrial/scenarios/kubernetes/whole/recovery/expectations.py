@@ -74,8 +74,7 @@ class Expectations:
     @cached_property
     def candidates(self) -> list[str]:
         """Those of the `apiservers` that pass a health check."""
-        hosts = self.apiservers if self.network.can_hold_address else []
-        return [host for host in hosts if self.network.are_linked(BALANCER, host)]
+        return [host for host in self.apiservers if self.network.can_serve_users(host)]
 
     @cached_property
     def backends(self) -> list[str]:
