@@ -11,6 +11,7 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
+from seatrial.objects.runtime.comprehensions import unordered_options
 from seatrial.objects.runtime.sets import UnorderedDict, members
 from seatrial.objects.runtime.shortcuts import options_in
 from seatrial.objects.state.scope import SCOPE
@@ -77,6 +78,8 @@ def choose(options: Iterable[T]) -> T:
     if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
     items: Any = options
+    if (unordered := unordered_options(options)) is not None:
+        items = unordered
     if type(items) is not list and type(items) is not tuple:
         items = members(items) if isinstance(items, _UNORDERED) else options_in(items, MAX_OUTCOMES + 1)
     try:

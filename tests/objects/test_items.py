@@ -2,7 +2,6 @@
 
 # ruff: noqa: FBT001, RUF012  # an action may take a boolean, and a list as a default is safe in a process
 
-import sys
 from copy import deepcopy
 
 import pytest
@@ -10,60 +9,10 @@ from outcomes import counts, search, steps
 
 from seatrial import InFlight, Process, Shared, System, UnorderedDict, choose, may, remote, require
 from seatrial.checker.search.engines import COMPILED
-from seatrial.objects.copying.items import Items
+from seatrial.objects.copying.tracking import Node
 from seatrial.objects.guard.runner import ProvenRunner
-from seatrial.objects.inspection.instructions import CONTAINS, SUBSCRIPT, use_of_attribute
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
-
-
-class Spy:
-    """Records the use of each load of ``x``."""
-
-    def __init__(self):
-        self.uses, self.inner, self.key = [], self, 0
-
-    def __getattr__(self, name):
-        self.uses.append(use_of_attribute(sys._getframe(1), name))
-        return [0, 0]
-
-
-@pytest.mark.parametrize(
-    ("statement", "expected"),
-    [
-        ("s.x[0]", [SUBSCRIPT]),
-        ("s.x[i] = 1", [SUBSCRIPT]),
-        ("s.x[i - 1] += 1", [SUBSCRIPT]),
-        ("del s.x[s.key]", [SUBSCRIPT]),
-        ("s.x[len(s.x) - 1]", [SUBSCRIPT, "len"]),
-        ("s.x[int('0'.strip())]", [SUBSCRIPT]),
-        ("0 in s.x", [CONTAINS]),
-        ("sum(s.inner.x)", ["sum"]),
-        ("y = s.x", [""]),
-        ("(y := s.x)[0]", [""]),
-        ("s.x[(y := 0)]", [""]),
-        ("s.x[0 if i else 1]", [""]),
-        ("(s.x + [1])[0]", [""]),
-        ("(s.x, 1)[0]", [""]),
-        ("(s.x or i)[0]", [""]),
-        ("[s.x][0]", [""]),
-        ("s.x.copy()[0]", [""]),
-        ("s.x in [1]", [""]),
-        ("0 in s.x in [1]", [""]),
-        ("max(s.x, [1])[0]", [""]),
-        ("max([1], s.x)", [""]),
-        ("[].append(s.x)", [""]),
-        ("(len if i else sum)(s.x)", [""]),
-        ("len(s.x if i else s.x)", [""]),
-        ("'{0.x}'.format(s)[0]", [""]),
-        ("s.key, s.x[0], s.x", [SUBSCRIPT, ""]),
-    ],
-)
-def test_use_of_an_attribute(statement, expected):
-    namespace, spy = {}, Spy()
-    exec(f"def function(s, i):\n    {statement}", namespace)  # noqa: S102
-    namespace["function"](spy, 0)
-    assert expected == spy.uses
 
 
 def reachable(initial, actions):
@@ -107,8 +56,8 @@ STATEMENTS = [
 @pytest.mark.slow_except("s.d[i] = s.x[i][0]", "s.x[:1] = [[i]]")
 @pytest.mark.parametrize("statement", STATEMENTS)
 def test_counts_equal_those_of_plain_python(statement, monkeypatch):
-    subscripts, read = [], Items.__getitem__
-    monkeypatch.setattr(Items, "__getitem__", lambda *args: subscripts.append(1) or read(*args))
+    subscripts, read = [], Node.load
+    monkeypatch.setattr(Node, "load", lambda *args: subscripts.append(1) or read(*args))
     namespace = {"__name__": __name__}
     source = f"def act(s, i):\n    {statement}\ndef count(s, i):\n    s.x[i][0] = (s.x[i][0] + 1) % 3"
     exec(compile(source, __file__, "exec"), namespace)  # noqa: S102

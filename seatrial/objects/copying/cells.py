@@ -10,17 +10,18 @@ state that has any raises `NoCellError`, and the caller uses a `Freezer` for all
 """
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cached_property, partial
 from itertools import chain
 from types import FunctionType
-from typing import Any
+from typing import Any, NamedTuple
 
 from seatrial.objects.inspection.origin import is_internal
 from seatrial.objects.process import Participant, name_of
 from seatrial.objects.runtime.attempt import sort_key
+from seatrial.objects.runtime.proxy import Proxy, unwrapped
 from seatrial.objects.runtime.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
 from seatrial.objects.state.layout import Layout, layout_of
 from seatrial.objects.state.reducers import REDUCERS
@@ -44,33 +45,54 @@ class NoCellError(Exception):
 class Cell:
     """A distinct value. If `build` is None, the value is immutable and all copies are `value` itself."""
 
-    __slots__ = ("build", "items", "key", "snapshot", "value")
+    __slots__ = ("build", "items", "key", "outline", "snapshot", "value")
 
     def __init__(self, build: Build | None, value: Any = None) -> None:
         self.build, self.value = build, value
         self.key: tuple[Any, ...] = (None,)
         """The function that created the cell, and its arguments."""
         self.snapshot: Any = None
-        self.items: tuple[Any, ...] = ()
-        """Once `Cells.items_of` was called: the `Outline` and then the items, or else only the cell."""
+        self.outline: Any = None
+        """Once `Cells.is_container` was called: the `Outline` of a container, or else the cell itself."""
+        self.items: Mapping[Part, Part] = _NO_ITEMS
+        """The part for each key of that outline."""
+
+
+_NO_ITEMS: Mapping[Part, Part] = {}
 
 
 class Outline:
-    """The type and the keys of a list or dict.
+    """A list, tuple, dict or instance without its items.
 
     Attributes:
-        prefix: The start of the `Cell.key` of such a container. Its items follow.
-        keys: A container of the same length that, for a dict, has the same keys.
-        positions: The position in `Cell.items` for each subscript.
+        make: The function in the `Cell.key` of such a container.
+        cls: Its class.
+        keys: The parts of its indexes, keys or attribute names.
     """
 
-    __slots__ = ("is_dict", "keys", "positions", "prefix")
+    __slots__ = ("_subscripts", "cls", "keys", "make")
 
-    def __init__(self, prefix: tuple[Any, ...], size: int) -> None:
-        self.prefix, self.is_dict = prefix, prefix[0] is not _list
-        subscripts = map(copy_of, prefix[2:]) if self.is_dict else range(-size, size)
-        self.positions = {key: index % size + 1 for index, key in enumerate(subscripts)}
-        self.keys: Collection[Any] = self.positions if self.is_dict else range(size)
+    def __init__(self, make: Any, cls: type, keys: tuple[Part, ...]) -> None:
+        self.make = make
+        self.cls = cls
+        self.keys = keys
+        self._subscripts: dict[Any, tuple[Any, Part]] | None = None
+
+    def subscripts(self) -> dict[Any, tuple[Any, Part]]:
+        """Return a new dict that has, for the value of each key, that value and its part."""
+        if self._subscripts is not None:
+            return self._subscripts.copy()
+        found = {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
+        if all(map(_is_shared, self.keys)):  # a process is another object in a property than in a step
+            self._subscripts = found.copy()
+        return found
+
+
+class Edit(NamedTuple):
+    """A change within a container: its new outline, and a part or an edit for each item that differs."""
+
+    outline: Outline
+    changes: Mapping[Part, Any]
 
 
 class _Table(dict[Any, Any]):
@@ -106,6 +128,9 @@ class Cells:
         self._by_snapshot: dict[int, tuple[Cell, Any]] = {}  # the snapshot keeps its id in use
         self._outlines = _Table(lambda key: Outline(*key))
         self._tuple = partial(self._immutable, tuple)
+        self._containers: dict[Any, type] = {_list: list, _plain_dict: dict, _unordered_dict: UnorderedDict}
+        """The class of each function that creates cells which may be split into items."""
+        self._containers[self._tuple] = tuple
         self._booleans = {False: Cell(None, value=False), True: Cell(None, value=True)}
 
     def trim(self) -> bool:
@@ -170,32 +195,58 @@ class Cells:
             self._by_snapshot[id(cell.snapshot)] = cell, cell.snapshot
         return cell.snapshot
 
-    def items_of(self, cell: Cell) -> tuple[Any, ...]:
-        """Return the `Outline` of a list or dict and the parts of its items. For other cells, the cell."""
-        if not cell.items:
+    def is_container(self, cell: Cell) -> bool:
+        """Return whether a cell has an outline and items, and set those. Any other value is a leaf."""
+        if cell.outline is None:
+            cell.outline = cell
             make, *parts = cell.key
-            if make is _list:
-                cell.items = self._outlines[(make,), len(parts)], *parts
-            elif make is _plain_dict or make is _unordered_dict:
-                pairs = [*(_pairs(parts[1:]) if make is _plain_dict else _sorted_pairs(parts[0]))]
-                keys = [key for key, _ in pairs]
-                if all(_is_shared(key) or key.key[0] is Cells._reference for key in keys):
-                    cell.items = self._outlines[(make, None, *keys), len(keys)], *[item for _, item in pairs]
-            cell.items = cell.items or (cell,)
-        return cell.items
+            cls = self._containers.get(make)
+            if cls is not None and cell.build is not None:
+                items = dict(_items_in(cls, parts))
+                if all(_is_shared(key) or key.key[0] is Cells._reference for key in items) and not any(
+                    type(getattr(cls, key, None)) is property for key in items if type(key) is str
+                ):
+                    cell.outline = self._outlines[make, cls, tuple(items)]
+                    cell.items = items
+        return cell.outline is not cell
 
-    def with_items(self, cell: Cell, changes: Iterable[tuple[int, Part]]) -> Cell:
-        """Return the cell of a container in which the items at some positions have other parts."""
-        items = [*(cell.items or self.items_of(cell))]
-        for position, part in changes:
-            items[position] = part
-        prefix = items[0].prefix
-        if prefix[0] is _unordered_dict:
-            changed: Cell = self._cells[_unordered_dict, frozenset(zip(prefix[2:], items[1:]))]  # noqa: B905  # a keyword is slow
+    def keys_of(self, subscripts: Iterable[Any]) -> tuple[Part, ...]:
+        """Return the parts of some keys. Raises NoCellError if a container with them would be a leaf."""
+        keys = tuple(self._immutable_parts(subscripts))
+        if not all(_is_shared(key) or key.key[0] is Cells._reference for key in keys):
+            raise NoCellError
+        return keys
+
+    def with_keys(self, outline: Outline, keys: tuple[Part, ...]) -> Outline:
+        """Return the outline of the same kind of container with other keys."""
+        if outline.cls is UnorderedDict:
+            keys = tuple(sorted(keys, key=_order))
+        return self._outlines[outline.make, outline.cls, keys]  # type: ignore[no-any-return]
+
+    def join(self, outline: Outline, items: Sequence[Part]) -> Cell:
+        """Return the cell of a container, given the part for each of its keys."""
+        key: tuple[Any, ...]
+        if outline.cls is list or outline.cls is tuple:
+            key = tuple(items)
+        elif outline.cls is dict:
+            key = (None, *outline.keys, *items)
+        elif outline.cls is UnorderedDict:
+            key = (frozenset(zip(outline.keys, items, strict=True)),)
         else:
-            changed = self._cells[*prefix, *items[1:]]
-        changed.items = changed.items or tuple(items)
-        return changed
+            key = (*outline.keys, *items)
+        cell: Cell = self._cells[outline.make, *key]
+        if cell.outline is None and cell.build is not None:
+            cell.outline = outline
+            cell.items = dict(zip(outline.keys, items, strict=True))
+        return cell
+
+    def edited(self, cell: Cell, edit: Edit) -> Cell:
+        """Return the cell of a container after an edit."""
+        self.is_container(cell)
+        items = {**cell.items}
+        for key, change in edit.changes.items():
+            items[key] = self.edited(items[key], change) if type(change) is Edit else change
+        return self.join(edit.outline, [items[key] for key in edit.outline.keys])
 
     def _thaw(self, snapshot: Any) -> Any:
         return Thawer(self.named.__getitem__).thaw(snapshot)
@@ -215,6 +266,8 @@ class Cells:
         cells, parts = self._cells, self.parts
         if cls is bool:
             return self._booleans.__getitem__
+        if issubclass(cls, Proxy):
+            return lambda proxy: parts([unwrapped(proxy)])[0]  # type: ignore[no-any-return]
         if cls in {list, deque}:
             return self._list_recognizer(cls)
         if cls in {set, StateSet, SetMirror}:
@@ -251,6 +304,8 @@ class Cells:
         make = partial(self._instance, cls, layout)
         is_mutable, is_simple = not layout.is_frozen, not layout.slots
         constants = self._constants
+        if is_mutable and is_simple and _has_plain_attributes(cls):
+            self._containers[make] = cls
 
         def of_instance(value: Any) -> Cell:
             if id(value) in constants:
@@ -415,6 +470,30 @@ def _can_be_shared(cls: Any, layout: Layout) -> bool:
         and cls.__eq__ is not object.__eq__
         and not any(isinstance(value, cached_property) for value in members)
     )
+
+
+def _has_plain_attributes(cls: type) -> bool:
+    """Return whether an instance's attributes are just the items of its dictionary."""
+    members = {name: value for base in reversed(cls.__mro__[:-1]) for name, value in vars(base).items()}
+    hooks = ("__del__", "__delattr__", "__getattr__", "__getattribute__", "__init_subclass__", "__setattr__")
+    setters = (value for name, value in members.items() if name not in {"__dict__", "__weakref__"})
+    return (
+        layout_of(cls).has_dict
+        and type(cls) is type
+        and members.keys().isdisjoint(hooks)
+        and not any(hasattr(type(value), "__set__") and type(value) is not property for value in setters)
+    )
+
+
+def _items_in(cls: type, parts: Sequence[Part]) -> Iterable[tuple[Part, Part]]:
+    """Return the keys and items of a container, given the arguments in its `Cell.key`."""
+    if cls is list or cls is tuple:
+        return enumerate(parts)
+    if cls is UnorderedDict:
+        return _sorted_pairs(parts[0])
+    if cls is dict:
+        return _pairs(parts[1:])
+    return _pairs(parts)
 
 
 def _has_magic(cls: type) -> bool:

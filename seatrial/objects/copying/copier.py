@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from seatrial.objects.copying.cells import Cell, Cells, NoCellError, Part
+from seatrial.objects.copying.cells import Cell, Cells, Edit, NoCellError, Part
 from seatrial.objects.state.snapshot import PLAIN
 from seatrial.objects.state.values import Unset, get_fields
 from seatrial.objects.system import State, System, is_stopped
@@ -15,7 +15,7 @@ Selection = dict[str, int]
 """The index of each of some fields, by name."""
 
 Changes = list[tuple[int, Any]]
-"""The index of each field that a step changed, with its new part or a tuple of `ItemChanges`."""
+"""The index of each field that a step changed, with its new part or an `Edit`."""
 
 Image = tuple[State, tuple[Part, ...], State]
 """A state, the part for each of its fields, and the one object that stands for all equal states."""
@@ -60,6 +60,10 @@ class Copier:
         self.images[id(image[0])] = image
         return image
 
+    def can_track(self, field: str) -> bool:
+        """Return whether a field may be loaded leaf by leaf. One that never changes has nothing to gain."""
+        return self.everything[field] < self._size and field not in self._watched
+
     def is_watched(self, field: str) -> bool:
         """Return whether a change to a field needs the general path."""
         return field in self._watched and self._system.is_watched(self._name, field)
@@ -79,12 +83,15 @@ class Copier:
             if values.get(name) is Unset.UNSET:
                 del values[name]
 
-    def changes(self, parts: Sequence[Part], selection: Selection) -> Changes:
-        """Compare the selected fields of the process with their parts. Raises NoCellError or KeyError."""
+    def changes(self, parts: Sequence[Part], selection: Selection, others: int) -> Changes:
+        """Compare the selected fields with their parts. Raises NoCellError or KeyError.
+
+        The process must have just so many `others`.
+        """
         values, recognize, changes = get_fields(self.process), self.cells.recognize, []
         if self.optional:
             values = dict.fromkeys(selection.keys() & self.optional, Unset.UNSET) | values
-        if len(values) != len(selection) or is_stopped(self.process) is not False:
+        if len(values) != len(selection) + others or is_stopped(self.process) is not False:
             raise NoCellError
         for name, index in selection.items():
             value = values[name]
@@ -100,7 +107,7 @@ class Copier:
         before, old_parts, canonical = image
         parts = [*old_parts, before.links_]
         for index, part in changes:
-            parts[index] = self.cells.with_items(parts[index], part) if type(part) is tuple else part
+            parts[index] = self.cells.edited(parts[index], part) if type(part) is Edit else part
         state = self._successors.get(key := tuple(parts))
         if state is None:
             snapshots = self.cells.snapshots_of(parts[: self._size])

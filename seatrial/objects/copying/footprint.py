@@ -1,20 +1,20 @@
-"""Load the fields and items that a step uses, and memoize the step by their values."""
+"""Load the fields and leaves that a step uses, and memoize the step by their values."""
 
-import sys
 from collections.abc import Hashable, Sequence
-from functools import partial
 from itertools import islice
-from types import FrameType
 from typing import Any
 
-from seatrial.objects.choose import choose
-from seatrial.objects.copying.cells import Cell, NoCellError, Part
+from seatrial.objects.copying.cells import Cell, Part
 from seatrial.objects.copying.copier import Changes, Copier, Selection
-from seatrial.objects.copying.items import Items, Read, Reads
-from seatrial.objects.inspection.instructions import CONTAINS, SUBSCRIPT, use_of_attribute
+from seatrial.objects.copying.tracking import Node, Read, Reads
 from seatrial.objects.process import WHOLE_OBJECT, set_reader
 from seatrial.objects.state.values import set_fields
 from seatrial.objects.system import set_stopped
+
+MAX_REFUSALS = 4
+
+MIN_STREAK = 8
+"""After so many runs in a row have read every leaf, ever fewer runs of their event are tracked."""
 
 Parts = Sequence[Part]
 
@@ -31,31 +31,32 @@ class Fields(dict[str, Any]):
         installed: The instance dictionary of this run: this object, or that plain dict.
         offset: The index of its first part among those of all processes of the step.
         selection: The fields that are loaded whole.
-        split: The fields of which this run has used only single items, the keys or the length.
+        tracks: Whether to load other fields leaf by leaf.
+        nodes: The fields that this run has loaded so.
     """
 
     __slots__ = (
-        "_can_split",
         "copier",
         "installed",
+        "nodes",
         "offset",
         "parts",
         "read_all",
         "reads",
         "selection",
-        "split",
+        "tracks",
     )
 
+    tracks: bool
     reads: Reads
     offset: int
     installed: dict[str, Any]
     parts: Parts
     selection: Selection
 
-    def __init__(self, copier: Copier, *, can_split: bool) -> None:
+    def __init__(self, copier: Copier) -> None:
         self.copier, self.read_all = copier, vars(object)["__getattribute__"].__get__(copier.process)
-        self._can_split = can_split
-        self.split: dict[str, Items] = {}
+        self.nodes: dict[str, Node] = {}
 
     def install(self, parts: Parts) -> bool:
         """Give the process copies of the selected fields. Return whether it has others."""
@@ -63,7 +64,7 @@ class Fields(dict[str, Any]):
         is_partial = len(self.selection) < len(copier.everything)
         self.clear()
         self.parts = parts
-        self.split = {}
+        self.nodes = {}
         self.installed = self if is_partial else {}
         copier.fill(self.installed, parts, self.selection if is_partial else copier.everything)
         set_fields(copier.process, self.installed)
@@ -73,8 +74,8 @@ class Fields(dict[str, Any]):
 
     def __missing__(self, name: str) -> Any:
         if name in self.copier.everything:
-            if self._can_split and (operand := self._operand(name, sys._getframe(1))) is not None:  # noqa: SLF001  # a documented API
-                return operand
+            if self.tracks and self._track(name):
+                return self[name]
             self.select(name)
         elif name in WHOLE_OBJECT:
             self._install_plain_dict()
@@ -88,22 +89,18 @@ class Fields(dict[str, Any]):
         set_fields(self.copier.process, self.installed)
         set_reader(self.copier.process, self.read_all)
 
-    def _operand(self, name: str, frame: FrameType) -> Any:
-        """Return what can replace a field for the instruction that consumes it, or None."""
-        index = self.copier.everything[name]
+    def _track(self, name: str) -> bool:
+        """Load the outline of a field, and return whether it has one."""
+        copier = self.copier
+        index = copier.everything[name]
         part = self.parts[index]
-        if name in self.selection or type(part) is not Cell or not (use := use_of_attribute(frame, name)):
-            return None
-        outline = self.copier.cells.items_of(part)[0]
-        if outline is part or not isinstance(use, str):
-            return None
-        if use != SUBSCRIPT:
-            function = None if use == CONTAINS else frame.f_globals.get(use, frame.f_builtins.get(use))
-            if not (function is len or (outline.is_dict and (function is choose or use == CONTAINS))):
-                return None
-        if name not in self.split:
-            self.split[name] = Items(part, partial(self.select, name), self.reads, self.offset + index)
-        return self.split[name] if use == SUBSCRIPT else outline.keys
+        if type(part) is not Cell or name in self.selection or not copier.can_track(name):
+            return False
+        if not copier.cells.is_container(part):
+            return False
+        node = self.nodes[name] = Node(copier.cells, part, self.reads, (self.offset + index, ()))
+        self[name] = node.value
+        return True
 
     def select(self, *names: str) -> None:
         """Make the run depend on whole fields, and load those not yet assigned."""
@@ -111,23 +108,20 @@ class Fields(dict[str, Any]):
             if name not in self.selection:
                 index = self.selection[name] = self.copier.everything[name]
                 self.reads[self.offset + index, None] = None
-                if name in self.split:
-                    self.setdefault(name, self.split.pop(name).whole())
-                elif name not in self:
+                self.nodes.pop(name, None)
+                if name not in self:
                     self.copier.fill(self, self.parts, {name: index})
 
     def changes(self) -> Changes:
         """Return how a run has changed the fields. Raises NoCellError or KeyError."""
         if self.installed is not self:
             self.copier.check_dictionary(self.installed)
-        elif len(self) != len(self.selection) or self.copier.optional:
-            self.select(*self)  # those that it assigned without reading
-        changes = self.copier.changes(self.parts, self.selection)
-        for name in sorted(self.split) if self.split else ():
-            if own := self.split[name].changes(self.copier.cells):
-                if self.copier.is_watched(name):
-                    raise NoCellError
-                changes.append((self.copier.everything[name], own))
+        elif len(self) != len(self.selection) + len(self.nodes) or self.copier.optional:
+            self.select(*[name for name in self if name not in self.nodes])  # it has only assigned them
+        changes = self.copier.changes(self.parts, self.selection, len(self.nodes))
+        for name in sorted(self.nodes) if self.nodes else ():
+            for change in self.nodes[name].change_to(self[name]):
+                changes.append((self.copier.everything[name], change))
         return changes
 
 
@@ -138,28 +132,52 @@ class StepMemo:
     any order that puts an outline before its items. So the run is valid for every state that reaches it.
     """
 
-    def __init__(self, fields: Sequence[Fields], is_lazy: Sequence[bool]) -> None:
+    def __init__(self, fields: Sequence[Fields], is_lazy: Sequence[bool], *, can_track: bool) -> None:
         self._members = [*zip(fields, is_lazy, strict=True)]
-        self._items_of = fields[0].copier.cells.items_of
+        self._is_container = fields[0].copier.cells.is_container
         self._roots: dict[Hashable, Any] = {}
         self._reads: Reads = {}
+        self.refusals = 0 if can_track else MAX_REFUSALS
+        """The runs that failed only when tracked, since a function such as ``heappush`` refuses a proxy."""
+        self._runs = 0
+        self._streak = 0
 
     def get(self, parts: Parts, choices: Hashable) -> Any:
         """Return the run that makes some choices in a state, or None."""
         node = self._roots.get(choices)
         while type(node) is list:
-            (index, position), children = node
-            part = parts[index]
-            if position is not None and type(part) is Cell:  # `_value`, inlined
-                part = (part.items or self._items_of(part))[position]
-            node = children.get(part)
+            read, children = node
+            node = children.get(parts[read[0]] if read[1] is None else self._value(parts, read))
         return node
 
-    def _value(self, parts: Parts, read: Read) -> Part:
-        part = parts[read[0]]
-        return self._items_of(part)[read[1]] if read[1] is not None and type(part) is Cell else part
+    def reads_of(self, parts: Parts, choices: Hashable) -> list[Read]:
+        """Return the reads on the path to that run."""
+        reads = []
+        node = self._roots[choices]
+        while type(node) is list:
+            read, children = node
+            reads.append(read)
+            node = children[self._value(parts, read)]
+        return reads
 
-    def begin(self, parts: Parts, choices: Hashable) -> _Gap:
+    def _value(self, parts: Parts, read: Read) -> Hashable:
+        index, path = read
+        part = parts[index]
+        if path is None:
+            return part
+        for key in path:
+            part = part.items[key]
+        if type(part) is Cell and (part.outline or self._is_container(part)):
+            return part.outline  # type: ignore[no-any-return]
+        return part
+
+    def should_track(self) -> bool:
+        """Return whether to track the next run. Tracking is slower, and useless if a step reads everything."""
+        self._runs += 1
+        is_due = self._streak < MIN_STREAK or self._runs % self._streak == 0
+        return is_due and self.refusals < MAX_REFUSALS
+
+    def begin(self, parts: Parts, choices: Hashable, *, tracks: bool) -> _Gap:
         """Prepare the fields for a run that `get` lacks. It will start with the reads on its path."""
         reads = self._reads = {}
         children = self._roots
@@ -176,6 +194,7 @@ class StepMemo:
                 reads.update({(offset + index, None): None for index in everything.values()})
             fields.selection = {name: i for name, i in everything.items() if (offset + i, None) in reads}
             fields.reads = reads
+            fields.tracks = tracks
             fields.offset = offset
             offset += len(everything)
         return gap
@@ -189,4 +208,6 @@ class StepMemo:
             children = below
             value = self._value(parts, read)
         children[value] = run
+        if nodes := [node for fields, _ in self._members for node in fields.nodes.values()]:
+            self._streak = self._streak + 1 if all(node.is_fully_read for node in nodes) else 0
         return len(self._reads) - depth + 1

@@ -64,8 +64,12 @@ _HARMLESS_SPECIAL_NAMES = frozenset(
 )
 _REFLECTIVE_NAMES = frozenset({
     "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame",
-    "defaults_", "reader_", "source_", "writer_",
+    "defaults_", "reader_", "source_", "target_", "writer_",
 })  # fmt: skip
+_TYPE_TESTS = frozenset({"Repr", "asdict", "astuple", "dir", "id", "is_dataclass"})
+"""What the pure modules have, besides `type`, that treats a proxy differently without raising an error."""
+
+_PROXY_ATTRIBUTES = frozenset({"__class__", "_mapping", "mapping"})
 _HEAP_TYPE = 1 << 9
 _SETS = (set, frozenset, UnorderedDict)
 _DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, WrapperDescriptorType)
@@ -83,18 +87,21 @@ class Proof:
         roots: The roots.
         definitions: The model's functions and classes.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
+        notices_proxies: Whether it could tell a `Proxy` from its value in any other way, or catch the
+            TypeError with which a function refuses one.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
         self.roots = tuple(roots)
         self.definitions: list[Any] = []
         self.notices_sharing = False
+        self.notices_proxies = False
         self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
         self._attributes: set[str] = set()
         self._namespaces: list[ModuleType | FunctionType] = []
         self._seen: dict[int, object] = {}
         try:
-            self._follow([*self.roots])
+            self._follow(self._named([*self.roots]))
             self.holds = True
         except _UnprovableError:
             self.holds = False
@@ -116,8 +123,15 @@ class Proof:
                     pending += self._reachable_from(value)
             members = (member for owner in self._namespaces for member in _members(owner, self._attributes))
             pending = [
-                value for value in members if type(value) not in _ATOMS and id(value) not in self._seen
+                value
+                for value in self._named([*members])
+                if type(value) not in _ATOMS and id(value) not in self._seen
             ]
+
+    def _named(self, values: list[Any]) -> list[Any]:
+        """Note values that the code can name. Every class leads to `type`, but only through `__class__`."""
+        self.notices_proxies |= any(value is type for value in values)
+        return values
 
     def _reachable_from(self, value: Any) -> Iterable[Any]:  # noqa: PLR0911  # one case per kind
         kind = type(value)
@@ -140,17 +154,20 @@ class Proof:
             self._is_observed |= value.__name__ in {"keys", "items"}
             owner = getattr(value, "__self__", None) or getattr(value, "__objclass__", None)
             is_function = type(owner) is ModuleType
+            self.notices_proxies |= value.__name__ in _TYPE_TESTS
             _require(_is_pure(owner.__name__, value.__name__) if is_function else _is_method(value.__name__))  # type: ignore[union-attr]
             return () if is_function else [owner]
         if is_process(value):
-            return [kind, *object.__getattribute__(value, "__dict__").values()]
+            return [kind, *self._named([*object.__getattribute__(value, "__dict__").values()])]
         if kind.__module__ == "typing" and (value is Literal or kind is ForwardRef):
             return ()  # these hold only a private cache, or the text of an annotation
         _require(kind not in {CodeType, FrameType, GeneratorType, TracebackType})
-        return [kind, *gc.get_referents(value), *(dict.keys(value) if issubclass(kind, dict) else ())]
+        keys = dict.keys(value) if issubclass(kind, dict) else ()
+        return [kind, *self._named([*gc.get_referents(value), *keys])]
 
     def _of_class(self, cls: type) -> Iterable[Any]:
         if _is_ours(cls.__module__) or _is_pure(cls.__module__, cls.__name__):
+            self.notices_proxies |= cls.__name__ in _TYPE_TESTS
             if cls.__flags__ & _HEAP_TYPE == 0 or hasattr(sys.modules[cls.__module__], cls.__name__):
                 return ()
         else:
@@ -163,7 +180,7 @@ class Proof:
             if not name.startswith(("_abc_impl", "__annotate"))
             and (not _is_special(name) or callable(value) or _is_descriptor(name, value))
         )
-        return [type(cls), *cls.__bases__, *members]
+        return [type(cls), *cls.__bases__, *self._named([*members])]
 
     def _of_function(self, function: FunctionType) -> Iterable[Any]:
         code = original_code(function.__code__)
@@ -174,6 +191,7 @@ class Proof:
         if _is_ours(module) and "__wrapped__" in vars(function):
             return [vars(function)["__wrapped__"]]
         if _is_ours(module) or _is_pure(module, code.co_name):
+            self.notices_proxies |= code.co_name in _TYPE_TESTS
             return held[len(function.__defaults__ or ()) :]  # those are the library's own
         _require(is_user_module(namespace))
         facts = facts_of(code)
@@ -188,7 +206,10 @@ class Proof:
         built_in = object.__getattribute__(function, "__builtins__")
         names = facts.globals if facts.exposes_super or "super" in namespace else facts.globals - {"super"}
         variables = [namespace.get(name, built_in.get(name)) for name in names]
-        return [*held, *variables]
+        if is_generated(code):  # a method of a dataclass gets the real instance
+            return [*self._named(held), *variables]
+        self.notices_proxies |= Op.CATCH in facts.kinds or not facts.attributes.isdisjoint(_PROXY_ATTRIBUTES)
+        return self._named([*held, *variables])
 
 
 def _require(condition: object) -> None:

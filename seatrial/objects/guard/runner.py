@@ -42,9 +42,11 @@ class Runner:
         attempt: The record of the last run.
         is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, runs this code.
         shares_values: Whether the code cannot tell a shared immutable value from a copy.
+        allows_proxies: Whether it cannot tell a `Proxy` from its value either.
     """
 
     shares_values = False
+    allows_proxies = False
     _external_ids: AbstractSet[int] = frozenset()
 
     def __init__(self) -> None:
@@ -56,6 +58,7 @@ class Runner:
     def _new_attempt(self, plan: Plan) -> Attempt:
         attempt = Attempt(is_same)
         attempt.plan, attempt.external_ids = plan, self._external_ids
+        attempt.allows_proxies = self.allows_proxies
         return attempt
 
     def is_current(self) -> bool:
@@ -108,6 +111,7 @@ class ProvenRunner(Runner):
         from seatrial.objects.guard.external import ExternalState  # noqa: PLC0415  # `bytecode` is slow to import
 
         self.shares_values = not proof.notices_sharing
+        self.allows_proxies = self.shares_values and not proof.notices_proxies
         self._external = ExternalState(instruments=proof.needs_instrumentation)
         self._external.add((*proof.definitions, *proof.roots), "")
         self._external.undo_changes(restore=False)
@@ -145,6 +149,9 @@ class ProvenRunner(Runner):
             is_usual = False
         finally:
             attempt.is_running, self._current["attempt"] = False, None
+            for unused in attempt.unordered_lists.values():
+                unused.comprehension.feeds_choice = False
+                attempt.must_repeat = True
             if attempt.choices or attempt.substitutes or attempt.model_error or attempt.must_repeat:
                 self._idle = self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)

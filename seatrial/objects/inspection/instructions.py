@@ -127,6 +127,16 @@ class Instruction:
         return self.opname == "BINARY_SUBSCR" or (self.kind is Op.OPERATOR and self.symbol == "[]")
 
     @property
+    def is_loop(self) -> bool:
+        """Whether it takes the next item of a loop. Its `value` is the offset of the loop's end."""
+        return self.opname == "FOR_ITER"
+
+    @property
+    def extends_comprehension(self) -> bool:
+        """Whether it appends an item to the result of a list comprehension with one loop."""
+        return self.opname == "LIST_APPEND" and self.value == 2
+
+    @property
     def family(self) -> str:
         """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
         return self._raw.opname.partition("_")[0].lower()
@@ -206,8 +216,6 @@ def is_starting_loop(frame: FrameType) -> bool:
     return frame.f_code.co_code.startswith(_LOOP_STARTS, frame.f_lasti)
 
 
-SUBSCRIPT, CONTAINS = "[]", "in"
-
 _PUSHES = ("LOAD_CONST", "LOAD_DEREF", "LOAD_FAST", "LOAD_GLOBAL", "LOAD_SMALL_INT", "PUSH_NULL")
 _OPERATIONS = frozenset({
     "BINARY_OP", "BINARY_SUBSCR", "BUILD_TUPLE", "CALL", "LOAD_ATTR", "LOAD_METHOD", "PRECALL",
@@ -215,18 +223,12 @@ _OPERATIONS = frozenset({
 })  # fmt: skip
 """Opcodes that replace their operands by one result or, in loading a method, one operand by two."""
 
-Use = str | frozenset[str]
-
-_uses: dict[tuple[int, int, str], tuple[Use, CodeType]] = {}
-"""The results of `use_of_attribute`. Each keeps alive the code whose id is in its key."""
+_uses: dict[tuple[int, int, str], tuple[frozenset[str] | None, CodeType]] = {}
+"""The results of `strings_compared_with`. Each keeps alive the code whose id is in its key."""
 
 
-def use_of_attribute(frame: FrameType, name: str) -> Use:
-    """Return what will consume the attribute that a frame is loading, if nothing else can get hold of it.
-
-    That is `SUBSCRIPT`; `CONTAINS`, for the right side of ``in``; the name of a global function that gets it
-    as its only argument; the literal strings that ``==``, ``!=`` or ``in`` compares it with; or "".
-    """
+def strings_compared_with(frame: FrameType, name: str) -> frozenset[str] | None:
+    """Return the literal strings with which a frame compares the attribute that it is loading, if that is all."""
     code = frame.f_code
     if (entry := _uses.get(key := (id(code), frame.f_lasti, name))) is None:
         if len(_uses) >= 1 << 14:
@@ -236,25 +238,12 @@ def use_of_attribute(frame: FrameType, name: str) -> Use:
         span = raw.positions if raw and raw.opname == "LOAD_ATTR" and raw.argval == name else None
         ops = instructions_of(code)
         uses = {
-            _use_of(ops, index)
+            _compared(ops[index + 1].value, ops[index + 2]) if ops[index + 1].kind is Op.CONSTANT else None
             for index, op in enumerate(ops)
-            if op.kind is Op.ATTRIBUTE and op.value == name and op.span == span
+            if op.kind is Op.ATTRIBUTE and op.value == name and op.span == span and not op.stack_effect
         }
-        entry = _uses[key] = uses.pop() if len(uses) == 1 else "", code
+        entry = _uses[key] = uses.pop() if len(uses) == 1 else None, code
     return entry[0]
-
-
-def _use_of(ops: Sequence[Instruction], load: int) -> Use:
-    """Follow the straight-line code after a load, until an instruction takes its value from the stack."""
-    if ops[load].stack_effect:  # it loads a method
-        return ""
-    if ops[load + 1].kind is Op.CONTAINS:
-        return CONTAINS
-    if ops[load + 1].kind in {Op.PREPARE_CALL, Op.CALL}:
-        return _callee_of(ops, load) if ops[load + 1].value == 1 else ""
-    if ops[load + 1].kind is Op.CONSTANT and (strings := _compared(ops[load + 1].value, ops[load + 2])):
-        return strings
-    return SUBSCRIPT if is_subscripted(ops, load) else ""
 
 
 def _compared(constant: Any, op: Instruction) -> frozenset[str] | None:
@@ -284,21 +273,6 @@ def is_subscripted(ops: Sequence[Instruction], load: int) -> bool:
 def _is_augmented(ops: Sequence[Instruction]) -> bool:
     """Return whether three instructions read the item in ``a[b] += c``. The copies go to its assignment."""
     return all(op.kind is Op.COPY and op.value == 2 for op in ops[:2]) and ops[-1].is_subscript
-
-
-def _callee_of(ops: Sequence[Instruction], load: int) -> str:
-    """Return ``f`` if a load ends the argument of ``f(variable.a.b)``, and else an empty string."""
-    first = load
-    while ops[first].kind is Op.ATTRIBUTE and not ops[first].stack_effect:
-        first -= 1
-    is_variable = ops[first].opname.startswith(("LOAD_FAST", "LOAD_DEREF")) and ops[first].stack_effect == 1
-    function = ops[first - 1]
-    is_straight = not any(op.is_jump_target for op in ops[first : load + 2])
-    return (
-        function.value
-        if is_variable and is_straight and function.kind is Op.GLOBAL and function.is_called
-        else ""
-    )
 
 
 def _super_attributes(ops: Sequence[Instruction]) -> Iterator[str]:

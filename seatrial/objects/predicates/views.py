@@ -10,7 +10,7 @@ from typing import Any, Never
 from seatrial.core.errors import ModelError
 from seatrial.objects.copying.cells import Cell, NoCellError, copy_of
 from seatrial.objects.copying.copier import copiers_of
-from seatrial.objects.inspection.instructions import use_of_attribute
+from seatrial.objects.inspection.instructions import strings_compared_with
 from seatrial.objects.predicates.footprint import UNSEEN, FieldFootprint
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
 from seatrial.objects.runtime.attempt import Attempt, current
@@ -169,9 +169,9 @@ class _Fields(dict[str, Any]):
     def __missing__(self, name: str) -> Any:
         views = self._views
         if name == "at" and self._labels:
-            use = use_of_attribute(sys._getframe(1), name)  # noqa: SLF001  # a documented API
+            use = strings_compared_with(sys._getframe(1), name)  # noqa: SLF001  # a documented API
             at = getattr(views.states[self.key], name)
-            if type(use) is frozenset and use <= self._labels and type(at) is str:
+            if use is not None and use <= self._labels and type(at) is str:
                 views.used |= views.footprint.bit((self.key, use))
                 return at  # it is not stored, so that any other use is noticed
         if bit := self._bits.get(name):

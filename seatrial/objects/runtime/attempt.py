@@ -2,12 +2,12 @@
 
 import threading
 from collections import deque
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from itertools import islice, permutations
 from math import factorial
-from types import FrameType, FunctionType
+from types import FrameType, FunctionType, MappingProxyType
 from typing import Any
 
 from seatrial.core.errors import ModelError
@@ -52,6 +52,9 @@ class Attempt:
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
+    allows_proxies = False
+    unordered_lists: Mapping[int, Any] = MappingProxyType({})
+    """The lists that were built in only one order, and that `choose` has not taken yet, by their ids."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None

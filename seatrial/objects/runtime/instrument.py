@@ -23,6 +23,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -62,6 +63,7 @@ _FUSED = {
     "LOAD_FAST_BORROW_LOAD_FAST_BORROW": ("LOAD_FAST", "LOAD_FAST"),
     "STORE_FAST_LOAD_FAST": ("STORE_FAST", "LOAD_FAST"),
 }
+_LOOP_ENDS = {"END_FOR", "POP_ITER", "POP_TOP"}
 _SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
 _PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
 _LOOKAHEAD = 15
@@ -104,7 +106,7 @@ on_finish(_restore)
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
     if attempt := running_attempt():
-        if attempt.reducing:  # a lookup may insert a key
+        if attempt.reducing or attempt.unordered_lists:  # a lookup may insert a key
             attempt.abandon_shortcuts()
         if (factory := guard_impure(value.default_factory)) is not value.default_factory:
             factory()
@@ -176,8 +178,10 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
+        hooks = _comprehension_hooks(items, code)
         program.clear()
         for index, item in enumerate(items):
+            program.extend(hooks.get(index, ()))
             if not isinstance(item, Instr):
                 program.append(item)
                 continue
@@ -191,6 +195,24 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         result = assemble(program).replace(co_freevars=code.co_freevars)
         _rewritten[id(code)], ORIGINALS[id(result)] = result, code
     return _rewritten[id(code)]
+
+
+def _comprehension_hooks(items: list[Any], code: CodeType) -> dict[int, list[Instr]]:
+    """Return the calls of a `Comprehension` around each simple one, by the index of the item that follows."""
+    hooks = {}
+    loops = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
+    for loop, is_simple in zip(loops, simple_loops(code), strict=True):
+        if is_simple and isinstance(items[loop - 1], Label):
+            end = items.index(items[loop].arg) + 1
+            while _opname(items[end]) in _LOOP_ENDS:
+                end += 1
+            comprehension = Comprehension()
+            operands = [Instr("COPY", 3), Instr("COPY", 3)]  # the list and the iterator
+            hooks[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
+            hooks[end] = _apply(comprehension.end)
+            for instruction in (*hooks[loop - 1], *hooks[end]):
+                instruction.location = items[loop].location
+    return hooks
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:

@@ -11,6 +11,7 @@ from typing import Any, Self
 from seatrial.objects.inspection.instructions import is_starting_loop
 from seatrial.objects.inspection.origin import is_process
 from seatrial.objects.runtime.attempt import current, in_order, running_attempt, sort_key
+from seatrial.objects.runtime.proxy import Proxy, target_of
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
 """Modules that iterate during a call without showing the order to the model."""
@@ -52,15 +53,32 @@ def _base(container: Any) -> Any:
 
 def members(container: Any) -> list[Any]:
     """Return the members of a stand-in in sorted order, without a choice point."""
+    if issubclass(type(container), Proxy):  # of an `UnorderedDict`
+        container = target_of(container).items
     return in_order(_base(container).__iter__(container))
 
 
 class SetIterator:
     """An iterator that chooses its order on first use, when its consumer is known."""
 
-    def __init__(self, container: Any, size: int, remaining: list[Any] | None = None) -> None:
+    def __init__(
+        self,
+        container: Any,
+        size: int,
+        remaining: list[Any] | None = None,
+        select: Callable[[Any], Any] | None = None,
+    ) -> None:
+        self.select = select
+        """For a view of a dict, returns the item that has a key."""
         self._container, self._size, self._remaining = container, size, remaining
         self.feeds_loop = False
+
+    def skip_choice(self) -> bool:
+        """Take the members in sorted order, if only one loop can see that. Return whether it is a shortcut."""
+        if not self.feeds_loop or self._remaining is not None or self._size < 2:
+            return False
+        self._remaining = members(self._container)[::-1]
+        return True
 
     def __iter__(self) -> Self:
         return self
@@ -80,10 +98,15 @@ class SetIterator:
         if not self._remaining:
             self._container = None
             raise StopIteration
-        return self._remaining.pop()
+        member = self._remaining.pop()
+        return member if self.select is None else self.select(member)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return SetIterator, (self._container, self._size, self._remaining)
+        arguments = (self._container, self._size, self._remaining)
+        # Snapshots of an iterator over a view, and so the ids of traces, have this form.
+        return (
+            (SetIterator, arguments) if self.select is None else (map, (self.select, SetIterator(*arguments)))
+        )
 
 
 def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
@@ -241,7 +264,10 @@ class _View:
 
     def __iter__(self) -> Iterator[Any]:
         keys = _iterate(self._mapping, sys._getframe(1))
-        return map(self._select, keys)
+        if type(keys) is not SetIterator:
+            return map(self._select, keys)
+        keys.select = self._select
+        return keys
 
     def __reversed__(self) -> Iterator[Any]:
         return iter([*self][::-1])

@@ -8,7 +8,7 @@ from operator import lt
 from types import CodeType, GeneratorType
 from typing import Any
 
-from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
 from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.runtime.sets import (
@@ -28,10 +28,16 @@ _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "isinstance", "len", "range", "type
 
 def is_simple_generator(code: object) -> bool:
     """Return whether code is a generator expression that assigns nothing and calls only pure built-ins."""
-    if not isinstance(code, CodeType) or code.co_name != "<genexpr>":
-        return False
+    is_generator = isinstance(code, CodeType) and code.co_name == "<genexpr>"
+    return is_generator and only_computes(instructions_of(code), code)  # type: ignore[arg-type]
+
+
+def only_computes(ops: Iterable[Instruction], code: CodeType) -> bool:
+    """Return whether some instructions assign no outer variable, and call only pure built-ins."""
     unknown_calls = 0
-    for op in instructions_of(code):
+    for op in ops:
+        if op.kind in {Op.STORE_ATTRIBUTE, Op.CHANGE_ITEM}:  # as the target of a loop
+            return False
         if op.kind is Op.STORE_GLOBAL or (op.kind is Op.STORE_CELL and op.value in code.co_freevars):
             return False
         unknown_calls += op.kind is Op.CALL

@@ -25,6 +25,7 @@ from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
 from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_internal
+from seatrial.objects.runtime.proxy import Proxy, unwrapped
 from seatrial.objects.runtime.sets import (
     FrozenSetMirror,
     FrozenStateSet,
@@ -510,7 +511,7 @@ class _Freezers(dict[type, Callable[[Freezer, Any], Any]]):
     """The function that freezes each type."""
 
     def __missing__(self, cls: type) -> Callable[[Freezer, Any], Any]:
-        bases = (Named, Enum, type, ModuleType, BuiltinFunctionType)
+        bases = (Proxy, Named, Enum, type, ModuleType, BuiltinFunctionType)
         is_array = any((base.__module__, base.__name__) == ("numpy", "ndarray") for base in cls.__mro__)
         default: Callable[[Freezer, Any], Any] = Freezer._array if is_array else Freezer._instance
         if is_internal(cls.__module__) and hasattr(cls, "name_"):  # a process in an `InFlight`
@@ -537,6 +538,7 @@ _BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
     FrozenStateSet: Freezer._frozenset,
     SetMirror: Freezer._set,
     FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source_),
+    Proxy: lambda freezer, value: freezer._any(unwrapped(value)),
     Named: Freezer._process,
     Enum: Freezer._member,
     FunctionType: Freezer._function,

@@ -13,7 +13,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
 from seatrial.objects.copying.footprint import Fields, Parts, StepMemo
-from seatrial.objects.guard.runner import ProvenRunner, Runner
+from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
@@ -52,7 +52,10 @@ _UNUSUAL = (Exception, ModelError)
 class _Actor:
     """What the direct path keeps about one process and its shared objects."""
 
-    def __init__(self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool]) -> None:
+    def __init__(
+        self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool], runner: Runner
+    ) -> None:
+        self._can_track = runner.allows_proxies
         self.stepper, self.fields, self._is_lazy = stepper, fields, is_lazy
         self.copiers = [own.copier for own in fields]
         self._images, self._shared = self.copiers[0].images, [*enumerate(self.copiers)][1:]
@@ -63,7 +66,10 @@ class _Actor:
         if isinstance(event, Crash | Stop):
             raise DetourError
         invocation = self.stepper.invocation(event)
-        call = self.calls[id(event)] = invocation, StepMemo(self.fields, self._is_lazy)
+        call = self.calls[id(event)] = (
+            invocation,
+            StepMemo(self.fields, self._is_lazy, can_track=self._can_track),
+        )
         return call
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:
@@ -93,9 +99,7 @@ class DirectPath:
         self.runner, self._system = runner, system
         self._copiers = copiers_of(system, shares=runner.shares_values)
         self._generation = self._copiers.generation
-        # Without a proof, the code might reach the operands of an instruction through its frame.
-        can_split = isinstance(runner, ProvenRunner)
-        fields = {name: Fields(copier, can_split=can_split) for name, copier in self._copiers.of.items()}
+        fields = {name: Fields(copier) for name, copier in self._copiers.of.items()}
         # Assigning a field that was absent changes the order, which only a whole dictionary shows.
         is_lazy = {
             name: system.has_plain_fields(name)
@@ -104,7 +108,10 @@ class DirectPath:
         }
         self._actors = {
             name: _Actor(
-                stepper, [*map(fields.__getitem__, stepper.names)], [*map(is_lazy.__getitem__, stepper.names)]
+                stepper,
+                [*map(fields.__getitem__, stepper.names)],
+                [*map(is_lazy.__getitem__, stepper.names)],
+                runner,
             )
             for name, stepper in steppers.items()
         }
@@ -183,14 +190,32 @@ class DirectPath:
     def _memoize(  # private, and keywords are slower
         self, actor: _Actor, images: list[Image], parts: Parts, call: _Call, choices: Choices
     ) -> _Run:
-        """Run a step with some choices and the first option of all others, in every order of its sets."""
+        """Run a step with some choices and the first option of all others, and store the run."""
         if actor is not self._active:
             self._activate(actor)
         if self._memoized > MAX_RESULTS:
             self._forget()
-        runner = self.runner
         invocation, memo = call
-        gap = memo.begin(parts, choices)
+        is_tracked = memo.should_track()
+        run = None
+        if is_tracked:
+            gap = memo.begin(parts, choices, tracks=True)
+            try:
+                run = self._run_in_all_orders(actor, images, invocation, choices)
+            except _UNUSUAL:
+                if not self.runner.is_open:
+                    raise
+        if run is None:
+            gap = memo.begin(parts, choices, tracks=False)
+            run = self._run_in_all_orders(actor, images, invocation, choices)
+            memo.refusals += is_tracked
+        self._memoized += memo.add(parts, gap, run)
+        return run
+
+    def _run_in_all_orders(
+        self, actor: _Actor, images: list[Image], invocation: Invocation, choices: Choices
+    ) -> _Run:
+        runner = self.runner
         delta, options = self._run(actor, images, invocation, choices, ())
         for plan in other_plans(lambda: runner.attempt) if runner.attempt.choices else ():
             other_delta, other_options = self._run(actor, images, invocation, choices, plan)
@@ -201,7 +226,6 @@ class DirectPath:
             run = delta, *branches_after(choices, options)
             if is_too_large(run[1], len(run[2]) + 1):
                 raise DetourError
-        self._memoized += memo.add(parts, gap, run)
         return run
 
     def _run(  # as above
@@ -220,7 +244,8 @@ class DirectPath:
             if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
                 raise DetourError
         if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
-            actor.calls[id(invocation.event)] = invocation, StepMemo(actor.fields, [False] * len(images))
+            memo = StepMemo(actor.fields, [False] * len(images), can_track=False)
+            actor.calls[id(invocation.event)] = invocation, memo
             raise DetourError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
         return delta, step["options"]

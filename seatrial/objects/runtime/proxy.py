@@ -1,0 +1,74 @@
+"""Objects that take the place of a value, so that its uses can be observed.
+
+A proxy is no instance of the value's class, although `isinstance` says so. Code written in C can therefore
+reach the contents only through the proxy's methods, or else raises TypeError.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from copy import copy, deepcopy
+from functools import cache
+from typing import Any, TypeVar
+
+P = TypeVar("P", bound="Proxy")
+
+_NOT_FORWARDED = frozenset(
+    f"__{name}__"
+    for name in (
+        "class",
+        "class_getitem",
+        "del",
+        "getattribute",
+        "init",
+        "init_subclass",
+        "new",
+        "subclasshook",
+    )
+)
+
+
+class Proxy:
+    """The base of all proxies. `proxy_class` adds the methods of the value's class."""
+
+    __slots__ = ("target_",)
+
+    def __init__(self, target: Any) -> None:
+        """`target` has a method ``open``, which returns the value and counts as a use of all of it."""
+        _set_target(self, target)
+
+    def __copy__(self) -> Any:
+        return copy(unwrapped(self))
+
+    def __deepcopy__(self, memo: dict[int, Any]) -> Any:
+        return deepcopy(unwrapped(self), memo)
+
+
+target_of: Callable[[Proxy], Any] = vars(Proxy)["target_"].__get__
+_set_target = vars(Proxy)["target_"].__set__
+
+
+def unwrapped(value: Any) -> Any:
+    """Return the value behind a proxy, and any other value unchanged. Its items may be proxies."""
+    return target_of(value).open() if issubclass(type(value), Proxy) else value
+
+
+@cache
+def proxy_class(base: type[P], cls: type) -> type[P]:
+    """Return a subclass of `base` that has exactly the methods of `cls`, and forwards those that `base` lacks."""
+    members: dict[str, Any] = {"__slots__": (), "__class__": property(lambda _: cls)}
+    own = _NOT_FORWARDED.union(*(vars(parent) for parent in base.__mro__ if parent is not object))
+    for name in dir(cls):
+        if name not in own and callable(getattr(cls, name, None)):
+            members[name] = _forwarder(name)
+    members.setdefault("__hash__", None)
+    result = type(cls.__name__, (base,), members)
+    for protocol in (Sequence, Mapping):  # for ``match``
+        if issubclass(cls, protocol):
+            protocol.register(result)
+    return result
+
+
+def _forwarder(name: str) -> Callable[..., Any]:
+    def forward(proxy: Proxy, /, *args: Any, **kwargs: Any) -> Any:
+        return getattr(unwrapped(proxy), name)(*map(unwrapped, args), **kwargs)
+
+    return forward
