@@ -342,17 +342,18 @@ class System:
 
     def candidates(self, state: GlobalState) -> Iterator[Action]:
         """Yield the actions to try in a state, enabled or not: in the order of `kinds`, then any branches."""
-        yield from self._listed(state)
+        yield from self.listed(state.messages)
         if self.may_branch:
             for _, result in self._enabled(state):
                 if isinstance(result, Branching):
                     yield from result.branches
 
-    def _listed(self, state: GlobalState) -> Iterator[Action]:
+    def listed(self, messages: Messages) -> Iterator[Action]:
+        """Yield the actions of `kinds` while some messages are in flight, without any branches."""
         for static, for_message in self.action_table:
             yield from static
             if for_message is not None:
-                for message in dict.fromkeys(state.messages):
+                for message in dict.fromkeys(messages):
                     action = for_message(message)
                     if action is not None:
                         yield action
@@ -370,7 +371,7 @@ class System:
         """Return whether an urgent action is enabled."""
         return any(
             action.kind in self._urgent and self._apply(state, action) is not None
-            for action in self._listed(state)
+            for action in self.listed(state.messages)
         )
 
     def _apply(self, state: GlobalState, action: Action) -> "_Applied | None":
@@ -446,7 +447,7 @@ class System:
     def _enabled(self, state: GlobalState) -> Iterator[tuple[Action, "_Applied"]]:
         """Yield the enabled actions of `kinds`, each with its result."""
         has_urgent = False
-        for action in self._listed(state):
+        for action in self.listed(state.messages):
             if has_urgent and action.kind in self._waiting:
                 continue
             result = self._apply(state, action)

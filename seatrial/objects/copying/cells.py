@@ -175,6 +175,10 @@ class Cells:
                 cell.snapshot = snapshot
         return self._by_snapshot[id(snapshot)][0]
 
+    def parts_of_snapshots(self, snapshots: Iterable[Any]) -> tuple[Part, ...]:
+        of_snapshot = self.of_snapshot
+        return tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
+
     def snapshots_of(self, parts: Iterable[Part]) -> tuple[Any, ...]:
         """Return the snapshots of parts. Lists, tuples and dicts reuse those of their items."""
         return tuple([self._snapshot(part) if type(part) is Cell else part for part in parts])

@@ -49,9 +49,7 @@ class Copier:
             return image
         if state.has_aliases_ or state.borrowed_ or state.is_stopped_:
             raise NoCellError
-        of_snapshot = self.cells.of_snapshot
-        snapshots = (*state.snapshots_of_(), *self._wired)
-        parts = tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
+        parts = self.cells.parts_of_snapshots((*state.snapshots_of_(), *self._wired))
         return self._remember((state, parts, self._states.setdefault(state, state)))
 
     def _remember(self, image: Image) -> Image:

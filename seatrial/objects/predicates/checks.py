@@ -1,6 +1,6 @@
 """Apply a property function to local states, and memoize it by the fields that it reads."""
 
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import cache, partial, reduce
 from itertools import product
 from operator import attrgetter, call, or_
@@ -34,13 +34,13 @@ class Check:
         *,
         linked: bool,
     ) -> None:
-        self._predicate, self._binding, self._describe = predicate, binding, describe
-        self._sides, self._linked = sides, linked
+        self.predicate, self.binding, self._describe = predicate, binding, describe
+        self.sides, self.is_linked = sides, linked
         predicate.bind(binding)
         self._keys = [key for side in sides for key in side]
         self._assigned = [*product(self._keys, predicate.preflight.assigned)]
         names = (name for side in sides for name in side.values())
-        self._can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
+        self.can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
         self._views: dict[tuple[System, bool], CachedViews] = {}
         self._footprint: dict[Any, list[str]] = {}
         self._getters: list[Callable[[Any], Hashable]] = []
@@ -51,12 +51,12 @@ class Check:
     def __call__(self, states: States) -> PropertyResult:
         """Return a message if the property is violated, or the witness is reached."""
         result = self.result(states)
-        if result[0] != self._predicate.is_condition:
+        if result[0] != self.predicate.is_condition:
             return None
-        if result[1] or self._predicate.is_condition:
+        if result[1] or self.predicate.is_condition:
             return self._describe(states, result, ())
-        views = Views(self._system_of(states), self._sides, linked=self._linked)
-        reads = self._predicate.evaluate(self._binding, states, views)[1]
+        views = Views(self._system_of(states), self.sides, linked=self.is_linked)
+        reads = self.predicate.evaluate(self.binding, states, views)[1]
         return self._describe(states, result, [read for read in reads if read[1] != UNSEEN])
 
     def result(self, states: States) -> Result:
@@ -66,14 +66,14 @@ class Check:
         has_aliases = any(map(_has_aliases, states.values()))
         key = self._key(states, has_aliases)
         if (found := self._memo.get(key)) is None:
-            found = self._evaluate(states, can_cache=self._can_cache and not has_aliases)
+            found = self._evaluate(states, can_cache=self.can_cache and not has_aliases)
             if found[1] & ~self._mask or not self._memo:
                 self._extend(states, found[1])
                 key = self._key(states, has_aliases)
             if len(self._memo) >= MAX_RESULTS:
                 self._memo.clear()
             self._memo[key] = found
-        self._predicate.footprint.used |= found[1]
+        self.predicate.footprint.used |= found[1]
         return found[0]
 
     def _key(self, states: States, has_aliases: bool) -> Hashable:  # noqa: FBT001  # private
@@ -82,47 +82,62 @@ class Check:
         return tuple(map(call, self._getters, map(states.__getitem__, self._footprint)))
 
     def _system_of(self, states: States) -> System:
-        return states[self._keys[0]].system_ if self._keys else self._predicate.system
+        return states[self._keys[0]].system_ if self._keys else self.predicate.system
 
     def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, int]:
         """Return the result, and the mask of the fields that were read."""
-        predicate, system = self._predicate, self._system_of(states)
+        predicate, system = self.predicate, self._system_of(states)
         if can_cache:
             runner = predicate.runner(system)
             key = system, runner.shares_values
             if key not in self._views:
                 self._views[key] = CachedViews(
-                    system, self._sides, predicate.footprint, linked=self._linked, shares=key[1]
+                    system, self.sides, predicate.footprint, linked=self.is_linked, shares=key[1]
                 )
             views = self._views[key]
-            views.used = LINKS if self._binding.has_messages else 0
+            views.used = LINKS if self.binding.has_messages else 0
             try:
                 if runner.is_open:
                     result = runner.batch(
-                        partial(predicate.evaluate_directly, self._binding, states, views, runner)
+                        partial(predicate.evaluate_directly, self.binding, states, views, runner)
                     )
                     return result, views.used
             except DetourError:
                 views.is_abandoned = True  # it may have changed a copy
             except NeedsAllFields:
-                self._can_cache = False
+                self.can_cache = False
         result, reads = predicate.evaluate(
-            self._binding, states, Views(system, self._sides, linked=self._linked)
+            self.binding, states, Views(system, self.sides, linked=self.is_linked)
         )
         bits = map(predicate.footprint.bit, fields_read(states, [*reads, *self._assigned]))
-        return result, reduce(or_, bits, LINKS if self._binding.has_messages else 0)
+        return result, reduce(or_, bits, LINKS if self.binding.has_messages else 0)
 
     def _extend(self, states: States, mask: int) -> None:
         """Add some fields to the keys of the memo."""
         self._mask |= mask
         self._footprint = {key: ["messages"] for key in NETWORKS if key in states}
-        for key, name in self._predicate.footprint.reads(self._mask):
+        for key, name in self.predicate.footprint.reads(self._mask):
             self._footprint.setdefault(key, []).append("at" if type(name) is frozenset else name)
         self._getters = [attrgetter(*dict.fromkeys(names)) for names in self._footprint.values()]
         self._memo.clear()
 
 
 _has_aliases = attrgetter("has_aliases_")
+
+
+def with_checks(
+    function: Callable[..., PropertyResult], checks: Callable[[], Iterable[Check]]
+) -> Callable[..., PropertyResult]:
+    """Return a property's function with the checks that it is made of. A wrapper does not inherit them."""
+    function = partial(function)
+    vars(function)["checks"] = checks
+    return function
+
+
+def checks_of(function: Callable[..., PropertyResult]) -> Iterable[Check] | None:
+    """Return the checks that were given to `with_checks`, if any."""
+    checks = vars(function).get("checks") if type(function) is partial else None
+    return checks and checks()
 
 
 def state_check(predicate: Predicate, binding: Binding) -> Check:
@@ -141,8 +156,10 @@ def state_check(predicate: Predicate, binding: Binding) -> Check:
     return Check(predicate, binding, sides, describe, linked=True)
 
 
-def step_check(predicate: Predicate, binding: Binding) -> Callable[[State, State], PropertyResult]:
-    """Return a memoized check of one process before and after a step."""
+def step_check(
+    predicate: Predicate, binding: Binding, processes: Iterable[str]
+) -> Callable[[State, State], PropertyResult]:
+    """Return a memoized check of one of some processes before and after a step."""
 
     def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
         before, after = states[BEFORE], states[AFTER]
@@ -152,11 +169,14 @@ def step_check(predicate: Predicate, binding: Binding) -> Callable[[State, State
         )
 
     @cache
-    def check_of(name: str) -> Callable[[States], PropertyResult]:
+    def check_of(name: str) -> Check:
         # The process exists twice, so its references to itself point to neither copy.
         return Check(predicate, binding, [{BEFORE: name}, {AFTER: name}], describe, linked=False)
 
-    return lambda before, after: check_of(after.place_)({BEFORE: before, AFTER: after})
+    def check(before: State, after: State) -> PropertyResult:
+        return check_of(after.place_)({BEFORE: before, AFTER: after})
+
+    return with_checks(check, lambda: map(check_of, sorted(processes)))
 
 
 def transition_check(
@@ -188,7 +208,7 @@ def transition_check(
             states |= {(BEFORE, MESSAGES): messages_of(before), (AFTER, MESSAGES): messages_of(after)}
         return memoized(states)
 
-    return check
+    return with_checks(check, lambda: [memoized])
 
 
 def _describe_with_messages(states: States, binding: Binding, reads: Sequence[Read]) -> str:

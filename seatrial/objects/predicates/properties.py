@@ -15,7 +15,14 @@ from seatrial.core.rule import description_of
 from seatrial.objects.inspection.bytecode import layers
 from seatrial.objects.message import Call
 from seatrial.objects.predicates.binding import MESSAGE, MESSAGES, Binder, Binding
-from seatrial.objects.predicates.checks import only_links_differ, state_check, step_check, transition_check
+from seatrial.objects.predicates.checks import (
+    Check,
+    only_links_differ,
+    state_check,
+    step_check,
+    transition_check,
+    with_checks,
+)
 from seatrial.objects.predicates.footprint import LINKS
 from seatrial.objects.predicates.inflight import MessageList, messages_of
 from seatrial.objects.predicates.predicate import Predicate, States, located
@@ -75,7 +82,7 @@ class PropertyDefinition:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
             states = _StatesOf("State", (), {"processes": processes})
-            prop = self._property(Shape.STEP, states, step_check(predicate, binding))
+            prop = self._property(Shape.STEP, states, step_check(predicate, binding, processes))
             return [evolve(prop, skips=only_links_differ)]
         bindings = self._bindings(binder, predicate)
         if not bindings[0].names:
@@ -122,7 +129,7 @@ class PropertyDefinition:
 
     def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
         """Return a property of the narrowest shape, which the engines tabulate best."""
-        checks: dict[tuple[str, ...], list[Callable[[States], PropertyResult]]] = {}
+        checks: dict[tuple[str, ...], list[Check]] = {}
         for binding in bindings:
             checks.setdefault(predicate.preflight.scope(binding.names), []).append(
                 state_check(predicate, binding)
@@ -142,14 +149,17 @@ class PropertyDefinition:
             complete = (checks[scope] for scope in checks if states.keys() >= {*scope})
             return _first_message(chain(*complete), states)  # no-failure reports the other processes
 
+        some = with_checks(check_some, all_checks.copy)
         size = len(bindings[0].singles)
         if size == 2 and all(len(scope) == size for scope in checks):
             return evolve(
-                self._property(Shape.PAIR, State, check_some, _without_links), footprint=predicate.footprint
+                self._property(Shape.PAIR, State, some, _without_links), footprint=predicate.footprint
             )
         if size < 2 and all(len(scope) == size for scope in checks):
-            return self._property(Shape.ONE, State, check_some)
-        prop = self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
+            return self._property(Shape.ONE, State, some)
+        prop = self._property(
+            Shape.ALL, State, with_checks(check_all, all_checks.copy), _only(frozenset(used))
+        )
         return evolve(prop, footprint=predicate.footprint)
 
     def _liveness(

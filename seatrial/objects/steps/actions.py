@@ -41,7 +41,7 @@ def compile_system(system: System) -> core.System:
         initial[system.mailbox] = Mailbox()
     if any(system.faults.values()):
         initial[system.environment] = system.budgets.initial()
-    reactions = Reactions(system)
+    reactions = system.reactions = Reactions(system)
     stutters: dict[Hashable, Stutter] = {}
     kinds = list(_method_kinds(system, reactions, stutters))
     if _has_messages(system):

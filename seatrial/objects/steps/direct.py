@@ -13,6 +13,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
 from seatrial.objects.copying.footprint import Fields, Parts, StepMemo
+from seatrial.objects.copying.tracking import Read
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled
@@ -154,7 +155,7 @@ class DirectPath:
         call = actor.calls.get(id(event)) or actor.prepare(event)
         try:
             images, parts = actor.images(states)
-            delta, choices, others = call[1].get(parts, ()) or self._memoize(actor, images, parts, call, ())
+            delta, choices, others = call[1].get(parts, ()) or self._memoize(actor, parts, call, ())
             if not choices:
                 return delta and actor.effect(states, images, delta)
             results: dict[Choices, Result] = {choices: actor.effect(states, images, delta)} if delta else {}
@@ -177,7 +178,7 @@ class DirectPath:
                 choices = pending.pop()
                 runs += 1
                 delta, choices, others = call[1].get(parts, choices) or self._memoize(
-                    actor, images, parts, call, choices
+                    actor, parts, call, choices
                 )
                 pending += others
                 if others and is_too_large((), runs + len(pending)):
@@ -187,8 +188,18 @@ class DirectPath:
         except _UNUSUAL:
             raise DetourError from None
 
+    def run(self, process: str, parts: Parts, event: Event, choices: Choices) -> tuple[_Run, list[Read]]:
+        """Return one run of a step and its reads, given the parts of a process and of its shared objects."""
+        actor = self._actors[process]
+        call = actor.calls.get(id(event)) or actor.prepare(event)
+        try:
+            run = call[1].get(parts, choices) or self._memoize(actor, parts, call, choices)
+        except _UNUSUAL:
+            raise DetourError from None
+        return run, call[1].reads_of(parts, choices)
+
     def _memoize(  # private, and keywords are slower
-        self, actor: _Actor, images: list[Image], parts: Parts, call: _Call, choices: Choices
+        self, actor: _Actor, parts: Parts, call: _Call, choices: Choices
     ) -> _Run:
         """Run a step with some choices and the first option of all others, and store the run."""
         if actor is not self._active:
@@ -201,24 +212,24 @@ class DirectPath:
         if is_tracked:
             gap = memo.begin(parts, choices, tracks=True)
             try:
-                run = self._run_in_all_orders(actor, images, invocation, choices)
+                run = self._run_in_all_orders(actor, parts, invocation, choices)
             except _UNUSUAL:
                 if not self.runner.is_open:
                     raise
         if run is None:
             gap = memo.begin(parts, choices, tracks=False)
-            run = self._run_in_all_orders(actor, images, invocation, choices)
+            run = self._run_in_all_orders(actor, parts, invocation, choices)
             memo.refusals += is_tracked
         self._memoized += memo.add(parts, gap, run)
         return run
 
     def _run_in_all_orders(
-        self, actor: _Actor, images: list[Image], invocation: Invocation, choices: Choices
+        self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices
     ) -> _Run:
         runner = self.runner
-        delta, options = self._run(actor, images, invocation, choices, ())
+        delta, options = self._run(actor, parts, invocation, choices, ())
         for plan in other_plans(lambda: runner.attempt) if runner.attempt.choices else ():
-            other_delta, other_options = self._run(actor, images, invocation, choices, plan)
+            other_delta, other_options = self._run(actor, parts, invocation, choices, plan)
             if other_options != options or not self._are_alike(delta, other_delta):
                 raise DetourError
         run: _Run = delta, choices, ()
@@ -229,14 +240,16 @@ class DirectPath:
         return run
 
     def _run(  # as above
-        self, actor: _Actor, images: list[Image], invocation: Invocation, choices: Choices, plan: Plan
+        self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Choices]]:
         """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
         step = self._step
         runner = self.runner
         was_partial = False
-        for fields, image in zip(actor.fields, images):  # noqa: B905  # as above
-            was_partial |= fields.install(image[1])
+        for fields in actor.fields:
+            was_partial |= fields.install(
+                parts[fields.offset : fields.offset + len(fields.copier.everything)]
+            )
         step["is_disabled"], step["choices"], step["options"] = False, [*choices[::-1]], []
         self._outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
@@ -244,7 +257,7 @@ class DirectPath:
             if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
                 raise DetourError
         if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
-            memo = StepMemo(actor.fields, [False] * len(images), can_track=False)
+            memo = StepMemo(actor.fields, [False] * len(actor.fields), can_track=False)
             actor.calls[id(invocation.event)] = invocation, memo
             raise DetourError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)

@@ -107,7 +107,7 @@ class Reactions:
                 except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
                     append(UNDECIDED)
 
-        if path := self._direct_path():
+        if path := self.direct_path():
             results = prefetch(self._system, path, run, run_job) if run_job else path.results
             outcomes.clear()
             with suppress(DetourError):
@@ -128,7 +128,7 @@ class Reactions:
                 return (*parts[:index], (process, Offer(event.event)), *rest, *parts[index + len(rest) + 1 :])
         return parts
 
-    def _direct_path(self) -> DirectPath | None:
+    def direct_path(self) -> DirectPath | None:
         if not FAST_PATHS.get():
             return None
         runner = runner_for(self._roots)
@@ -166,7 +166,7 @@ class Reactions:
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
         done = 0
-        if path := self._direct_path():
+        if path := self.direct_path():
             walk = path.explore(states, event, [()])
             with suppress(DetourError):
                 while True:
@@ -177,14 +177,18 @@ class Reactions:
                         return
         yield from islice(self._steppers[states[0].place_].results(states, event), done, None)
 
+    def all_results(self, states: StepStates, event: Event) -> dict[Choices, Result]:
+        """Return the result of each sequence of choices with which a step is enabled, on the general path."""
+        try:
+            return dict(self._steppers[states[0].place_].results(states, event))
+        except WrongUsage as error:  # an error only if the search gets here
+            return {(): Refusal(str(error))}
+
     def _results(self, states: StepStates, event: Event) -> _Found:
-        if path := self._direct_path():
+        if path := self.direct_path():
             with suppress(DetourError):
                 return path.batch(partial(path.results, states, event))
-        try:
-            results = dict(self._steppers[states[0].place_].results(states, event))
-        except WrongUsage as error:  # an error only if the search gets here
-            return Refusal(str(error))
+        results = self.all_results(states, event)
         return results.get((), results)
 
     def _step(

@@ -41,6 +41,7 @@ from seatrial.checker.search.verdict import (
     verdict_of,
 )
 from seatrial.core.encoding import Json
+from seatrial.core.process import batches_of
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 from seatrial.support.clock import clock
@@ -59,6 +60,11 @@ BYTES_PER_STEP, MIN_ROWS = 2048, 4096
 
 MAX_BATCH_CELLS = 1 << 26
 """The maximum number of row cells that one batch can produce. It keeps batches of wide states small."""
+
+MIN_LOCAL_STATES = 1000
+STATES_PER_LOCAL_STATE = 8
+MAX_RESTARTED = 20_000
+"""Once a Python model has the first number of local states, the others decide whether to search it by leaves."""
 
 MIN_BATCH_SECONDS = 0.05
 """Batches shrink as the deadline approaches, down to about this duration."""
@@ -80,7 +86,9 @@ def search(
     If `until` names a witness, stop after the level that reaches it. `symmetric` enables symmetry reduction.
     If `store` holds a checkpoint, resume from it.
     """
-    return Exploration(system, properties, limits, on_progress, until, symmetric, workers, store).run()
+    exploration = Exploration(system, properties, limits, on_progress, until, symmetric, workers, store)
+    exploration.may_use_leaves = store is None and not symmetric and batches_of(system.react) is not None
+    return exploration.run()
 
 
 class Exploration(Expansion):
@@ -88,6 +96,7 @@ class Exploration(Expansion):
 
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
+    may_use_leaves = False
 
     def __init__(  # noqa: PLR0917  # mirrors `search`
         self,
@@ -128,6 +137,8 @@ class Exploration(Expansion):
             if self.monitor.violated:
                 violation = self.inspector.violation_of(self.system, ())
             while level.size and not violation and not self._should_stop(level, next_level, done):
+                if result := self._search_by_leaves():
+                    return result
                 self._advance(level, next_level, done)
                 violation = self._violation(level, next_level)
                 self.depth += bool(next_level.size)
@@ -150,6 +161,23 @@ class Exploration(Expansion):
         if self.baseline:
             self.baseline.check_properties()
         return self._result(violation)
+
+    def _search_by_leaves(self) -> Result | None:
+        """Start again with the leaf search, once, if most states have a new local state. It may give up."""
+        local_states = len(self.tables.locals)
+        if not self.may_use_leaves or local_states < MIN_LOCAL_STATES:
+            return None
+        self.may_use_leaves = False
+        if self.states > STATES_PER_LOCAL_STATE * local_states or self.states > MAX_RESTARTED:
+            return None
+        from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
+        from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
+
+        try:
+            leaves = LeafSearch(self.system, self.tables.properties, self.budget, self.on_progress)
+            return leaves.run(self.until, self.started, finds_deadlocks=self.limits.deadlock)
+        except UnsupportedError:
+            return None
 
     def _call_model(self, function: Callable[[], None]) -> None:
         self.budget.call(function)

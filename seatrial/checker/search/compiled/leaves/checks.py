@@ -1,0 +1,87 @@
+"""Find the rows and steps in which a property is violated, or a witness is reached."""
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from seatrial.checker.search.compiled.arrays import Array
+from seatrial.checker.search.compiled.leaves.expansion import differ
+from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
+from seatrial.core.guard import no_failure
+from seatrial.core.property import Property, Shape
+from seatrial.objects import system as objects
+from seatrial.objects.leaves.columns import Columns, UnsupportedError
+from seatrial.objects.leaves.properties import CheckLearner
+from seatrial.objects.predicates.checks import checks_of
+
+
+class _Binding(NamedTuple):
+    """`process` is the one whose steps a property of `Shape.STEP` judges."""
+
+    prop: Property
+    root: int
+    process: str
+
+
+class Checker:
+    """The properties of a search, except those of one message. Raises UnsupportedError for an unusual one."""
+
+    def __init__(
+        self,
+        properties: Sequence[Property],
+        system: objects.System,
+        columns: Columns,
+        poll: Callable[[], None],
+    ) -> None:
+        self._columns = columns
+        self.trees = Trees(self._learn, poll)
+        self.evaluated: set[str] = set()
+        self._learners: dict[int, CheckLearner] = {}
+        self._of_states: list[_Binding] = []
+        self._of_steps: list[_Binding] = []
+        for prop in properties:
+            if prop.check is no_failure.check or prop.shape is Shape.MESSAGE:
+                continue
+            checks = checks_of(prop.check)
+            if checks is None:
+                raise UnsupportedError
+            for check in checks:
+                root = self.trees.add_root()
+                self._learners[root] = CheckLearner(check, system, columns)
+                bindings = self._of_steps if prop.shape in {Shape.STEP, Shape.TRANSITION} else self._of_states
+                bindings.append(_Binding(prop, root, next(iter(check.sides[0].values()))))
+
+    def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
+        return self._learners[root].learn(rows)
+
+    def forget(self, witness: str) -> None:
+        """Stop looking for a witness that was reached."""
+        self._of_states = [binding for binding in self._of_states if binding.prop.name != witness]
+
+    def notable_states(self, rows: Array) -> Iterator[tuple[Property, int]]:
+        """Yield each property with the first row that it must be evaluated on in full, if there is one."""
+        for prop, root, _ in self._of_states:
+            yield from self._notable(prop, root, [rows], np.arange(len(rows)))
+
+    def notable_steps(self, rows: Array, sources: Array, targets: Array) -> Iterator[tuple[Property, int]]:
+        """Like `notable_states`, for the steps from some of the rows."""
+        if not self._of_steps:
+            return
+        before = rows.take(sources, axis=0)
+        for prop, root, process in self._of_steps:
+            if prop.shape is Shape.STEP:
+                own = [column.number for column in self._columns.all if column.process == process]
+                changes = (before[:, own] != targets[:, own]).any(axis=1)
+            else:
+                changes = differ(before, targets)
+            yield from self._notable(prop, root, [before, targets], np.flatnonzero(changes))
+
+    def _notable(
+        self, prop: Property, root: int, sides: Sequence[Array], indexes: Array
+    ) -> Iterator[tuple[Property, int]]:
+        if len(indexes):
+            self.evaluated.add(prop.name)
+            results = self.trees.results(sides, indexes, np.full(len(indexes), root))
+            if results.any():
+                yield prop, int(indexes[results.argmax()])

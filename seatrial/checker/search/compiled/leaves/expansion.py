@@ -1,0 +1,243 @@
+"""Find the steps from many rows at once, with the semantics and in the order of `System.actions`."""
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from seatrial.checker.search.compiled.arrays import Array, GrowableArray, resized
+from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
+from seatrial.core.network import Messages, order_of
+from seatrial.core.process import Event
+from seatrial.core.system import Action, System
+from seatrial.objects import system as objects
+from seatrial.objects.leaves.columns import RESERVED, Columns
+from seatrial.objects.leaves.steps import Lesson, Patch, StepLearner
+from seatrial.objects.leaves.surroundings import Surroundings
+from seatrial.objects.steps.events import Do
+from seatrial.objects.steps.step import Choices
+
+_ROOT, _KIND, _NEEDS_EFFECT, _URGENT, _WAITS, _FAULT = range(6)
+"""The facts about an action. One that needs an effect is disabled if it changes and sends nothing."""
+
+_ACTION, _SETTING, _IS_BRANCH = range(3)
+"""The facts about an `Offer`."""
+
+_SENDS, _EXCEEDED, _CHOICES = range(3)
+"""The facts about a `Patch`, each the number of a tuple. That of the empty tuple is 0."""
+
+_Step = tuple[str, Event] | None
+
+
+class Steps(NamedTuple):
+    """The steps within the bounds: the index of each one's row, its successor, and its kind of action."""
+
+    sources: Array
+    targets: Array
+    kinds: Array
+    deadlocked: Array
+    """Whether nothing but faults is enabled, for each row."""
+
+
+class Numbering(dict[tuple[object, ...], int]):
+    """Numbers tuples as they are looked up."""
+
+    def __init__(self) -> None:
+        self[()] = 0
+        self.values_: list[tuple[object, ...]] = [()]
+
+    def __missing__(self, value: tuple[object, ...]) -> int:
+        self[value] = len(self.values_)
+        self.values_.append(value)
+        return self[value]
+
+
+def settings_of(rows: Array) -> Array:
+    """Return a view of the number of each row's surroundings."""
+    return rows.view(np.int32)[:, 0]
+
+
+class Expander:
+    """Expands the rows of one system. `bounds_reached` has the names of the bounds that have pruned a step."""
+
+    def __init__(self, system: System, source: objects.System, poll: Callable[[], None]) -> None:
+        self._system = system
+        self.columns = Columns(source)
+        self.surroundings = Surroundings(system, source)
+        self._learner = StepLearner(system, source, self.columns)
+        self.trees = Trees(self._learn, poll)
+        self.bounds_reached: set[str] = set()
+        self._kinds = {kind.name: index for index, kind in enumerate(system.kinds)}
+        self._action_numbers: dict[Action, int] = {}
+        self._actions = GrowableArray(np.int32, 6)
+        self._offer_ranges = GrowableArray(np.int64, 2, fill=-1)
+        self._offers = GrowableArray(np.int32, 3)
+        self._roots: dict[tuple[_Step, Choices], int] = {}
+        self._root_keys: dict[int, tuple[_Step, Choices]] = {}
+        self._entry_ranges = GrowableArray(np.int64, 2)
+        self._entries = GrowableArray(np.int32)
+        """For each leaf, the numbers of its patches, and the negated roots of its other runs."""
+        self._patches = GrowableArray(np.int32, 3)
+        self._values: Array = np.zeros((64, 4), np.uint16)
+        """For each patch, a row with its new values, and 0 in the other columns."""
+        self._sends = Numbering()
+        self._exceeded = Numbering()
+        self._choices = Numbering()
+        self._after_sending: dict[int, int] = {}
+        self._setting_limits = GrowableArray(np.int32)
+        self._has_key: dict[int, Array] = {}
+
+    @property
+    def width(self) -> int:
+        """The columns of a row, which fill whole 64-bit words."""
+        return -(-self.columns.width // 4) * 4
+
+    def widened(self, rows: Array) -> Array:
+        return rows if rows.shape[1] == self.width else resized(rows, (len(rows), self.width))
+
+    def expand(self, rows: Array) -> Steps:
+        sources, offers, patches = self._enabled(rows)
+        actions = self._actions.array[self._offers.array[offers, _ACTION]]
+        facts = self._patches.array[patches]
+        before = self.widened(rows).take(sources, axis=0)
+        targets = self._patched(before, patches)
+        is_enabled = (actions[:, _NEEDS_EFFECT] == 0) | (facts[:, _SENDS] != 0) | differ(before, targets)
+        has_urgent = _any_by_row(len(rows), sources, is_enabled & (actions[:, _URGENT] != 0))
+        is_enabled &= (actions[:, _WAITS] == 0) | ~has_urgent[sources]
+        deadlocked = ~_any_by_row(len(rows), sources, is_enabled & (actions[:, _FAULT] == 0))
+        settings = self._settings_after(self._offers.array[offers, _SETTING], facts[:, _SENDS])
+        settings_of(targets)[:] = settings
+        for limits in (facts[:, _EXCEEDED], self._limits_of(settings)):
+            for number in set(limits[is_enabled & (limits != 0)].tolist()):
+                self.bounds_reached.update(map(str, self._exceeded.values_[number]))
+        kept = np.flatnonzero(is_enabled & (facts[:, _EXCEEDED] == 0) & (self._limits_of(settings) == 0))
+        kept = kept[self._order(sources[kept], offers[kept], facts[kept, _CHOICES])]
+        return Steps(sources[kept], targets.take(kept, axis=0), actions[kept, _KIND], deadlocked)
+
+    def _enabled(self, rows: Array) -> tuple[Array, Array, Array]:
+        """Return the row, the offer and the patch of each run that ends."""
+        sources, offers = _ranges(self._offers_of(settings_of(rows)))
+        roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
+        found = [(sources[:0], offers[:0], roots[:0])]
+        while len(roots):
+            leaves = self.trees.results([rows], sources, roots)
+            owners, positions = _ranges(self._entry_ranges.array[leaves])
+            entries = self._entries.array[positions]
+            is_patch = entries >= 0
+            found.append((sources[owners[is_patch]], offers[owners[is_patch]], entries[is_patch]))
+            sources = sources[owners[~is_patch]]
+            offers = offers[owners[~is_patch]]
+            roots = -entries[~is_patch]
+        all_sources, all_offers, patches = map(np.concatenate, zip(*found, strict=True))
+        return all_sources, all_offers, patches
+
+    def _patched(self, rows: Array, patches: Array) -> Array:
+        """Return rows with the values of their patches, and with 0 for each path that no longer exists."""
+        self._values = self.widened(self._values)
+        values = self._values.take(patches, axis=0)
+        result: Array = np.where(values != 0, values, rows)
+        for column in self.columns.all:  # each comes after its parent
+            parent = column.parent
+            if parent is None or (parent.parent is None and len(parent.values) == 2):
+                continue
+            if len(self._has_key.get(column.number, ())) != len(parent.values):
+                self._has_key[column.number] = np.array(self.columns.has_key(column), np.uint16)
+            result[:, column.number] *= self._has_key[column.number].take(result[:, parent.number])
+        return result
+
+    def _order(self, sources: Array, offers: Array, choices: Array) -> Array:
+        """Return the permutation that sorts steps by their row, and then as `System.actions` does."""
+        tuples = self._choices.values_
+        ranks = np.argsort(sorted(range(len(tuples)), key=lambda number: order_of(tuples[number])))
+        is_branch = (choices != 0) | (self._offers.array[offers, _IS_BRANCH] != 0)
+        return np.lexsort((offers * len(tuples) + ranks[choices], 2 * sources + is_branch))
+
+    # Surroundings
+
+    def _offers_of(self, settings: Array) -> Array:
+        self._offer_ranges.resize(len(self.surroundings.settings))
+        ranges = self._offer_ranges.array
+        for setting in set(settings[ranges[settings, 0] < 0].tolist()):
+            first = self._offers.size
+            for action, after, is_branch in self.surroundings.offers(setting):
+                self._offers.append((self._number_of(action), after, is_branch))
+            ranges[setting] = first, self._offers.size - first
+        return ranges[settings]
+
+    def _settings_after(self, settings: Array, sends: Array) -> Array:
+        sending = np.flatnonzero(sends)
+        keys = (settings[sending].astype(np.int64) << 32 | sends[sending]).tolist()
+        known = self._after_sending
+        for key in set(keys).difference(known):
+            messages: Messages = self._sends.values_[key & 0xFFFFFFFF]  # type: ignore[assignment]
+            known[key] = self.surroundings.after_sending(key >> 32, messages)
+        settings[sending] = [*map(known.__getitem__, keys)]
+        return settings
+
+    def _limits_of(self, settings: Array) -> Array:
+        for names in self.surroundings.exceeded[self._setting_limits.size :]:
+            self._setting_limits.append(self._exceeded[names])
+        return self._setting_limits.array[settings]
+
+    # Learning
+
+    def _number_of(self, action: Action) -> int:
+        number = self._action_numbers.get(action)
+        if number is None:
+            step = self.surroundings.step_of(action)
+            kind = self._system.kinds[self._kinds[action.kind]]
+            needs_effect = step is not None and type(step[1]) is Do
+            facts = (needs_effect, kind.urgent, kind.waits_for_urgent, self._system.is_fault(action))
+            number = self._actions.append((self._root(step, ()), self._kinds[action.kind], *facts))
+            self._action_numbers[action] = number
+        return number
+
+    def _root(self, step: _Step, choices: Choices) -> int:
+        if (step, choices) not in self._roots:
+            root = self._roots[step, choices] = self.trees.add_root()
+            self._root_keys[root] = step, choices
+        return self._roots[step, choices]
+
+    def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
+        step, choices = self._root_keys[root]
+        lesson = (
+            Lesson([], [Patch((), {}, (), ())])
+            if step is None
+            else self._learner.learn(*step, choices, rows[0])
+        )
+        entries = [
+            *map(self._add_patch, lesson.patches),
+            *(-self._root(step, other) for other in lesson.others),
+        ]
+        leaf = self._entry_ranges.append((self._entries.size, len(entries)))
+        self._entries.append_all(entries)
+        return [(0, column) for column in lesson.reads], leaf
+
+    def _add_patch(self, patch: Patch) -> int:
+        facts = self._sends[patch.sends], self._exceeded[patch.exceeded], self._choices[patch.choices]
+        number = self._patches.append(facts)
+        if number == len(self._values):
+            self._values = resized(self._values, (2 * number, self._values.shape[1]))
+        self._values = self.widened(self._values)
+        for column, value in patch.values.items():
+            self._values[number, column] = value
+        return number
+
+
+def differ(before: Array, after: Array) -> Array:
+    """Return whether each pair of rows differs in a field."""
+    return (before[:, RESERVED:] != after[:, RESERVED:]).any(axis=1)  # type: ignore[no-any-return]
+
+
+def _any_by_row(count: int, sources: Array, flags: Array) -> Array:
+    result = np.zeros(count, np.bool_)
+    result[sources[flags]] = True
+    return result
+
+
+def _ranges(ranges: Array) -> tuple[Array, Array]:
+    """Expand pairs of a start and a length. Return the index of the pair, and the position, for each item."""
+    starts, lengths = ranges.T
+    owners = np.repeat(np.arange(len(ranges)), lengths)
+    shifts = starts - (np.cumsum(lengths) - lengths)
+    return owners, np.arange(len(owners)) + shifts[owners]

@@ -1,0 +1,264 @@
+"""The leaf search's breadth-first loop. It gives the verdict, the counts and the trace of the reference search."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from time import monotonic
+
+import numpy as np
+
+from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
+from seatrial.checker.search.compiled.arrays import Array, Visited
+from seatrial.checker.search.compiled.fingerprints import collision_probability
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, GOLDEN
+from seatrial.checker.search.compiled.leaves.checks import Checker
+from seatrial.checker.search.compiled.leaves.expansion import Expander, settings_of
+from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.checker.search.verdict import (
+    DEADLOCK,
+    Progress,
+    ProgressCallback,
+    Result,
+    Violation,
+    verdict_of,
+)
+from seatrial.core.process import batches_of
+from seatrial.core.property import Property, Shape
+from seatrial.core.system import Action, GlobalState, System
+from seatrial.objects.leaves.columns import UnsupportedError, Values
+
+BATCH = 1 << 13
+"""The rows that are expanded at once."""
+
+FREE_RUNS = 6000
+RUNS_PER_STATE = 0.4
+"""The search gives up once it has run the model more often than these allow. It would then be the slower one."""
+
+
+class LeafSearch:
+    """One search. Raises UnsupportedError, at any point, if the ordinary search must do the work."""
+
+    def __init__(
+        self, system: System, properties: Sequence[Property], budget: Budget, on_progress: ProgressCallback
+    ) -> None:
+        source = getattr(system.initial_locals[0], "system_", None)
+        if source is None or source.mailbox or batches_of(system.react) is None:
+            raise UnsupportedError
+        self._system = system
+        self._names = list(source.participants)
+        self._budget = budget
+        self._on_progress = on_progress
+        self._inspector = Inspector(properties, raise_model_errors=True)
+        self._expander = Expander(system, source, self._poll)
+        self._checker = Checker(properties, source, self._expander.columns, self._poll)
+        self._visited = Visited()
+        self._levels: list[list[tuple[Array, Array]]] = []
+        """For each level, batches of rows and of the index of each one's predecessor in the previous level."""
+        self._has_message_properties = any(prop.shape is Shape.MESSAGE for prop in properties)
+        self._checked_settings: set[int] = set()
+        self._placeholders = int(system.start_kind is not None)
+        self._taken = Counter(dict.fromkeys((kind.name for kind in system.kinds if kind.static), 0))
+        self._witnesses: dict[str, str] = {}
+        self._violated: set[str] = set()
+        self._bad_sources: list[int] = []
+        self._deadlocked: int | None = None
+        self._stopped_by: str | None = None
+        self._depth = self._placeholders
+
+    @property
+    def _states(self) -> int:
+        return self._visited.states + self._placeholders
+
+    def _poll(self) -> None:
+        if self._expander.trees.runs + self._checker.trees.runs > FREE_RUNS + RUNS_PER_STATE * self._states:
+            raise UnsupportedError
+
+    def run(self, until: str | None, started: float, *, finds_deadlocks: bool) -> Result:
+        """Search to the end of the level that has a violation, or the witness `until`."""
+        is_interrupted = False
+        try:
+            self._budget.call(lambda: self._search(until, started, finds_deadlocks=finds_deadlocks))
+        except STOPPED as error:
+            self._stopped_by = stop_reason(error)
+        except KeyboardInterrupt:
+            self._stopped_by = "the search was interrupted"
+            is_interrupted = True
+        violation = self._violation()
+        transitions = self._taken.total()
+        return Result(
+            verdict=verdict_of(violation, self._stopped_by),
+            engine="compiled",
+            states=self._states,
+            transitions=transitions,
+            depth=self._depth,
+            seconds=monotonic() - started,
+            violation=violation,
+            violated=tuple(sorted(self._violated)),
+            bounds_reached=tuple(sorted(self._expander.bounds_reached)),
+            witnesses=self._witnesses,
+            stopped_by=self._stopped_by,
+            interrupted=is_interrupted,
+            collision_probability=collision_probability(self._states, transitions, 0),
+            taken=self._taken,
+            evaluated=frozenset(self._inspector.evaluated | self._checker.evaluated),
+        )
+
+    def _search(self, until: str | None, started: float, *, finds_deadlocks: bool) -> None:
+        self._start()
+        while self._levels[-1] and not self._violated and until not in self._witnesses:
+            rows = np.concatenate([self._expander.widened(batch) for batch, _ in self._levels[-1]])
+            depth = self._depth
+            self._levels.append([])
+            for first in range(0, len(rows), BATCH):
+                seconds = monotonic() - started
+                self._on_progress(
+                    Progress(self._states, self._taken.total(), depth, len(rows) - first, seconds)
+                )
+                if reason := self._budget.reached(self._states, depth, self._visited.bytes_for(BATCH)):
+                    raise LimitReached(reason)
+                self._expand(rows[first : first + BATCH], first, finds_deadlocks=finds_deadlocks)
+                self._depth = depth + bool(self._levels[-1])
+        if until in self._witnesses:
+            self._stopped_by = f"{until} was reached"
+
+    def _start(self) -> None:
+        """Add the initial states. The ordinary search has found no violation in them."""
+        system = self._system
+        states = [system.initial()]
+        if system.start_kind is not None:
+            steps = list(system.actions(states[0]))
+            self._expander.bounds_reached.update(name for _, _, names in steps for name in names)
+            states = [state for _, state, names in steps if not names]
+            self._taken[system.start_kind] = len(states)
+        elif system.exceeded(states[0]):  # only the steps that leave such a process alone are possible
+            raise UnsupportedError
+        all_values = [self._values_of(state) for state in states]
+        rows = np.zeros((len(states), self._expander.width), np.uint16)
+        for row, values in zip(rows, all_values, strict=True):
+            row[list(values)] = list(values.values())
+        settings_of(rows)[:] = [*map(self._expander.surroundings.of, states)]
+        self._levels.append([])
+        self._add(rows, np.zeros(len(rows), np.int32))
+
+    def _values_of(self, state: GlobalState) -> Values:
+        values: Values = {}
+        for local in state.locals[: len(self._names)]:
+            self._expander.columns.write_state(local, values)
+        return values
+
+    def _expand(self, rows: Array, first: int, *, finds_deadlocks: bool) -> None:
+        sources, targets, kinds, deadlocked = self._expander.expand(rows)
+        counts = np.bincount(kinds, minlength=len(self._system.kinds)).tolist()
+        self._taken.update(
+            {kind.name: count for kind, count in zip(self._system.kinds, counts, strict=True) if count}
+        )
+        if finds_deadlocks and self._deadlocked is None and deadlocked.any():
+            self._deadlocked = first + int(deadlocked.argmax())
+            self._violated.add(DEADLOCK)
+        rows = self._expander.widened(rows)
+        for prop, index in self._checker.notable_steps(rows, sources, targets):
+            before = self._state_of(rows[sources[index]])
+            found = self._inspector.of_step(before, self._state_of(targets[index]))
+            self._record(found, first + int(sources[index]), prop)
+        self._add(targets, (first + sources).astype(np.int32))
+
+    def _add(self, rows: Array, predecessors: Array) -> None:
+        """Add those rows to the last level that are new, and check them."""
+        new = np.flatnonzero(self._visited.put(*_fingerprints(rows)))
+        if not len(new):
+            return
+        rows = rows.take(new, axis=0)
+        predecessors = predecessors[new]
+        self._levels[-1].append((rows, predecessors))
+        for prop, index in [*self._checker.notable_states(rows)]:
+            found = self._inspector.of_state(self._state_of(rows[index]))
+            self._record(found, int(predecessors[index]), prop)
+        if self._has_message_properties:
+            self._check_messages(rows, predecessors)
+
+    def _check_messages(self, rows: Array, predecessors: Array) -> None:
+        for index, setting in enumerate(settings_of(rows).tolist()):
+            if setting not in self._checked_settings:
+                self._checked_settings.add(setting)
+                for message in self._expander.surroundings.settings[setting].messages:
+                    self._record(self._inspector.of_message(message), int(predecessors[index]))
+
+    def _record(self, observations: Observations, source: int, expected: Property | None = None) -> None:
+        """Record what was found after a step from a row. Unless that includes `expected`, a run was unusual."""
+        if expected is not None and all(found.prop.name != expected.name for found in observations):
+            raise UnsupportedError
+        for observation in observations:
+            if observation.is_violation:
+                self._violated.add(observation.prop.name)
+                self._bad_sources.append(source)
+            else:
+                self._witnesses.setdefault(observation.prop.name, observation.message)
+                self._checker.forget(observation.prop.name)
+
+    def _state_of(self, cells: Array) -> GlobalState:
+        columns = self._expander.columns
+        row = cells.tolist()
+        messages, links, environment = self._expander.surroundings.settings[settings_of(cells[None])[0]]
+        states = tuple(
+            columns.state(name, columns.parts(name, row), own, is_stopped=columns.is_stopped(name, row))
+            for name, own in zip(self._names, links, strict=True)
+        )
+        return GlobalState(states if environment is None else (*states, environment), messages)
+
+    # The trace
+
+    def _violation(self) -> Violation | None:
+        """Return the first violation, which the model itself confirms."""
+        if self._deadlocked is not None:
+            return Violation(DEADLOCK, "no action is enabled", self._run_to(self._deadlocked)[0])
+        if not self._bad_sources:
+            return None
+        actions, state = self._run_to(min(self._bad_sources))
+        for action, after in self._steps_from(state):
+            observations = (*self._inspector.of_step(state, after), *self._inspector.of_state(after))
+            if any(observation.is_violation for observation in observations):
+                return self._inspector.violation_of(self._system, (*actions, action))
+        raise UnsupportedError
+
+    def _run_to(self, index: int) -> tuple[tuple[Action, ...], GlobalState]:
+        """Return the first shortest run to a row of the level that was expanded last, and its state."""
+        if len(self._levels) < 2:
+            raise UnsupportedError
+        path = []
+        for level in reversed(self._levels[:-1]):
+            for rows, predecessors in level:
+                if index < len(rows):
+                    path.append(self._state_of(rows[index]))
+                    index = int(predecessors[index])
+                    break
+                index -= len(rows)
+        actions = []
+        state = self._system.initial() if self._placeholders else path.pop()
+        for target in reversed(path):
+            action = next((action for action, after in self._steps_from(state) if after == target), None)
+            if action is None:
+                raise UnsupportedError
+            actions.append(action)
+            state = target
+        return tuple(actions), state
+
+    def _steps_from(self, state: GlobalState) -> Iterable[tuple[Action, GlobalState]]:
+        return ((action, after) for action, after, names in self._system.actions(state) if not names)
+
+
+def _fingerprints(rows: Array) -> tuple[Array, Array]:
+    """Return the fingerprint and the bucket of each row. Further columns of 0 change neither."""
+    primary = np.zeros(len(rows), np.uint64)
+    secondary = np.zeros(len(rows), np.uint64)
+    for index, words in enumerate(rows.view(np.uint64).T, 1):
+        seed = np.full(1, index, np.uint64) * GOLDEN
+        hashes = _mixed(words ^ _mixed(seed)) - _mixed(_mixed(seed))
+        primary += hashes
+        secondary += hashes * (seed | 1) >> 32
+    return np.maximum(primary, 1), (secondary % BUCKETS).astype(np.uint16)
+
+
+def _mixed(words: Array) -> Array:
+    """The finalizer of SplitMix64, in which every bit depends on every other."""
+    words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
+    words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
+    return words ^ words >> 31

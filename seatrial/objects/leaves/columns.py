@@ -1,0 +1,181 @@
+"""Number the paths in a system's fields, and the values that occur at each.
+
+A row has a number for each column. That of a container stands for its outline, and 0 for an absent path. Two
+rows are equal if and only if their fields have equal snapshots.
+"""
+
+from collections.abc import Hashable, Iterator, Sequence
+from typing import Any
+
+from seatrial.objects.copying.cells import Cell, Edit, NoCellError, Outline, Part
+from seatrial.objects.copying.copier import copiers_of
+from seatrial.objects.copying.tracking import Path
+from seatrial.objects.system import State, System
+
+RESERVED = 2
+"""The first columns of a row, which hold the number of its surroundings."""
+
+MAX_COLUMNS = 256
+MAX_VALUES = (1 << 16) - 1
+
+Row = Sequence[int]
+
+Values = dict[int, int]
+"""The numbers in some columns."""
+
+
+class UnsupportedError(Exception):
+    """The leaf search cannot continue, or would be slow. The ordinary search takes over."""
+
+
+class Column:
+    """One path. `values` has the leaf or the outline for each number."""
+
+    def __init__(self, number: int, process: str, parent: "Column | None", key: Hashable) -> None:
+        self.number = number
+        self.process = process
+        self.parent = parent
+        self.key = key
+        """The snapshot of its key in the parent."""
+        self.values: list[Any] = [None]
+        self.numbers: dict[Hashable, int] = {}
+        """By the leaf or outline. Several of those can have one snapshot."""
+        self.by_snapshot: dict[Hashable, int] = {}
+        self.children: dict[Part, Column] = {}
+
+
+class Columns:
+    """The columns of one system. Its methods raise UnsupportedError for a state that has no row.
+
+    Attributes:
+        fields: For each process, the column of each field that can change.
+        stopped: For each process, the column that tells whether it has stopped.
+    """
+
+    def __init__(self, system: System) -> None:
+        self._system = system
+        self._copiers = copiers_of(system, shares=True)
+        self._generation = self._copiers.generation
+        self.cells = self._copiers.cells
+        self.all: list[Column] = []
+        self.fields = {name: [self._add(name) for _ in state.names_] for name, state in system.start.items()}
+        self.stopped = {name: self._add(name) for name in system.start}
+        self.cells.named = system.participants
+        self._wired = {name: self._parts_in(wired.values()) for name, wired in system.wired.items()}
+
+    @property
+    def width(self) -> int:
+        return RESERVED + len(self.all)
+
+    def check_cells(self) -> None:
+        """Raise UnsupportedError if the cells were forgotten, since equal values then have different ones."""
+        if self._copiers.generation != self._generation:
+            raise UnsupportedError
+
+    def _add(self, process: str, parent: Column | None = None, key: Hashable = None) -> Column:
+        if self.width >= MAX_COLUMNS:
+            raise UnsupportedError
+        self.all.append(Column(self.width, process, parent, key))
+        return self.all[-1]
+
+    def _child(self, column: Column, key: Part) -> Column:
+        if key not in column.children:
+            [snapshot] = self.cells.snapshots_of([key])
+            equal = (child for child in column.children.values() if child.key == snapshot)
+            column.children[key] = next(equal, None) or self._add(column.process, column, snapshot)
+        return column.children[key]
+
+    def _number(self, column: Column, value: Any) -> int:
+        if value not in column.numbers:
+            snapshot = self._snapshot(value)
+            if snapshot not in column.by_snapshot:
+                if len(column.values) > MAX_VALUES:
+                    raise UnsupportedError
+                column.by_snapshot[snapshot] = len(column.values)
+                column.values.append(value)
+            column.numbers[value] = column.by_snapshot[snapshot]
+        return column.numbers[value]
+
+    def _snapshot(self, value: Any) -> Hashable:
+        if type(value) is not Outline:
+            return None, self.cells.snapshots_of([value])
+        keys = self.cells.snapshots_of(value.keys)
+        has_order = value.cls in {list, tuple, dict} or self._system.scope.observes_order
+        return value.make, keys if has_order else frozenset(keys)
+
+    def has_key(self, column: Column) -> list[bool]:
+        """Return for each value of a column's parent whether it is an outline with that column's key."""
+        assert column.parent is not None
+        return [
+            type(value) is Outline and column.key in self.cells.snapshots_of(value.keys)
+            for value in column.parent.values
+        ]
+
+    # From states to rows
+
+    def write(self, column: Column, change: Part | Edit, values: Values) -> None:
+        """Add the numbers for a new value or an edit. The columns of removed keys are not cleared."""
+        if type(change) is Edit:
+            value, items = change
+        elif type(change) is Cell and self.cells.is_container(change):
+            value, items = change.outline, change.items
+        else:
+            value, items = change, {}
+        values[column.number] = self._number(column, value)
+        for key, item in items.items():
+            self.write(self._child(column, key), item, values)
+
+    def write_state(self, state: State, values: Values) -> None:
+        if state.has_aliases_ or state.borrowed_:
+            raise UnsupportedError
+        self.cells.named = self._system.participants
+        parts = self._parts_in(state.snapshots_of_())
+        for column, part in zip(self.fields[state.place_], parts, strict=True):
+            self.write(column, part, values)
+        self.write(self.stopped[state.place_], int(state.is_stopped_), values)
+
+    def _parts_in(self, snapshots: Any) -> tuple[Part, ...]:
+        try:
+            return self.cells.parts_of_snapshots(snapshots)
+        except NoCellError:
+            raise UnsupportedError from None
+
+    # From rows to states
+
+    def part(self, column: Column, row: Row) -> Part:
+        value = column.values[row[column.number]]
+        if type(value) is not Outline:
+            return value
+        return self.cells.join(value, [self.part(self._child(column, key), row) for key in value.keys])
+
+    def field(self, process: str, index: int, row: Row) -> Part:
+        """Return the part of one field. Those that `System` has filled in come last."""
+        own = self.fields[process]
+        return self.part(own[index], row) if index < len(own) else self._wired[process][index - len(own)]
+
+    def parts(self, process: str, row: Row) -> list[Part]:
+        return [*(self.part(column, row) for column in self.fields[process]), *self._wired[process]]
+
+    def is_stopped(self, process: str, row: Row) -> bool:
+        return bool(self.part(self.stopped[process], row))
+
+    def state(
+        self, process: str, parts: Sequence[Part], links: Any = (), *, is_stopped: bool = False
+    ) -> State:
+        start = self._system.start[process]
+        snapshots = self.cells.snapshots_of(parts[: len(start.names_)])
+        return type(start)(start.place_, is_stopped, links, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
+
+    def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[int]:
+        """Yield the columns of a `Read`, each container before its items."""
+        if index < len(self.fields[process]):
+            column = self.fields[process][index]
+            for key in path or ():
+                column = self._child(column, key)
+            yield from self._below(column, row) if path is None else (column.number,)
+
+    def _below(self, column: Column, row: Row) -> Iterator[int]:
+        yield column.number
+        value = column.values[row[column.number]]
+        for key in value.keys if type(value) is Outline else ():
+            yield from self._below(self._child(column, key), row)

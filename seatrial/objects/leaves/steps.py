@@ -1,0 +1,134 @@
+"""Run a step on one row, and find the columns that it has read and those that it changes."""
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+from typing import NamedTuple
+
+from seatrial.core import system as core
+from seatrial.core.network import Messages
+from seatrial.core.process import Event, Receive, exceeded
+from seatrial.objects.copying.cells import Edit, Part
+from seatrial.objects.copying.copier import Changes
+from seatrial.objects.leaves.columns import Columns, Row, UnsupportedError, Values
+from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.steps.events import Do
+from seatrial.objects.steps.step import Choices, StepEffect
+from seatrial.objects.system import System
+
+
+class Patch(NamedTuple):
+    """A result of a step: its new `values`, its messages, and the limits on fields that it exceeds."""
+
+    choices: Choices
+    values: Values
+    sends: Messages
+    exceeded: tuple[str, ...]
+
+
+class Lesson(NamedTuple):
+    """What a step does in every row that agrees with one in the columns that it `reads`.
+
+    `others` are the choices with which its other runs start.
+    """
+
+    reads: list[int]
+    patches: Sequence[Patch] = ()
+    others: Sequence[Choices] = ()
+
+
+class StepLearner:
+    """Runs the steps of a system. Raises UnsupportedError if one fails, or its code would notice proxies."""
+
+    def __init__(self, compiled: core.System, system: System, columns: Columns) -> None:
+        self._system = system
+        self._columns = columns
+        self._bounds = compiled.bounds
+        self._path = system.reactions.direct_path()
+        if self._path is None or not self._path.runner.allows_proxies:
+            raise UnsupportedError
+        paths = [str(name).split(".") for name in system.limits]
+        self._limited = {path[1] for path in paths if len(path) > 1}
+        self._limited_within = {path[1] for path in paths if len(path) > 2}
+
+    def learn(self, process: str, event: Event, choices: Choices, row: Row) -> Lesson:
+        """Run a step with some choices, and the first option of all further ones."""
+        columns = self._columns
+        reads = [columns.stopped[process].number] if self._system.faults["stops"] else []
+        if columns.is_stopped(process, row):
+            return Lesson(reads)
+        if type(event) is Do and event.at is not None:
+            position = columns.fields[process][self._system.start[process].names_.index("at")]
+            reads.append(position.number)
+            if columns.part(position, row) != event.at:
+                return Lesson(reads)
+        parts = {name: columns.parts(name, row) for name in (process, *self._system.shared_objects[process])}
+        try:
+            lesson = self._directly(parts, event, choices, row)
+        except DetourError:
+            lesson = self._in_general(parts, event, choices, row)
+        columns.check_cells()
+        if lesson.patches and isinstance(event, Receive):
+            self._system.received.add(
+                (type(self._system.participants[process]), event.message.payload.method)
+            )
+        return lesson._replace(reads=reads + lesson.reads)
+
+    def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
+        path = self._path
+        assert path is not None
+        if not path.runner.is_open:
+            raise UnsupportedError
+        places = [(name, index) for name, own in parts.items() for index in range(len(own))]
+        all_parts = [part for own in parts.values() for part in own]
+        (delta, choices, others), used = path.batch(
+            partial(path.run, next(iter(parts)), all_parts, event, choices)
+        )
+        reads = [column for index, keys in used for column in self._columns.read(*places[index], keys, row)]
+        if delta is None:
+            return Lesson(reads, (), others)
+        values: Values = {}
+        names: tuple[str, ...] = ()
+        for (name, own), changes in zip(parts.items(), delta[0], strict=True):
+            for index, change in changes:
+                self._columns.write(self._columns.fields[name][index], change, values)
+            names += self._exceeded(name, own, changes, reads, row)
+        return Lesson(reads, [Patch(choices, values, delta[1], names)], others)
+
+    def _exceeded(
+        self, process: str, parts: list[Part], changes: Changes, reads: list[int], row: Row
+    ) -> tuple[str, ...]:
+        """Return the limits that some changes exceed, and add the columns on which that depends to `reads`."""
+        fields = self._system.start[process].names_
+        limited = [(index, change) for index, change in changes if fields[index] in self._limited]
+        if not limited:
+            return ()
+        after = parts.copy()
+        for index, change in limited:
+            after[index] = change
+            if type(change) is Edit:
+                after[index] = self._columns.cells.edited(parts[index], change)
+                is_length = issubclass(change.outline.cls, list | tuple | dict)
+                if fields[index] in self._limited_within or not is_length:
+                    reads += self._columns.read(process, index, None, row)
+        return exceeded(self._bounds, self._columns.state(process, after))
+
+    def _in_general(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
+        """Find all results that start with some choices, as for a crash. They may depend on every field."""
+        columns = self._columns
+        states = tuple(columns.state(name, own) for name, own in parts.items())
+        patches = []
+        for made, result in self._system.reactions.all_results(states, event).items():
+            if type(result) is not StepEffect:
+                raise UnsupportedError
+            if made[: len(choices)] == choices:
+                values: Values = {}
+                for state in result.states:
+                    columns.write_state(state, values)
+                names = tuple(name for state in result.states for name in exceeded(self._bounds, state))
+                patches.append(Patch(made, values, result.sends, names))
+        return Lesson([*self._all_columns(parts, row)], patches)
+
+    def _all_columns(self, processes: Iterable[str], row: Row) -> Iterable[int]:
+        for name in processes:
+            for index in range(len(self._columns.fields[name])):
+                yield from self._columns.read(name, index, None, row)

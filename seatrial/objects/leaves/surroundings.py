@@ -1,0 +1,127 @@
+"""Number all of a state that is not a field: the messages, the order of links, and the fault counters."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from seatrial.core import system as core
+from seatrial.core.network import Messages
+from seatrial.core.process import ANONYMOUS, Event, Local, Message, Passed, exceeded
+from seatrial.core.system import Action, GlobalState
+from seatrial.objects.process import Shared
+from seatrial.objects.steps.events import Dequeue, Drop, With
+from seatrial.objects.steps.links import dequeue, drop, enqueue, longest_queue
+from seatrial.objects.system import System
+
+
+class Setting(NamedTuple):
+    """`links` has an item for each process, and `environment` is None without faults."""
+
+    messages: Messages
+    links: tuple[Any, ...]
+    environment: Local
+
+
+class Offer(NamedTuple):
+    """An action that a setting allows, and the setting after all of it but the step of a process."""
+
+    action: Action
+    setting: int
+    is_branch: bool
+
+
+class Surroundings:
+    """The settings of a system, and how actions change them.
+
+    Attributes:
+        settings: By number.
+        exceeded: The names of the bounds that each exceeds.
+    """
+
+    def __init__(self, compiled: core.System, system: System) -> None:
+        self._compiled = compiled
+        self._system = system
+        self._positions = {name: index for index, name in enumerate(system.participants)}
+        self._link_limit = system.limits.get("link") if system.records_messages else None
+        self._numbers: dict[Setting, int] = {}
+        self.settings: list[Setting] = []
+        self.exceeded: list[tuple[str, ...]] = []
+
+    def of(self, state: GlobalState) -> int:
+        count = len(self._positions)
+        links = tuple(local.links_ for local in state.locals[:count])
+        return self._number(Setting(state.messages, links, next(iter(state.locals[count:]), None)))
+
+    def _number(self, setting: Setting) -> int:
+        number = self._numbers.setdefault(setting, len(self.settings))
+        if number == len(self.settings):
+            names = self._compiled.network.exceeded(setting.messages)
+            if self._link_limit is not None and max(map(longest_queue, setting.links)) > self._link_limit:
+                names += ("link",)
+            if setting.environment is not None:
+                names += exceeded(self._compiled.bounds, setting.environment)
+            self.settings.append(setting)
+            self.exceeded.append(names)
+        return number
+
+    def step_of(self, action: Action) -> tuple[str, Event] | None:
+        """Return the process whose method an action calls, and its event. A lost message has none."""
+        for index, (process, event) in enumerate(action.parts):
+            if type(event) is With:
+                return action.parts[index + len(self._shared_in(action))][0], event.event
+            if process in self._positions and not isinstance(event, Dequeue | Drop | Passed):
+                return process, event
+        return None
+
+    def _shared_in(self, action: Action) -> set[str]:
+        return {name for name, _ in action.parts if isinstance(self._system.participants.get(name), Shared)}
+
+    def offers(self, number: int) -> Iterator[Offer]:
+        """Yield the actions that a setting allows, in the order of `System.candidates`."""
+        setting = self.settings[number]
+        for action in self._compiled.listed(setting.messages):
+            if not action.starts:
+                results = self._before_step(setting, action)
+                for after in results:
+                    yield Offer(action, number if after is setting else self._number(after), len(results) > 1)
+
+    def _before_step(self, setting: Setting, action: Action) -> list[Setting]:
+        """Return what an action does besides its step. There is a result for each copy that it may lose."""
+        messages, links, environment = setting
+        variants = [links]
+        ordered = self._system.ordered
+        for process, event in action.parts:
+            if process == self._system.environment:
+                outcome = self._compiled.react(process, environment, event)
+                if outcome is None:
+                    return []
+                environment = outcome.local
+            elif type(event) is Dequeue:
+                own = dequeue(links[self._positions[process]], event, ordered=ordered)
+                if own is None:
+                    return []
+                variants = [self._with_own(links, process, own)]
+            elif type(event) is Drop:
+                results = drop(links[self._positions[process]], event.message, ordered=ordered)
+                variants = [self._with_own(links, process, own) for own in results.values()]
+        if action.message is None:
+            return [setting if environment is setting.environment else Setting(messages, links, environment)]
+        messages = self._compiled.network.after(messages, action.message if action.consumes else None, ())
+        return [Setting(messages, variant, environment) for variant in variants]
+
+    def after_sending(self, number: int, sends: Messages) -> int:
+        """Return the setting in which a process has sent some messages."""
+        system = self._system
+        messages, links, environment = self.settings[number]
+        if system.anonymous_messages:
+            sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
+        elif system.records_messages:
+            sender = sends[0].source
+            own = links[self._positions[sender]]
+            own = enqueue(own, sends, ordered=system.ordered, merges=system.merge_messages)
+            links = self._with_own(links, sender, own)
+        return self._number(Setting(self._compiled.network.after(messages, None, sends), links, environment))
+
+    def _with_own(self, links: tuple[Any, ...], process: str, own: Any) -> tuple[Any, ...]:
+        changed = list(links)
+        changed[self._positions[process]] = own
+        return tuple(changed)
