@@ -12,9 +12,8 @@ from seatrial.objects.state.values import set_fields
 from seatrial.objects.system import set_stopped
 
 MAX_REFUSALS = 4
-
-MIN_STREAK = 8
-"""After so many runs in a row have read every leaf, ever fewer runs of their event are tracked."""
+MAX_STREAK = 200
+"""An event is no longer tracked after so many refusals, or so many runs in a row that read every leaf."""
 
 Parts = Sequence[Part]
 
@@ -139,7 +138,6 @@ class StepMemo:
         self._reads: Reads = {}
         self.refusals = 0 if can_track else MAX_REFUSALS
         """The runs that failed only when tracked, since a function such as ``heappush`` refuses a proxy."""
-        self._runs = 0
         self._streak = 0
 
     def get(self, parts: Parts, choices: Hashable) -> Any:
@@ -171,11 +169,15 @@ class StepMemo:
             return part.outline  # type: ignore[no-any-return]
         return part
 
-    def should_track(self) -> bool:
-        """Return whether to track the next run. Tracking is slower, and useless if a step reads everything."""
-        self._runs += 1
-        is_due = self._streak < MIN_STREAK or self._runs % self._streak == 0
-        return is_due and self.refusals < MAX_REFUSALS
+    @property
+    def is_tracked(self) -> bool:
+        return self.refusals < MAX_REFUSALS and self._streak < MAX_STREAK
+
+    def trim(self) -> None:
+        """Forget the tracked runs once they have proved useless, because their paths are long."""
+        if self._streak == MAX_STREAK:
+            self._streak += 1
+            self._roots.clear()
 
     def begin(self, parts: Parts, choices: Hashable, *, tracks: bool) -> _Gap:
         """Prepare the fields for a run that `get` lacks. It will start with the reads on its path."""

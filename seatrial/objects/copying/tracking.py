@@ -1,18 +1,15 @@
 """Load a value leaf by leaf, as a run uses it, and record what the run has read and changed.
 
 The model gets a `Proxy` in place of each list, dict and instance. The container behind it holds nothing but
-`_UNREAD` until `Node.load` has recorded a read, so a run can depend only on what was recorded. `Proof` makes
+placeholders until `Node.load` has recorded a read, so a run can depend only on what was recorded. `Proof` makes
 sure that the code cannot tell a proxy from its value.
 """
 
-from collections.abc import Iterator
-from operator import index as as_index
 from operator import is_
 from typing import Any
 
 from seatrial.objects.copying.cells import Cell, Cells, Edit, Part, copy_of
-from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
-from seatrial.objects.runtime.sets import UnorderedDict
+from seatrial.objects.copying.containers import allocate, proxy_of
 
 Path = tuple[Part, ...]
 """The keys, indexes and attribute names that lead from a field to a value."""
@@ -22,7 +19,6 @@ Read = tuple[int, Path | None]
 
 Reads = dict[Read, None]
 
-_UNREAD = object()
 _ABSENT = object()
 
 
@@ -32,7 +28,7 @@ class Node:
     Attributes:
         value: What the model gets: a proxy or, for a tuple, a tuple of the loaded items.
         items: The real list or dict, or the dictionary of the real instance.
-        unread: For each subscript whose item is still `_UNREAD`, that subscript and its part.
+        unread: For each subscript whose item is still a placeholder, that subscript and its part.
     """
 
     __slots__ = (
@@ -60,18 +56,8 @@ class Node:
         self._keys = [*self.unread]
         self._loaded: dict[Part, Any] = {}
         """By key, the `Node` of a container or the part of a leaf."""
-        self.items: Any
-        if cls is tuple or cls is list:
-            self._real = self.items = [_UNREAD] * len(self._keys)
-            self.value = tuple(self.open()) if cls is tuple else _List(self)
-        elif cls is dict or cls is UnorderedDict:
-            self._real = self.items = cls(dict.fromkeys(self._keys, _UNREAD))
-            self.value = _Dict(self) if cls is dict else _Unordered(self)
-        else:
-            self._real = object.__new__(cls)
-            self.items = vars(self._real)
-            self.items.update(dict.fromkeys(self._keys, _UNREAD))
-            self.value = proxy_class(_Instance, cls)(self)
+        self._real, self.items = allocate(cls, self._keys)
+        self.value = tuple(self.open()) if cls is tuple else proxy_of(cls, self)
 
     def load(self, subscript: Any) -> None:
         """Read one of the `unread` items."""
@@ -95,6 +81,13 @@ class Node:
     def set(self, subscript: Any, value: Any) -> None:
         self.items[subscript] = value
         self.unread.pop(subscript, None)
+
+    def delete(self, key: Any) -> None:
+        del self.items[key]
+        self.unread.pop(key, None)
+
+    def append(self, value: Any) -> None:
+        self.items.append(value)
 
     def open(self) -> Any:
         """Load all items, and return the real container."""
@@ -136,134 +129,3 @@ class Node:
             return before.change_to(value)
         after = self._cells.parts([value])
         return [] if after == [before] else after
-
-
-class _ListMethods(Proxy):
-    __slots__ = ()
-
-    def __len__(self) -> int:
-        return len(target_of(self).items)
-
-    def __iter__(self) -> Iterator[Any]:
-        node = target_of(self)
-        index = 0
-        while index < len(node.items):
-            yield node.get(index)
-            index += 1
-
-    def __getitem__(self, subscript: Any) -> Any:
-        node = target_of(self)
-        selected = range(len(node.items))[subscript]
-        return [*map(node.get, selected)] if type(subscript) is slice else node.get(selected)
-
-    def __setitem__(self, subscript: Any, value: Any) -> None:
-        node = target_of(self)
-        if type(subscript) is slice:
-            node.open()[subscript] = unwrapped(value)
-        else:
-            node.set(range(len(node.items))[as_index(subscript)], value)
-
-    def append(self, value: Any, /) -> None:
-        target_of(self).items.append(value)
-
-
-class _DictMethods(Proxy):
-    __slots__ = ()
-
-    def __len__(self) -> int:
-        return len(target_of(self).items)
-
-    def __iter__(self) -> Iterator[Any]:
-        return iter(target_of(self).items)
-
-    def __contains__(self, key: Any) -> bool:
-        return key in target_of(self).items
-
-    def __getitem__(self, key: Any) -> Any:
-        return target_of(self).get(key)
-
-    def __setitem__(self, key: Any, value: Any) -> None:
-        target_of(self).set(key, value)
-
-    def __delitem__(self, key: Any) -> None:
-        node = target_of(self)
-        del node.items[key]
-        node.unread.pop(key, None)
-
-    def get(self, key: Any, default: Any = None, /) -> Any:
-        return self[key] if key in self else default
-
-    def pop(self, key: Any, /, *default: Any) -> Any:
-        self.get(key)
-        return target_of(self).items.pop(key, *default)
-
-    def setdefault(self, key: Any, default: Any = None, /) -> Any:
-        self.get(key)
-        return target_of(self).items.setdefault(key, default)
-
-    def keys(self) -> Any:
-        return target_of(self).items.keys()
-
-    def values(self) -> Any:
-        return proxy_class(_ViewMethods, type({}.values()))(_View(target_of(self), has_keys=False))
-
-    def items(self) -> Any:
-        return proxy_class(_ViewMethods, type({}.items()))(_View(target_of(self), has_keys=True))
-
-
-class _UnorderedMethods(_DictMethods):
-    """The order of an iteration is a choice point, as it is for the real dict."""
-
-    __slots__ = ()
-    __iter__ = UnorderedDict.__iter__
-    values = UnorderedDict.values
-    items = UnorderedDict.items
-
-
-class _View:
-    """The values or the items of a dict."""
-
-    def __init__(self, node: Node, *, has_keys: bool) -> None:
-        self.node = node
-        self.has_keys = has_keys
-
-    def open(self) -> Any:
-        return self.node.open().items() if self.has_keys else self.node.open().values()
-
-
-class _ViewMethods(Proxy):
-    __slots__ = ()
-
-    def __len__(self) -> int:
-        return len(target_of(self).node.items)
-
-    def __iter__(self) -> Iterator[Any]:
-        view = target_of(self)
-        node = view.node
-        return ((key, node.get(key)) if view.has_keys else node.get(key) for key in node.items)
-
-
-class _Instance(Proxy):
-    """Its attributes are read one by one. A method gets the real instance, with all of them."""
-
-    __slots__ = ()
-
-    def __getattribute__(self, name: str) -> Any:
-        node = target_of(self)
-        if name in node.items:
-            return node.get(name)
-        if name in {"__class__", "__deepcopy__"}:
-            return object.__getattribute__(self, name)
-        return getattr(node.open(), name)
-
-    def __setattr__(self, name: str, value: Any) -> None:
-        node = target_of(self)
-        if name in node.items:
-            node.set(name, value)
-        else:
-            setattr(node.open(), name, value)
-
-
-_List = proxy_class(_ListMethods, list)
-_Dict = proxy_class(_DictMethods, dict)
-_Unordered = proxy_class(_UnorderedMethods, UnorderedDict)

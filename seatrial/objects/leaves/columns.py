@@ -50,6 +50,7 @@ class Columns:
     Attributes:
         fields: For each process, the column of each field that can change.
         stopped: For each process, the column that tells whether it has stopped.
+        wired: For each process, the parts of the fields that never change, and so have no column.
     """
 
     def __init__(self, system: System) -> None:
@@ -61,7 +62,7 @@ class Columns:
         self.fields = {name: [self._add(name) for _ in state.names_] for name, state in system.start.items()}
         self.stopped = {name: self._add(name) for name in system.start}
         self.cells.named = system.participants
-        self._wired = {name: self._parts_in(wired.values()) for name, wired in system.wired.items()}
+        self.wired = {name: self._parts_in(wired.values()) for name, wired in system.wired.items()}
 
     @property
     def width(self) -> int:
@@ -78,7 +79,7 @@ class Columns:
         self.all.append(Column(self.width, process, parent, key))
         return self.all[-1]
 
-    def _child(self, column: Column, key: Part) -> Column:
+    def child(self, column: Column, key: Part) -> Column:
         if key not in column.children:
             [snapshot] = self.cells.snapshots_of([key])
             equal = (child for child in column.children.values() if child.key == snapshot)
@@ -123,7 +124,7 @@ class Columns:
             value, items = change, {}
         values[column.number] = self._number(column, value)
         for key, item in items.items():
-            self.write(self._child(column, key), item, values)
+            self.write(self.child(column, key), item, values)
 
     def write_state(self, state: State, values: Values) -> None:
         if state.has_aliases_ or state.borrowed_:
@@ -146,15 +147,10 @@ class Columns:
         value = column.values[row[column.number]]
         if type(value) is not Outline:
             return value
-        return self.cells.join(value, [self.part(self._child(column, key), row) for key in value.keys])
-
-    def field(self, process: str, index: int, row: Row) -> Part:
-        """Return the part of one field. Those that `System` has filled in come last."""
-        own = self.fields[process]
-        return self.part(own[index], row) if index < len(own) else self._wired[process][index - len(own)]
+        return self.cells.join(value, [self.part(self.child(column, key), row) for key in value.keys])
 
     def parts(self, process: str, row: Row) -> list[Part]:
-        return [*(self.part(column, row) for column in self.fields[process]), *self._wired[process]]
+        return [*(self.part(column, row) for column in self.fields[process]), *self.wired[process]]
 
     def is_stopped(self, process: str, row: Row) -> bool:
         return bool(self.part(self.stopped[process], row))
@@ -171,11 +167,11 @@ class Columns:
         if index < len(self.fields[process]):
             column = self.fields[process][index]
             for key in path or ():
-                column = self._child(column, key)
+                column = self.child(column, key)
             yield from self._below(column, row) if path is None else (column.number,)
 
     def _below(self, column: Column, row: Row) -> Iterator[int]:
         yield column.number
         value = column.values[row[column.number]]
         for key in value.keys if type(value) is Outline else ():
-            yield from self._below(self._child(column, key), row)
+            yield from self._below(self.child(column, key), row)

@@ -1,13 +1,17 @@
-"""Evaluate a property on one row, or on the two rows of a step, and find the columns that it has read."""
+"""Evaluate a property on one row, or on the two rows of a step, and find the columns that it has read.
+
+A property changes nothing, so its proxies and its copies of leaves serve all rows.
+"""
 
 from collections.abc import Hashable, Mapping, Sequence
 from functools import cached_property, partial
+from operator import is_
 from typing import Any, Never
 
-from seatrial.objects.copying.cells import Cell, NoCellError, Part, copy_of
-from seatrial.objects.copying.tracking import Node, Reads
+from seatrial.objects.copying.cells import Cell, NoCellError, Outline, copy_of
+from seatrial.objects.copying.containers import allocate, proxy_of
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.leaves.columns import Columns, Row, UnsupportedError
+from seatrial.objects.leaves.columns import Column, Columns, Row, UnsupportedError
 from seatrial.objects.predicates.checks import Check
 from seatrial.objects.predicates.views import NeedsAllFields, Views
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
@@ -18,7 +22,14 @@ from seatrial.objects.system import Read, System, as_position
 
 
 class CheckLearner(Views):
-    """Evaluates one binding of a property. Raises UnsupportedError if its code could notice proxies."""
+    """Evaluates one binding of a property. Raises UnsupportedError if its code could notice proxies.
+
+    Attributes:
+        rows: The row of each side.
+        reads: The side and the column of each read.
+        leaves: The mutable leaves that this run has got, with their cells.
+        opened: The real containers that it has got, each with its items and a copy of those.
+    """
 
     def __init__(self, check: Check, system: System, columns: Columns) -> None:
         self._check = check
@@ -26,130 +37,166 @@ class CheckLearner(Views):
         if check.binding.has_messages or not check.can_cache or not self._runner.allows_proxies:
             raise UnsupportedError
         self.system = system
-        self._columns = columns
-        self._fields = {
-            key: _Fields(system, columns, name, side)
-            for side, names in enumerate(check.sides)
-            for key, name in names.items()
-        }
-        self._objects = {key: fields.view for key, fields in self._fields.items()}
+        self.columns = columns
+        self.rows: Sequence[Row] = ()
+        self.reads: dict[tuple[int, int], None] = {}
+        self.leaves: list[tuple[Any, Cell]] = []
+        self.opened: dict[_Container, tuple[Any, Any, list[Any]]] = {}
         self._named = dict(system.references)
-        if check.is_linked:
-            self._named |= {fields.name: fields.view for fields in self._fields.values()}
+        self._fields = []
+        self._objects = {}
+        for side, names in enumerate(check.sides):
+            for key, name in names.items():
+                self._fields.append(_Fields(self, name, side))
+                self._objects[key] = self._fields[-1].view
+                if check.is_linked:
+                    self._named[name] = self._objects[key]
 
-    def learn(self, rows: Sequence[Row]) -> tuple[list[tuple[int, int]], bool]:
-        """Return the side and the column of each read, and whether the rows need a closer look.
+    def learn(self, rows: Sequence[Row]) -> tuple[dict[tuple[int, int], None], bool]:
+        """Return the `reads`, and whether the rows need a closer look.
 
         They do if the property is violated, if the witness is reached, or if anything unusual has happened.
         """
         predicate = self._check.predicate
-        for fields in self._fields.values():
-            fields.begin(rows[fields.side])
+        self.rows = rows
+        self.reads = {}
         evaluate = partial(predicate.evaluate_directly, self._check.binding, {}, self, self._runner)
-        is_notable = True
         for _ in range(2):  # a list comprehension over a set may ask for one more run
             try:
-                is_notable = self._runner.batch(evaluate)[0] == predicate.is_condition
-                break
+                return self.reads, self._runner.batch(evaluate)[0] == predicate.is_condition
             except DetourError:
                 continue
             except (NeedsAllFields, NoCellError):
                 raise UnsupportedError from None
-        reads = [
-            (fields.side, column) for fields in self._fields.values() for column in fields.columns_read()
-        ]
-        return reads, is_notable
+        return self.reads, True
 
     def open(self, states: Mapping[Any, Any]) -> Mapping[Hashable, Any]:  # noqa: ARG002  # the interface of `Views`
         SCOPE.set(self.system.scope)
-        self._columns.cells.named = self._named
-        for fields in self._fields.values():
-            fields.clear()
-            fields.loaded.clear()
+        self.columns.cells.named = self._named
+        self.leaves = []
+        self.opened = {}
         return self._objects
 
     def close(self, states: Mapping[Any, Any]) -> list[Read]:  # noqa: ARG002  # as above
-        self._columns.cells.begin()
-        if not all(fields.is_intact() for fields in self._fields.values()):
+        """Raise NeedsAllFields if the property has changed anything."""
+        cells = self.columns.cells
+        cells.begin()
+        for _, items, before in self.opened.values():
+            after = _contents(items)
+            if len(after) != len(before) or not all(map(is_, after, before)):
+                raise NeedsAllFields
+        if any(self._fields) or any(
+            cells.recognize[type(value)](value) is not cell for value, cell in self.leaves
+        ):
             raise NeedsAllFields
         return []
 
 
-class _Fields(dict[str, Any]):
-    """The instance dictionary of a process that a property reads. Its ``__getitem__`` reads any attribute."""
+def _contents(items: Any) -> list[Any]:
+    return items.copy() if type(items) is list else [*dict.keys(items), *dict.values(items)]
 
-    def __init__(self, system: System, columns: Columns, name: str, side: int) -> None:
-        self.name = name
-        self.side = side
-        self._columns = columns
-        self._indexes = {
-            field: index for index, field in enumerate((*system.start[name].names_, *system.wired[name]))
-        }
+
+class _Reader:
+    """Reads one column on one side."""
+
+    def __init__(self, learner: CheckLearner, side: int, column: Column) -> None:
+        self._learner = learner
+        self._side = side
+        self._column = column
+        self._read = side, column.number
+        self._values: dict[int, tuple[Any, Any]] = {}
+        """For each number, the value for the property, and its part or outline."""
+
+    def read(self) -> Any:
+        learner = self._learner
+        learner.reads[self._read] = None
+        number = learner.rows[self._side][self._column.number]
+        value, source = self._values.get(number) or self._create(number)
+        if type(source) is Cell and source.build:
+            learner.leaves.append((value, source))
+        return (
+            tuple([child.read() for child in value.children.values()]) if type(value) is _Container else value
+        )
+
+    def _create(self, number: int) -> tuple[Any, Any]:
+        source = self._column.values[number]
+        if type(source) is Outline:
+            children = {
+                subscript: _Reader(self._learner, self._side, self._learner.columns.child(self._column, key))
+                for subscript, key in source.subscripts().values()
+            }
+            container = _Container(self._learner, source.cls, children)
+            value = container if source.cls is tuple else proxy_of(source.cls, container)
+        else:
+            value = copy_of(source)
+        self._values[number] = value, source
+        return value, source
+
+
+class _Container:
+    """The target of a proxy, like `seatrial.objects.copying.tracking.Node`, but read-only."""
+
+    def __init__(self, learner: CheckLearner, cls: type, children: dict[Any, _Reader]) -> None:
+        self._learner = learner
+        self._cls = cls
+        self.children = children
+        _, self.items = allocate(cls, children)
+
+    def get(self, subscript: Any) -> Any:
+        return self.children[subscript].read()
+
+    def open(self) -> Any:
+        opened = self._learner.opened
+        if self not in opened:
+            real, items = allocate(self._cls, self.children)
+            for subscript, child in self.children.items():
+                items[subscript] = child.read()
+            opened[self] = real, items, _contents(items)
+        return opened[self][0]
+
+    def __getattr__(self, name: str) -> Never:
+        """The other members of a `Node` change it."""
+        raise NeedsAllFields
+
+
+class _Fields(dict[str, Any]):
+    """The instance dictionary of a process that a property reads. It stays empty, and reads any attribute."""
+
+    def __init__(self, learner: CheckLearner, name: str, side: int) -> None:
+        system = learner.system
+        columns = learner.columns
+        own = zip(system.start[name].names_, columns.fields[name], strict=True)
+        self._learner = learner
+        self._readers = {field: _Reader(learner, side, column) for field, column in own}
+        self._stopped = _Reader(learner, side, columns.stopped[name])
+        self._wired = dict(zip(system.wired[name], columns.wired[name], strict=True))
+        self._copies: dict[str, Any] = {}
         self._optional = system.optional[name]
-        self._row: Row = ()
-        self._reads: Reads = {}
-        self._has_read_stopped = False
-        self.loaded: dict[str, Node | Part] = {}
         self.view: Participant = object.__new__(type(system.participants[name]))
         object.__setattr__(self.view, "name_", str(name))
         set_fields(self.view, self)
-        set_role(self.view, VIEW, self.__getitem__, _abandon)
+        set_role(self.view, VIEW, self._read, _abandon)
 
-    def begin(self, row: Row) -> None:
-        self._row = row
-        self._reads = {}
-        self._has_read_stopped = False
-
-    def columns_read(self) -> list[int]:
-        columns = self._columns
-        found = [
-            number
-            for index, path in self._reads
-            for number in columns.read(self.name, index, path, self._row)
-        ]
-        return [*found, columns.stopped[self.name].number] if self._has_read_stopped else found
-
-    def __missing__(self, name: str) -> Any:
-        if name not in self._indexes:
-            return self._read_other(name)
-        cells = self._columns.cells
-        index = self._indexes[name]
-        part = self._columns.field(self.name, index, self._row)
-        if type(part) is Cell and cells.is_container(part):
-            node = self.loaded[name] = Node(cells, part, self._reads, (index, ()))
-            self[name] = node.value
-            return node.value
-        self._reads[index, None] = None
-        value = copy_of(part)
-        if value is Unset.UNSET and name in self._optional:
-            return self._read_other(name)
-        if name == "at" and type(value) is str:
-            return as_position(type(self.view), value)
-        self.loaded[name] = part
-        self[name] = value
-        return value
-
-    def _read_other(self, name: str) -> Any:
+    def _read(self, name: str) -> Any:
+        if name in self._readers:
+            value = self._readers[name].read()
+            if name == "at":
+                return as_position(type(self.view), value)
+            if value is not Unset.UNSET or name not in self._optional:
+                return value
+        elif name in self._wired:
+            if name not in self._copies:
+                self._copies[name] = copy_of(self._wired[name])
+            if type(self._wired[name]) is Cell:
+                self._learner.leaves.append((self._copies[name], self._wired[name]))
+            return self._copies[name]
         if name == "is_stopped":
-            self._has_read_stopped = True
-            return self._columns.is_stopped(self.name, self._row)
+            return bool(self._stopped.read())
         if name in WHOLE_OBJECT:
             _abandon()
         if isinstance(descriptor := class_attribute(type(self.view), name), cached_property):
             return descriptor.func(self.view)  # caching would change the state
         return object.__getattribute__(self.view, name)
-
-    def is_intact(self) -> bool:
-        """Return whether the property has changed nothing."""
-        if len(self) != len(self.loaded):
-            return False
-        for name, before in self.loaded.items():
-            if type(before) is Node:
-                if before.change_to(self[name]):
-                    return False
-            elif self._columns.cells.parts([self[name]]) != [before]:
-                return False
-        return True
 
 
 def _abandon(*_: object) -> Never:

@@ -207,7 +207,8 @@ class DirectPath:
         if self._memoized > MAX_RESULTS:
             self._forget()
         invocation, memo = call
-        is_tracked = memo.should_track()
+        memo.trim()
+        is_tracked = memo.is_tracked
         run = None
         if is_tracked:
             gap = memo.begin(parts, choices, tracks=True)

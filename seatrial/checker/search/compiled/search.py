@@ -62,9 +62,10 @@ MAX_BATCH_CELLS = 1 << 26
 """The maximum number of row cells that one batch can produce. It keeps batches of wide states small."""
 
 MIN_LOCAL_STATES = 1000
-STATES_PER_LOCAL_STATE = 8
+"""The leaf search starts at so many local states, times the square of the states for each local state."""
+
 MAX_RESTARTED = 20_000
-"""Once a Python model has the first number of local states, the others decide whether to search it by leaves."""
+"""It does not start after more states than this."""
 
 MIN_BATCH_SECONDS = 0.05
 """Batches shrink as the deadline approaches, down to about this duration."""
@@ -165,11 +166,11 @@ class Exploration(Expansion):
     def _search_by_leaves(self) -> Result | None:
         """Start again with the leaf search, once, if most states have a new local state. It may give up."""
         local_states = len(self.tables.locals)
-        if not self.may_use_leaves or local_states < MIN_LOCAL_STATES:
+        if not self.may_use_leaves or self.states > MAX_RESTARTED:
+            return None
+        if local_states < MIN_LOCAL_STATES * max(1, self.states / local_states) ** 2:
             return None
         self.may_use_leaves = False
-        if self.states > STATES_PER_LOCAL_STATE * local_states or self.states > MAX_RESTARTED:
-            return None
         from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
         from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
 

@@ -168,7 +168,7 @@ class Expander:
         sending = np.flatnonzero(sends)
         keys = (settings[sending].astype(np.int64) << 32 | sends[sending]).tolist()
         known = self._after_sending
-        for key in set(keys).difference(known):
+        for key in [key for key in dict.fromkeys(keys) if key not in known]:
             messages: Messages = self._sends.values_[key & 0xFFFFFFFF]  # type: ignore[assignment]
             known[key] = self.surroundings.after_sending(key >> 32, messages)
         settings[sending] = [*map(known.__getitem__, keys)]

@@ -29,8 +29,8 @@ from seatrial.objects.leaves.columns import UnsupportedError, Values
 BATCH = 1 << 13
 """The rows that are expanded at once."""
 
-FREE_RUNS = 6000
-RUNS_PER_STATE = 0.4
+FREE_RUNS = 3500
+RUNS_PER_LOOKUP = 0.15
 """The search gives up once it has run the model more often than these allow. It would then be the slower one."""
 
 
@@ -69,7 +69,10 @@ class LeafSearch:
         return self._visited.states + self._placeholders
 
     def _poll(self) -> None:
-        if self._expander.trees.runs + self._checker.trees.runs > FREE_RUNS + RUNS_PER_STATE * self._states:
+        if (
+            self._expander.trees.runs + self._checker.trees.runs
+            > FREE_RUNS + RUNS_PER_LOOKUP * self._expander.trees.lookups
+        ):
             raise UnsupportedError
 
     def run(self, until: str | None, started: float, *, finds_deadlocks: bool) -> Result:

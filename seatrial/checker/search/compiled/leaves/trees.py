@@ -23,12 +23,14 @@ class Trees:
     """A forest. The path to a leaf has all the reads of one run, so its result holds for any row that gets there.
 
     A root is a node with one edge. `runs` counts the calls of `learn`, before each of which `poll` is called.
+    `lookups` counts the results that were asked for.
     """
 
     def __init__(self, learn: Learn, poll: Callable[[], None]) -> None:
         self._learn = learn
         self._poll = poll
         self.runs = 0
+        self.lookups = 0
         self._nodes: Array = np.zeros((64, 4), np.int32)
         self._node_count = 1
         self._edges: Array = np.zeros(64, np.int32)
@@ -42,6 +44,7 @@ class Trees:
     def results(self, sides: Sequence[Array], indexes: Array, roots: Array) -> Array:
         """Return the result of each root, for the row at each index. `sides` has one or two arrays of rows."""
         rows = sides[0] if len(sides) == 1 else np.concatenate(sides)
+        self.lookups += len(indexes)
         cells = rows.ravel()
         width = rows.shape[1]
         results = np.empty(len(indexes), np.int32)

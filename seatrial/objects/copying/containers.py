@@ -1,0 +1,169 @@
+"""The proxies of lists, dicts and instances, which read their items one by one.
+
+The target of each has `items`, a real container with the right keys, and the methods of
+`seatrial.objects.copying.tracking.Node`. Any method that is not written here gets all items.
+"""
+
+from collections.abc import Collection, Iterator
+from operator import index as as_index
+from typing import Any
+
+from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
+from seatrial.objects.runtime.sets import UnorderedDict
+
+_UNREAD = object()
+
+
+def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
+    """Return a container whose items are placeholders, and the list or dict that has those."""
+    items: Any
+    if cls is list or cls is tuple:
+        items = [_UNREAD] * len(subscripts)
+        return items, items
+    items = dict.fromkeys(subscripts, _UNREAD)
+    if cls is dict:
+        return items, items
+    if cls is UnorderedDict:
+        items = UnorderedDict(items)
+        return items, items
+    instance: object = object.__new__(cls)
+    vars(instance).update(items)
+    return instance, vars(instance)
+
+
+def proxy_of(cls: type, target: object) -> Proxy:
+    return proxy_class(_METHODS.get(cls, _InstanceMethods), cls)(target)
+
+
+class _ListMethods(Proxy):
+    __slots__ = ()
+
+    def __len__(self) -> int:
+        return len(target_of(self).items)
+
+    def __iter__(self) -> Iterator[Any]:
+        node = target_of(self)
+        index = 0
+        while index < len(node.items):
+            yield node.get(index)
+            index += 1
+
+    def __getitem__(self, subscript: Any) -> Any:
+        node = target_of(self)
+        selected = range(len(node.items))[subscript]
+        return [*map(node.get, selected)] if type(subscript) is slice else node.get(selected)
+
+    def __setitem__(self, subscript: Any, value: Any) -> None:
+        node = target_of(self)
+        if type(subscript) is slice:
+            node.open()[subscript] = unwrapped(value)
+        else:
+            node.set(range(len(node.items))[as_index(subscript)], value)
+
+    def append(self, value: Any, /) -> None:
+        target_of(self).append(value)
+
+
+class _DictMethods(Proxy):
+    __slots__ = ()
+
+    def __len__(self) -> int:
+        return len(target_of(self).items)
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(target_of(self).items)
+
+    def __contains__(self, key: Any) -> bool:
+        return key in target_of(self).items
+
+    def __getitem__(self, key: Any) -> Any:
+        return target_of(self).get(key)
+
+    def __setitem__(self, key: Any, value: Any) -> None:
+        target_of(self).set(key, value)
+
+    def __delitem__(self, key: Any) -> None:
+        target_of(self).delete(key)
+
+    def get(self, key: Any, default: Any = None, /) -> Any:
+        node = target_of(self)
+        return node.get(key) if key in node.items else default
+
+    def pop(self, key: Any, /, *default: Any) -> Any:
+        if key not in self:
+            return dict[Any, Any]().pop(key, *default)
+        value = self[key]
+        del self[key]
+        return value
+
+    def setdefault(self, key: Any, default: Any = None, /) -> Any:
+        if key not in self:
+            self[key] = default
+        return self[key]
+
+    def keys(self) -> Any:
+        return target_of(self).items.keys()
+
+    def values(self) -> Any:
+        return _ValuesView(_View(target_of(self), has_keys=False))
+
+    def items(self) -> Any:
+        return _ItemsView(_View(target_of(self), has_keys=True))
+
+
+class _UnorderedMethods(_DictMethods):
+    """The order of an iteration is a choice point, as it is for the real dict."""
+
+    __slots__ = ()
+    __iter__ = UnorderedDict.__iter__
+    values = UnorderedDict.values
+    items = UnorderedDict.items
+
+
+class _View:
+    """The values or the items of a dict."""
+
+    def __init__(self, node: Any, *, has_keys: bool) -> None:
+        self.node = node
+        self.has_keys = has_keys
+
+    def open(self) -> Any:
+        return self.node.open().items() if self.has_keys else self.node.open().values()
+
+
+class _ViewMethods(Proxy):
+    __slots__ = ()
+
+    def __len__(self) -> int:
+        return len(target_of(self).node.items)
+
+    def __iter__(self) -> Iterator[Any]:
+        view = target_of(self)
+        node = view.node
+        return ((key, node.get(key)) if view.has_keys else node.get(key) for key in node.items)
+
+
+class _InstanceMethods(Proxy):
+    """Its attributes are read one by one. A method gets the real instance, with all of them."""
+
+    __slots__ = ()
+
+    def __getattribute__(self, name: str) -> Any:
+        node = target_of(self)
+        if name in node.items:
+            return node.get(name)
+        if name in {"__class__", "__deepcopy__"}:
+            return object.__getattribute__(self, name)
+        return getattr(node.open(), name)
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        node = target_of(self)
+        if name in node.items:
+            node.set(name, value)
+        else:
+            setattr(node.open(), name, value)
+
+
+_METHODS: dict[type, type[Proxy]] = {list: _ListMethods, dict: _DictMethods, UnorderedDict: _UnorderedMethods}
+_ValuesView = proxy_class(_ViewMethods, type({}.values()))
+_ItemsView = proxy_class(_ViewMethods, type({}.items()))
