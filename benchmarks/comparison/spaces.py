@@ -42,7 +42,7 @@ class Space:
 class Model:
     """A Python model. seatrial searches `space`, and so does TLC if that has a module."""
 
-    kind: Literal["port", "classic", "shape"]
+    kind: Literal["port", "draft", "classic", "shape"]
     space: Space
     small_limits: Mapping[str, int]
     """The limits of a short search, which warms the kernel cache and tests the specification."""
@@ -117,6 +117,24 @@ PYTHON_MODELS = (
     ),
     Model("port", Space("benchmarks/ports/ewd998.py:anonymous", {"n": 3}, *SAFRA), {"n": 2}),
     Model("port", Space("benchmarks/ports/ewd998.py:ring", {"n": 3}, *SAFRA), {"n": 2}),
+    Model(
+        "draft",
+        Space(
+            "benchmarks/ports/operator_model.py", {"revisions": 8, "link": 3}, "Operator", "INVARIANT Safe"
+        ),
+        {"revisions": 6},
+        scales=True,
+    ),
+    Model(
+        "draft",
+        Space(
+            "benchmarks/ports/own_raft.py",
+            {"terms": 2, "entries": 1, "messages": 3},
+            "OwnRaft",
+            "INVARIANT Safe",
+        ),
+        {"terms": 1},
+    ),
     Model(
         "classic",
         Space("examples/classics/kv_store.py", {"values": 2}, *SNAPSHOT_STORE),

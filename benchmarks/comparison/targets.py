@@ -37,10 +37,12 @@ class Target:
         return "**missed**"
 
 
-MEAN = Target(0.7, 0.25)
-WORST = Target(2.5, 1)
+MEAN = Target(0.4, 0.25)
+WORST = Target(1)
+"""It does not apply to `life`, whose one step reads the whole state."""
+OPERATOR = Target(0.8)
 SECOND_WORKER = Target(1.5, 1.8, is_minimum=True)
-SCALING = Target(1.5)
+SCALING = Target(1.2)
 
 
 def cpu_seconds(samples: list[Run]) -> float:
@@ -111,9 +113,12 @@ def table(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
         if group:
             mean = geometric_mean(ratio_to_tlc(runs, model) for model in group)
             yield MEAN.row(f"CPU time relative to TLC, geometric mean of {len(group)} {title}", mean)
-    if counted:
-        ratio, name = max((ratio_to_tlc(runs, model), model.space.name) for model in counted)
-        yield WORST.row(f"CPU time relative to TLC, worst (`{name}`)", ratio)
+    to_tlc = {model.space.name: ratio_to_tlc(runs, model) for model in counted if model.space.name != "life"}
+    if to_tlc:
+        slowest = max(to_tlc, key=to_tlc.__getitem__)
+        yield WORST.row(f"CPU time relative to TLC, worst (`{slowest}`)", to_tlc[slowest])
+    if "operator_model" in to_tlc:
+        yield OPERATOR.row("CPU time relative to TLC, `operator_model`", to_tlc["operator_model"])
     for model in models:
         if model.has_two_workers and model.own_code_dominates:
             title = f"Speed-up with two workers (`{model.space.name}`)"

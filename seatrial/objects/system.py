@@ -163,6 +163,9 @@ class System:
         ... )
     """
 
+    reactions: Any = None
+    """Its `seatrial.objects.steps.reaction.Reactions`, once it is compiled."""
+
     def __init__(
         self,
         /,
@@ -244,8 +247,6 @@ class System:
         """The values that actions get as arguments."""
         self.copiers: dict[bool, Any] = {}
         """See `seatrial.objects.copying.copier.copiers_of`."""
-        self.reactions: Any = None
-        """Its `seatrial.objects.steps.reaction.Reactions`, once it is compiled."""
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
 

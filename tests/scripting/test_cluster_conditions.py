@@ -103,7 +103,7 @@ def test_a_single_member_that_stalls_takes_no_write():
     cluster = settled(control_planes=1)
     cluster.stall_disk("cp1")
     assert cluster.write(via="cp1") == "timeout"
-    assert cluster.outage == "etcd has no quorum: 0 of 1 members are up and connected"
+    assert cluster.outage == "etcd has no quorum: etcd's disk on cp1 stalls"
     cluster.recover_disk("cp1")
     assert cluster.write(via="cp1") == "acknowledged"
 

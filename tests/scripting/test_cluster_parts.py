@@ -135,7 +135,7 @@ def test_a_service_without_routes_answers_nobody():
 @pytest.mark.parametrize(
     ("source", "target", "message"),
     [
-        ("p9", "web", "p9 is not running"),
+        ("p9", "web", "p9 is no running pod"),
         ("p1", "wbe", "did you mean web"),
         ("p1", "w9/1", "unknown address"),
     ],

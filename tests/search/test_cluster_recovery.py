@@ -127,12 +127,12 @@ def test_a_stuck_stateful_set_does_not_excuse_the_deployment(bugs):
 
 @pytest.mark.slow
 def test_default_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_path):
-    with pytest.raises(CheckFailed, match="stays Pending") as caught:
+    with pytest.raises(CheckFailed, match="cp1 stays Ready") as caught:
         fuzz(tmp_path, examples=5, rules=50, mutant=NoFailover)
-    first, fault, second, trial = (caption.text for caption in caught.value.trace.captions)
+    first, fault, second = (caption.text for caption in caught.value.trace.captions)
     assert "cp1" in fault
-    assert ("the cluster settles", "the cluster settles", "a user creates a pod") == (first, second, trial)
-    assert "a new pod stays Pending" == replay(next(tmp_path.iterdir())).finding
+    assert ("the cluster settles", "the cluster settles") == (first, second)
+    assert replay(next(tmp_path.iterdir())).finding.startswith("cp1 stays Ready")
 
 
 @pytest.mark.slow

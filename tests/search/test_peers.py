@@ -84,12 +84,12 @@ def test_targets() -> None:
     times = {"life": (1, 16), "barrier": (17, 17), "paxos": (30, 3), "snapshot_store": (8, 2)}
     _, _, *rows = targets.table(model_runs(**times), [MODELS[name] for name in times])
     assert [row.replace("CPU time relative to TLC, ", "") for row in rows] == [
-        "| geometric mean of 3 models | 0.63 | at most 0.7 | 0.25 | requirement met |",
-        "| geometric mean of 2 ports and classics among them | 0.25 | at most 0.7 | 0.25 | goal met |",
-        "| worst (`snapshot_store`) | 4.00 | at most 2.5 | 1 | **missed** |",
+        "| geometric mean of 3 models | 0.63 | at most 0.4 | 0.25 | **missed** |",
+        "| geometric mean of 2 ports and classics among them | 0.25 | at most 0.4 | 0.25 | goal met |",
+        "| worst (`snapshot_store`) | 4.00 | at most 1 |  | **missed** |",
         "| Speed-up with two workers (`life`) | 1.60 | at least 1.5 | 1.8 | requirement met |",
-        "| Growth of CPU time per transition, worst (`barrier`) | 2.00 | at most 1.5 |  | **missed** |",
-        "| Growth of memory per transition, worst (`barrier`) | 0.50 | at most 1.5 |  | requirement met |",
+        "| Growth of CPU time per transition, worst (`barrier`) | 2.00 | at most 1.2 |  | **missed** |",
+        "| Growth of memory per transition, worst (`barrier`) | 0.50 | at most 1.2 |  | requirement met |",
     ]
 
 

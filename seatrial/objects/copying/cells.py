@@ -266,12 +266,12 @@ class Cells:
 
     # Recognizing values. These run for every part of every successor, so each is a closure over what it uses.
 
-    def _recognizer(self, cls: Any) -> Callable[[Any], Cell]:  # noqa: C901, PLR0911  # one case per type
+    def _recognizer(self, cls: Any) -> Callable[[Any], Cell]:  # noqa: C901, PLR0911, PLR0912  # one case per type
         cells, parts = self._cells, self.parts
         if cls is bool:
             return self._booleans.__getitem__
         if issubclass(cls, Proxy):
-            return lambda proxy: parts([unwrapped(proxy)])[0]  # type: ignore[no-any-return]
+            return lambda proxy: parts([unwrapped(proxy)])[0]
         if cls in {list, deque}:
             return self._list_recognizer(cls)
         if cls in {set, StateSet, SetMirror}:

@@ -10,6 +10,7 @@ from typing import Any
 
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
 from seatrial.objects.runtime.sets import UnorderedDict
+from seatrial.objects.state.scope import per_check
 
 _UNREAD = object()
 
@@ -32,7 +33,12 @@ def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
 
 
 def proxy_of(cls: type, target: object) -> Proxy:
-    return proxy_class(_METHODS.get(cls, _InstanceMethods), cls)(target)
+    return _class_for(cls)(target)
+
+
+@per_check
+def _class_for(cls: type) -> type[Proxy]:
+    return proxy_class(_METHODS.get(cls, _InstanceMethods), cls)
 
 
 class _ListMethods(Proxy):

@@ -158,7 +158,7 @@ class StepMemo:
             node = children[self._value(parts, read)]
         return reads
 
-    def _value(self, parts: Parts, read: Read) -> Hashable:
+    def _value(self, parts: Parts, read: Read) -> Any:
         index, path = read
         part = parts[index]
         if path is None:
@@ -166,7 +166,7 @@ class StepMemo:
         for key in path:
             part = part.items[key]
         if type(part) is Cell and (part.outline or self._is_container(part)):
-            return part.outline  # type: ignore[no-any-return]
+            return part.outline
         return part
 
     @property

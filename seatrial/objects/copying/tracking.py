@@ -1,8 +1,8 @@
 """Load a value leaf by leaf, as a run uses it, and record what the run has read and changed.
 
-The model gets a `Proxy` in place of each list, dict and instance. The container behind it holds nothing but
-placeholders until `Node.load` has recorded a read, so a run can depend only on what was recorded. `Proof` makes
-sure that the code cannot tell a proxy from its value.
+The model gets a `Proxy` in place of each list, dict and instance. The container behind it holds placeholders
+until `Node.load` has recorded a read, so a run can depend only on what was recorded. `Proof` makes sure that
+the code cannot tell a proxy from its value.
 """
 
 from operator import is_

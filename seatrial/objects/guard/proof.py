@@ -87,8 +87,7 @@ class Proof:
         roots: The roots.
         definitions: The model's functions and classes.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
-        notices_proxies: Whether it could tell a `Proxy` from its value in any other way, or catch the
-            TypeError with which a function refuses one.
+        notices_proxies: Whether it could tell a `Proxy` from its value in any other way.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
@@ -208,7 +207,7 @@ class Proof:
         variables = [namespace.get(name, built_in.get(name)) for name in names]
         if is_generated(code):  # a method of a dataclass gets the real instance
             return [*self._named(held), *variables]
-        self.notices_proxies |= Op.CATCH in facts.kinds or not facts.attributes.isdisjoint(_PROXY_ATTRIBUTES)
+        self.notices_proxies |= not facts.attributes.isdisjoint(_PROXY_ATTRIBUTES)
         return self._named([*held, *variables])
 
 

@@ -152,7 +152,8 @@ class ProvenRunner(Runner):
             for unused in attempt.unordered_lists.values():
                 unused.comprehension.feeds_choice = False
                 attempt.must_repeat = True
-            if attempt.choices or attempt.substitutes or attempt.model_error or attempt.must_repeat:
+            has_notes = attempt.choices or attempt.substitutes or attempt.may_have_caught_refusal
+            if has_notes or attempt.model_error or attempt.must_repeat:
                 self._idle = self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
         try:

@@ -228,7 +228,7 @@ _uses: dict[tuple[int, int, str], tuple[frozenset[str] | None, CodeType]] = {}
 
 
 def strings_compared_with(frame: FrameType, name: str) -> frozenset[str] | None:
-    """Return the literal strings with which a frame compares the attribute that it is loading, if that is all."""
+    """Return the literal strings with which a frame compares an attribute, if it does nothing else."""
     code = frame.f_code
     if (entry := _uses.get(key := (id(code), frame.f_lasti, name))) is None:
         if len(_uses) >= 1 << 14:

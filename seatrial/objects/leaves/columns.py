@@ -116,6 +116,7 @@ class Columns:
 
     def write(self, column: Column, change: Part | Edit, values: Values) -> None:
         """Add the numbers for a new value or an edit. The columns of removed keys are not cleared."""
+        value: Any
         if type(change) is Edit:
             value, items = change
         elif type(change) is Cell and self.cells.is_container(change):

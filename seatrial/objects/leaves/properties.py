@@ -78,7 +78,9 @@ class CheckLearner(Views):
         return self._objects
 
     def close(self, states: Mapping[Any, Any]) -> list[Read]:  # noqa: ARG002  # as above
-        """Raise NeedsAllFields if the property has changed anything."""
+        """Raise NeedsAllFields if the property has changed anything, or may have noticed a proxy."""
+        if self._runner.attempt.may_have_caught_refusal:
+            raise NeedsAllFields
         cells = self.columns.cells
         cells.begin()
         for _, items, before in self.opened.values():

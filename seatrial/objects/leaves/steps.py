@@ -11,7 +11,7 @@ from seatrial.objects.copying.cells import Edit, Part
 from seatrial.objects.copying.copier import Changes
 from seatrial.objects.leaves.columns import Columns, Row, UnsupportedError, Values
 from seatrial.objects.runtime.attempt import DetourError
-from seatrial.objects.steps.events import Do
+from seatrial.objects.steps.events import Do, call_of
 from seatrial.objects.steps.step import Choices, StepEffect
 from seatrial.objects.system import System
 
@@ -68,9 +68,7 @@ class StepLearner:
             lesson = self._in_general(parts, event, choices, row)
         columns.check_cells()
         if lesson.patches and isinstance(event, Receive):
-            self._system.received.add(
-                (type(self._system.participants[process]), event.message.payload.method)
-            )
+            self._system.received.add((type(self._system.participants[process]), call_of(event).method))
         return lesson._replace(reads=reads + lesson.reads)
 
     def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
@@ -83,7 +81,10 @@ class StepLearner:
         (delta, choices, others), used = path.batch(
             partial(path.run, next(iter(parts)), all_parts, event, choices)
         )
-        reads = [column for index, keys in used for column in self._columns.read(*places[index], keys, row)]
+        reads: list[int] = []
+        for place, keys in used:
+            name, index = places[place]
+            reads += self._columns.read(name, index, keys, row)
         if delta is None:
             return Lesson(reads, (), others)
         values: Values = {}
@@ -97,7 +98,7 @@ class StepLearner:
     def _exceeded(
         self, process: str, parts: list[Part], changes: Changes, reads: list[int], row: Row
     ) -> tuple[str, ...]:
-        """Return the limits that some changes exceed, and add the columns on which that depends to `reads`."""
+        """Return the limits that some changes exceed, and add the columns that decide this to `reads`."""
         fields = self._system.start[process].names_
         limited = [(index, change) for index, change in changes if fields[index] in self._limited]
         if not limited:

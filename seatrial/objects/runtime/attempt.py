@@ -53,6 +53,8 @@ class Attempt:
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
     allows_proxies = False
+    may_have_caught_refusal = False
+    """Whether a handler has seen an error that a `Proxy` may have caused, or have worded differently."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
     """The lists that were built in only one order, and that `choose` has not taken yet, by their ids."""
     may_bypass_attributes = False

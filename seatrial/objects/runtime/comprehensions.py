@@ -4,6 +4,7 @@ The model gets a `Proxy` of the list. If a run does anything else with it that m
 run is discarded, and that comprehension is tried in every order from then on.
 """
 
+from itertools import pairwise
 from types import CodeType
 from typing import Any
 
@@ -20,9 +21,7 @@ def simple_loops(code: CodeType) -> list[bool]:
     found = []
     for loop in (op for op in ops if op.is_loop):
         body = [op for op in ops if loop.offset < op.offset < loop.value]
-        assigns = any(
-            op.kind is Op.COPY and after.family == "store" for op, after in zip(body, body[1:], strict=False)
-        )
+        assigns = any(op.kind is Op.COPY and after.family == "store" for op, after in pairwise(body))
         is_comprehension = any(op.extends_comprehension for op in body) and not any(op.is_loop for op in body)
         found.append(is_comprehension and not assigns and only_computes(body, code))
     return found

@@ -63,6 +63,7 @@ _FUSED = {
     "LOAD_FAST_BORROW_LOAD_FAST_BORROW": ("LOAD_FAST", "LOAD_FAST"),
     "STORE_FAST_LOAD_FAST": ("STORE_FAST", "LOAD_FAST"),
 }
+_REFUSALS = (AttributeError, IndexError, RuntimeError, TypeError, ValueError)
 _LOOP_ENDS = {"END_FOR", "POP_ITER", "POP_TOP"}
 _SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
 _PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
@@ -159,6 +160,10 @@ def _is_same(left: object, right: object) -> bool:
 
 
 def _note_exception(error: BaseException) -> BaseException:
+    if isinstance(error, _REFUSALS) and (attempt := running_attempt()):
+        attempt.may_have_caught_refusal = True
+        for unordered in attempt.unordered_lists.values():
+            unordered.open()
     if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
         if isinstance(error, ModelError):
             attempt.model_error = attempt.model_error or error

@@ -6,7 +6,6 @@ reach the contents only through the proxy's methods, or else raises TypeError.
 
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy, deepcopy
-from functools import cache
 from typing import Any, TypeVar
 
 P = TypeVar("P", bound="Proxy")
@@ -51,9 +50,8 @@ def unwrapped(value: Any) -> Any:
     return target_of(value).open() if issubclass(type(value), Proxy) else value
 
 
-@cache
 def proxy_class(base: type[P], cls: type) -> type[P]:
-    """Return a subclass of `base` that has exactly the methods of `cls`, and forwards those that `base` lacks."""
+    """Return a subclass of `base` with the methods of `cls`. It forwards those that `base` lacks."""
     members: dict[str, Any] = {"__slots__": (), "__class__": property(lambda _: cls)}
     own = _NOT_FORWARDED.union(*(vars(parent) for parent in base.__mro__ if parent is not object))
     for name in dir(cls):

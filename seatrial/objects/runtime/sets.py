@@ -74,7 +74,7 @@ class SetIterator:
         self.feeds_loop = False
 
     def skip_choice(self) -> bool:
-        """Take the members in sorted order, if only one loop can see that. Return whether it is a shortcut."""
+        """Take the members in sorted order, if only one loop can see that. Return whether it did."""
         if not self.feeds_loop or self._remaining is not None or self._size < 2:
             return False
         self._remaining = members(self._container)[::-1]

@@ -125,7 +125,7 @@ class Exploration(Expansion):
         self.interrupted = False
 
     @with_large_stack
-    def run(self) -> Result:
+    def run(self) -> Result:  # noqa: C901  # one clause for each way in which a search ends
         violation = None
         try:
             self.budget.call(partial(enumerate_initial_states, self.system, self.budget, self.on_progress))

@@ -1,6 +1,6 @@
 """Build the transition system of a whole cluster."""
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
@@ -96,7 +96,7 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
     )
 
 
-def _report(group: Group, local: Local) -> Hashable:
+def _report(group: Group, local: Local) -> Any:
     if isinstance(local, Server):
         return local.volatile and servers.status_of(group, local)
     return local

@@ -58,7 +58,7 @@ def settings_of(rows: Array) -> Array:
 
 
 class Expander:
-    """Expands the rows of one system. `bounds_reached` has the names of the bounds that have pruned a step."""
+    """Expands the rows of one system. `bounds_reached` names the bounds that have pruned a step."""
 
     def __init__(self, system: System, source: objects.System, poll: Callable[[], None]) -> None:
         self._system = system
@@ -169,7 +169,7 @@ class Expander:
         keys = (settings[sending].astype(np.int64) << 32 | sends[sending]).tolist()
         known = self._after_sending
         for key in [key for key in dict.fromkeys(keys) if key not in known]:
-            messages: Messages = self._sends.values_[key & 0xFFFFFFFF]  # type: ignore[assignment]
+            messages: Messages = self._sends.values_[key & 0xFFFFFFFF]
             known[key] = self.surroundings.after_sending(key >> 32, messages)
         settings[sending] = [*map(known.__getitem__, keys)]
         return settings

@@ -1,4 +1,4 @@
-"""The leaf search's breadth-first loop. It gives the verdict, the counts and the trace of the reference search."""
+"""The leaf search's loop. It gives the verdict, the counts and the trace of the reference search."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -31,7 +31,7 @@ BATCH = 1 << 13
 
 FREE_RUNS = 3500
 RUNS_PER_LOOKUP = 0.15
-"""The search gives up once it has run the model more often than these allow. It would then be the slower one."""
+"""If the model runs more often than these allow, the ordinary search is faster, and takes over."""
 
 
 class LeafSearch:
@@ -52,7 +52,7 @@ class LeafSearch:
         self._checker = Checker(properties, source, self._expander.columns, self._poll)
         self._visited = Visited()
         self._levels: list[list[tuple[Array, Array]]] = []
-        """For each level, batches of rows and of the index of each one's predecessor in the previous level."""
+        """For each level, batches of rows, with the index of each one's predecessor in its own level."""
         self._has_message_properties = any(prop.shape is Shape.MESSAGE for prop in properties)
         self._checked_settings: set[int] = set()
         self._placeholders = int(system.start_kind is not None)
@@ -186,7 +186,7 @@ class LeafSearch:
                     self._record(self._inspector.of_message(message), int(predecessors[index]))
 
     def _record(self, observations: Observations, source: int, expected: Property | None = None) -> None:
-        """Record what was found after a step from a row. Unless that includes `expected`, a run was unusual."""
+        """Record what was found after a step from a row. If it lacks `expected`, a run was unusual."""
         if expected is not None and all(found.prop.name != expected.name for found in observations):
             raise UnsupportedError
         for observation in observations:
@@ -264,4 +264,5 @@ def _mixed(words: Array) -> Array:
     """The finalizer of SplitMix64, in which every bit depends on every other."""
     words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
     words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
-    return words ^ words >> 31
+    words ^= words >> 31
+    return words

@@ -20,10 +20,13 @@ Learn = Callable[[int, Sequence[list[int]]], tuple[Reads, int]]
 
 
 class Trees:
-    """A forest. The path to a leaf has all the reads of one run, so its result holds for any row that gets there.
+    """The path to a leaf has all the reads of one run, so its result holds for any row that gets there.
 
-    A root is a node with one edge. `runs` counts the calls of `learn`, before each of which `poll` is called.
-    `lookups` counts the results that were asked for.
+    A root is a node with one edge. `poll` is called before each call of `learn`.
+
+    Attributes:
+        runs: The number of those calls.
+        lookups: The number of results that were asked for.
     """
 
     def __init__(self, learn: Learn, poll: Callable[[], None]) -> None:
@@ -42,7 +45,7 @@ class Trees:
         return root
 
     def results(self, sides: Sequence[Array], indexes: Array, roots: Array) -> Array:
-        """Return the result of each root, for the row at each index. `sides` has one or two arrays of rows."""
+        """Return the result of each root, for the row at each index in one or two `sides`."""
         rows = sides[0] if len(sides) == 1 else np.concatenate(sides)
         self.lookups += len(indexes)
         cells = rows.ravel()
@@ -77,7 +80,8 @@ class Trees:
         return results
 
     def _children(self, nodes: Array, values: Array) -> Array:
-        return self._edges[(nodes[:, _FIRST] + values) * (values < nodes[:, _SIZE])]
+        positions: Array = (nodes[:, _FIRST] + values) * (values < nodes[:, _SIZE])
+        return self._edges.take(positions)
 
     def _grow(self, root: int, rows: Sequence[list[int]]) -> None:
         """Run the model for a row that reaches no leaf, and add the reads that its path lacks."""
@@ -101,7 +105,7 @@ class Trees:
 
     def _child(self, node: int, value: int) -> int:
         is_in_range = value < self._nodes.item(node, _SIZE)
-        return self._edges.item(self._nodes.item(node, _FIRST) + value) if is_in_range else 0  # type: ignore[no-any-return]
+        return self._edges.item(self._nodes.item(node, _FIRST) + value) if is_in_range else 0
 
     def _add_node(self, column: int, side: int) -> int:
         if self._node_count == len(self._nodes):

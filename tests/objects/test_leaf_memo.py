@@ -1,4 +1,4 @@
-"""Steps are memoized by the items that they use, and properties by the fields that they read."""
+"""Steps are memoized by the leaves that they use, and properties by the fields that they read."""
 
 # ruff: noqa: FBT001, RUF012  # an action may take a boolean, and a list as a default is safe in a process
 
@@ -7,7 +7,18 @@ from copy import deepcopy
 import pytest
 from outcomes import counts, search, steps
 
-from seatrial import InFlight, Process, Shared, System, UnorderedDict, choose, may, remote, require
+from seatrial import (
+    InFlight,
+    Process,
+    Shared,
+    System,
+    UnorderedDict,
+    WrongUsage,
+    choose,
+    may,
+    remote,
+    require,
+)
 from seatrial.checker.search.engines import COMPILED
 from seatrial.objects.copying.tracking import Node
 from seatrial.objects.guard.runner import ProvenRunner
@@ -78,6 +89,143 @@ def test_counts_equal_those_of_plain_python(statement, monkeypatch):
 
     assert reachable(Plain(), [act, count]) == counts(search(lambda: System(table=Table())))
     assert subscripts
+
+
+PRELUDE = """
+import collections, copy, dataclasses, heapq, operator
+from collections.abc import Hashable, Mapping
+
+@dataclasses.dataclass
+class Box:
+    items: list
+
+    @property
+    def size(self):
+        return self.items[0]
+
+def attempt(function):
+    try:
+        return function()
+    except (IndexError, TypeError) as error:
+        return "list" in str(error)
+"""
+
+EXPRESSIONS = [
+    "type(s.x) is list",
+    "s.x.__class__ is list",
+    "isinstance(s.x, list) and isinstance(s.d, Mapping)",
+    "isinstance(s.x, (Hashable, Mapping)) or isinstance(s.box, Hashable) or callable(s.box)",
+    "dataclasses.is_dataclass(s.box)",
+    "dataclasses.asdict(Box([s.box]))['items'][0] == {'items': [1]}",
+    "dataclasses.replace(s.box).size",
+    "[[1]] + s.x == [[1], [1], [0]]",
+    "heapq.nsmallest(1, s.x)[0][0] + (heapq.heapify(s.x[1]) is None)",
+    "collections.defaultdict(int, {0: [1]}) == s.d",
+    "collections.OrderedDict({0: [1]}) == s.d",
+    "({} | s.d)[0][0]",
+    "f'{s.x}{s.d}{s.box}'.count('1') > 1",
+    "copy.deepcopy([s.box, s.d])[0] == Box([1])",
+    "(0, [1]) in s.d.items() or [1] in s.d.values()",
+    "operator.iadd(mine := [], s.x[0]) and mine[0]",
+    "s.x[0] is s.x[0] and s.x[0][0]",
+    "attempt(lambda: heapq.heapify(s.x[0]) or s.x[0][0])",
+    "attempt(lambda: s.x[0][s.x[0][0]])",
+    "hasattr(s.x, 'keys') or hasattr(s.box, 'append')",
+]
+
+
+@pytest.mark.slow_except("type(s.x) is list", "({} | s.d)[0][0]")
+@pytest.mark.parametrize("expression", EXPRESSIONS)
+def test_no_expression_tells_a_proxy_from_its_value(expression):
+    namespace = {"__name__": __name__}
+    exec(compile(f"{PRELUDE}def value(s):\n    return int({expression})", __file__, "exec"), namespace)  # noqa: S102
+    value, box = namespace["value"], namespace["Box"]
+
+    class Values(Process):
+        def __init__(self):
+            self.x, self.d, self.box, self.seen = [[0], [0]], {0: [0]}, box([0]), ()
+
+        @may
+        def flip(self):
+            leaf = (self.x[0], self.d[0], self.box.items)[choose(range(3))]
+            leaf[0] = 1 - leaf[0]
+
+        @may
+        def look(self):
+            self.seen = (value(self),) * (1 + value(self))
+
+    def is_right(before, after):
+        return before.seen == after.seen or after.seen[0] == value(before)
+
+    assert not steps(search(lambda: System(values=Values()), each_step=is_right))
+
+
+@pytest.fixture
+def runs(monkeypatch):
+    """The name of the function in each call of proven code."""
+    names, run = [], ProvenRunner.run
+    monkeypatch.setattr(ProvenRunner, "run", lambda *args: names.append(args[1][0].__name__) or run(*args))
+    return names
+
+
+def test_a_step_does_not_depend_on_a_nested_item_that_it_never_reads(runs):
+    class Store(Process):
+        objects = {"db": {"spec": 0, "status": 0}}
+
+        @may
+        def scale(self):
+            self.objects["db"]["spec"] = min(self.objects["db"]["spec"] + 1, 9)
+
+        @may
+        def report(self):
+            self.objects["db"]["status"] = min(self.objects["db"]["status"] + 1, 9)
+
+    assert (100, 180) == counts(search(lambda: System(store=Store()), engines=[COMPILED]))
+    assert runs.count("scale") == 10
+
+
+class Pods(Process):
+    objects = UnorderedDict({"a": 0, "b": 0, "c": 0, "d": 0})
+    evicted = None
+
+    def _names(self):
+        return [name for name, value in self.objects.items() if name != "a" and not value]
+
+
+def test_a_list_of_options_is_built_in_one_order(runs):
+    class Evicts(Pods):
+        @may
+        def directly(self):
+            self.evicted = choose([name for name in self.objects if name != "a"])
+
+        @may
+        def with_a_helper(self):
+            names = self._names()
+            require(names)
+            self.evicted = choose(names)
+
+    assert (4, 18) == counts(search(lambda: System(pods=Evicts())))
+    assert runs.count("directly") == runs.count("with_a_helper") == 4 * 3
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        lambda names: names[0],
+        lambda names: choose(names) + names[0],
+        lambda names: choose(names) and names,
+        lambda names: names.pop() and choose(names),
+        lambda names: choose(names) and tuple(names),
+    ],
+)
+def test_any_other_use_of_such_a_list_is_still_refused(use):
+    class Evicts(Pods):
+        @may
+        def evict(self):
+            self.evicted = use(self._names())
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        search(lambda: System(pods=Evicts()), engines=[COMPILED])
 
 
 def test_an_item_that_is_stored_twice_stays_an_alias():

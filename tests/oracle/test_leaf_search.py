@@ -1,0 +1,185 @@
+"""With nested containers, the memo of leaves and the leaf search agree with the reference engine."""
+
+import sys
+from collections import Counter
+from functools import cache
+from math import inf
+from pathlib import Path
+from types import ModuleType
+
+import pytest
+from nested_programs import nested_program
+
+from seatrial.checker.check import check
+from seatrial.checker.search.compiled import search as compiled
+from seatrial.checker.search.compiled.leaves.search import LeafSearch
+from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.verdict import Limits
+from seatrial.objects.copying.cells import Cells
+from seatrial.objects.copying.tracking import Node
+from seatrial.objects.leaves import properties
+from seatrial.objects.leaves.columns import Columns
+from seatrial.objects.leaves.steps import StepLearner
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+DEPTH = 5
+
+
+def outcome(seed, engine=Engine(), min_local_states=inf):
+    module = ModuleType(f"nested{seed}")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setitem(sys.modules, module.__name__, module)
+        patch.setattr(compiled, "MIN_LOCAL_STATES", min_local_states)
+        exec(compile(nested_program(seed), __file__, "exec"), vars(module))  # noqa: S102
+        report = check(module.model, engine=engine, limits=Limits(depth=DEPTH, deadlock=seed % 3 == 0))
+    result = report.result
+    return {
+        "verdict": result.verdict.value,
+        "counts": (result.states, result.transitions, result.depth),
+        "trace": report.trace and report.trace.id,
+        "violated": result.violated,
+        "witnesses": sorted(result.witnesses),
+        "bounds": result.bounds_reached,
+        "taken": +Counter(result.taken),
+    }
+
+
+@cache
+def expected(seed):
+    return outcome(seed, Engine(REFERENCE))
+
+
+@pytest.fixture
+def finished(monkeypatch):
+    """The verdict of each leaf search that did not give up."""
+    verdicts = []
+    run = LeafSearch.run
+
+    def recorded(*arguments, **options):
+        result = run(*arguments, **options)
+        verdicts.append(result.verdict.value)
+        return result
+
+    monkeypatch.setattr(LeafSearch, "run", recorded)
+    return verdicts
+
+
+@pytest.mark.parametrize(
+    "seeds",
+    [pytest.param(range(20), marks=pytest.mark.slow), pytest.param(range(20, 1000), marks=pytest.mark.deep)],
+)
+def test_random_programs_agree(seeds, finished):
+    for seed in seeds:
+        assert expected(seed) == outcome(seed), seed
+        assert expected(seed) == outcome(seed, min_local_states=0), seed
+    assert len(finished) > 0.7 * len(seeds)
+    assert {"violated", "incomplete"} <= set(finished)
+
+
+@pytest.mark.slow
+def test_a_search_with_symmetry_stands_for_the_same_states():
+    seeds = [seed for seed in range(16) if "Shared):" in nested_program(seed)]
+    pairs = [(expected(seed), outcome(seed, Engine(symmetric=True))) for seed in seeds]
+    assert any(reduced["counts"] < full["counts"] for full, reduced in pairs)
+    for full, reduced in pairs:
+        assert (full["verdict"], full["counts"][2]) == (reduced["verdict"], reduced["counts"][2])
+
+
+# Bugs in the recording of reads and changes. Each takes the correct function, and returns a wrong one.
+
+
+def forgets_a_leaf(load):
+    def wrong(node, subscript):
+        _, key = node.unread[subscript]
+        load(node, subscript)
+        if type(node._loaded[key]) is not Node:
+            index, path = node._read
+            node._reads.pop((index, (*path, key)))
+
+    return wrong
+
+
+def forgets_an_outline(init):
+    def wrong(node, cells, cell, reads, read):
+        is_new = read not in reads
+        init(node, cells, cell, reads, read)
+        if is_new and cell.outline.cls is list:
+            del reads[read]
+
+    return wrong
+
+
+def drops_a_write_of_the_old_value(change_of):
+    def wrong(node, key, value):
+        is_old = key in node._cell.items and type(value) is int and node._cell.items[key] == value
+        return [] if is_old else change_of(node, key, value)
+
+    return wrong
+
+
+def misses_an_alias(_reserve):
+    return lambda *_: None
+
+
+def keeps_removed_keys(has_key):
+    return lambda *arguments: [True] * len(has_key(*arguments))
+
+
+def reads_only_the_top_of_a_whole_field(_below):
+    return lambda _columns, column, _row: [column.number]
+
+
+def forgets_the_last_read_of_a_step(learn):
+    def wrong(*arguments):
+        lesson = learn(*arguments)
+        return lesson._replace(reads=lesson.reads[:-1])
+
+    return wrong
+
+
+def forgets_a_nested_read_of_a_property(read):
+    def wrong(reader):
+        value = read(reader)
+        if reader._column.parent is not None and type(value) is int:
+            del reader._learner.reads[reader._read]
+        return value
+
+    return wrong
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("owner", "name", "bug", "seed"),
+    [
+        (Node, "load", forgets_a_leaf, 1),
+        (Node, "__init__", forgets_an_outline, 7),
+        (Node, "_change_of", drops_a_write_of_the_old_value, 6),
+        (Cells, "reserve", misses_an_alias, 28),
+        (Columns, "has_key", keeps_removed_keys, 7),
+        (Columns, "_below", reads_only_the_top_of_a_whole_field, 13),
+        (StepLearner, "learn", forgets_the_last_read_of_a_step, 0),
+        (properties._Reader, "read", forgets_a_nested_read_of_a_property, 9),
+    ],
+)
+def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatch):
+    correct = expected(seed)
+    monkeypatch.setattr(owner, name, bug(getattr(owner, name)))
+    assert correct != outcome(seed, min_local_states=0)
+    monkeypatch.undo()
+    assert correct == outcome(seed, min_local_states=0)
+
+
+OPERATOR = str(Path(__file__).parents[2] / "benchmarks" / "ports" / "operator_model.py")
+
+
+@pytest.mark.slow
+def test_a_first_draft_of_an_operator_is_searched_by_leaves_and_has_the_states_that_tlc_counts(finished):
+    assert check(OPERATOR, {"revisions": 7}).result.states == 44_113
+    assert finished == ["holds"]
+
+
+@pytest.mark.slow
+def test_a_limit_ends_the_leaf_search(finished):
+    result = check(OPERATOR, limits=Limits(states=15_000)).result
+    assert (result.stopped_by, finished) == ("the limit of 15,000 states", ["incomplete"])
