@@ -12,6 +12,7 @@ from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime.comprehensions import unordered_options
+from seatrial.objects.runtime.proxy import unwrapped
 from seatrial.objects.runtime.sets import UnorderedDict, members
 from seatrial.objects.runtime.shortcuts import options_in
 from seatrial.objects.state.scope import SCOPE
@@ -126,7 +127,7 @@ def _snapshots(items: Sequence[Any]) -> list[Any]:
         snapshot = freezer.freeze(item, "an option of choose()")
         if freezer.object_ids():
             equal = twins.setdefault(snapshot, {})
-            if earlier := equal.setdefault(id(item), len(equal)):
+            if earlier := equal.setdefault(id(unwrapped(item)), len(equal)):
                 snapshot = EqualOption(snapshot, earlier)
         snapshots.append(snapshot)
     return snapshots

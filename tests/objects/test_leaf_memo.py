@@ -130,6 +130,8 @@ EXPRESSIONS = [
     "s.x[0] is s.x[0] and s.x[0][0]",
     "attempt(lambda: heapq.heapify(s.x[0]) or s.x[0][0])",
     "attempt(lambda: s.x[0][s.x[0][0]])",
+    "isinstance(collections.defaultdict(int) | s.d, collections.defaultdict)",
+    "isinstance(s.d | collections.OrderedDict(), collections.OrderedDict)",
     "hasattr(s.x, 'keys') or hasattr(s.box, 'append')",
 ]
 
@@ -226,6 +228,56 @@ def test_any_other_use_of_such_a_list_is_still_refused(use):
 
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         search(lambda: System(pods=Evicts()), engines=[COMPILED])
+
+
+class Counting(Pods):
+    tickets = 0
+
+    @property
+    def ticket(self):
+        self.tickets = min(self.tickets + 1, 3)
+        return self.tickets
+
+    @may
+    def evict(self):
+        self.evicted = choose([name for name in self.objects if self.ticket < 2])
+
+
+class Consuming(Pods):
+    @may
+    def evict(self):
+        letters = iter("ab")
+        self.evicted = choose([(name, "b" in letters) for name in self.objects])
+
+
+class Capturing(Pods):
+    @may
+    def evict(self):
+        self.evicted = choose([lambda: name for name in self.objects])()  # noqa: B023  # the point
+
+
+@pytest.mark.parametrize("cls", [Counting, Consuming, Capturing])
+def test_a_comprehension_with_a_hidden_side_effect_is_still_refused(cls):
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        search(lambda: System(pods=cls()), engines=[COMPILED])
+
+
+def test_a_message_with_the_keys_of_a_dict_holds_its_real_values():
+    class Echo(Process):
+        table = {"a": 0}
+
+        @may
+        def flip(self):
+            self.table["a"] = 1 - self.table["a"]
+
+        @may
+        def send(self):
+            remote(self).drop(self.table.keys())
+
+        def drop(self, keys):
+            pass
+
+    assert counts(search(lambda: System(echo=Echo(), limits={"copies": 1})))[0] == 8
 
 
 def test_an_item_that_is_stored_twice_stays_an_alias():

@@ -10,6 +10,7 @@ from types import ModuleType
 import pytest
 from nested_programs import nested_program
 
+from seatrial import Process, System, WrongUsage, may, scenario
 from seatrial.checker.check import check
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.leaves.search import LeafSearch
@@ -183,3 +184,39 @@ def test_a_first_draft_of_an_operator_is_searched_by_leaves_and_has_the_states_t
 def test_a_limit_ends_the_leaf_search(finished):
     result = check(OPERATOR, limits=Limits(states=15_000)).result
     assert (result.stopped_by, finished) == ("the limit of 15,000 states", ["incomplete"])
+    assert result.states < 15_010
+
+
+class Queue(Process):
+    items = [0, 2]  # noqa: RUF012  # a list as a default is safe in a process
+
+    @may
+    def count(self):
+        self.items[1] = (self.items[1] + 1) % 4
+
+
+def queue_with(kind, function):
+    model = scenario(lambda: System(queue=Queue()))
+    getattr(model, kind)(function)
+    return model
+
+
+def test_a_property_sees_its_own_passing_changes(finished, monkeypatch):
+    def last_is_not_zero(queue):
+        queue.items.reverse()
+        holds = queue.items[0] > 0
+        queue.items.reverse()
+        return holds
+
+    monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+    check(queue_with("always", last_is_not_zero))
+    assert finished == ["violated"]
+
+
+def test_a_witness_is_still_evaluated_after_it_was_reached(monkeypatch):
+    def is_inverse(queue):
+        return 3 // queue.items[1] == 1
+
+    monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+    with pytest.raises(WrongUsage, match="ZeroDivisionError"):
+        check(queue_with("sometimes", is_inverse))

@@ -14,11 +14,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cached_property, partial
-from itertools import chain
+from itertools import chain, starmap
 from types import FunctionType
 from typing import Any, NamedTuple
 
-from seatrial.objects.inspection.origin import is_internal
+from seatrial.objects.inspection.origin import is_implicitly_called, is_internal
 from seatrial.objects.process import Participant, name_of
 from seatrial.objects.runtime.attempt import sort_key
 from seatrial.objects.runtime.proxy import Proxy, unwrapped
@@ -477,14 +477,14 @@ def _can_be_shared(cls: Any, layout: Layout) -> bool:
 
 
 def _has_plain_attributes(cls: type) -> bool:
-    """Return whether an instance's attributes are just the items of its dictionary."""
+    """Return whether a class has no operator, and its instances' attributes are just their dictionaries."""
     members = {name: value for base in reversed(cls.__mro__[:-1]) for name, value in vars(base).items()}
-    hooks = ("__del__", "__delattr__", "__getattr__", "__getattribute__", "__init_subclass__", "__setattr__")
     setters = (value for name, value in members.items() if name not in {"__dict__", "__weakref__"})
     return (
         layout_of(cls).has_dict
         and type(cls) is type
-        and members.keys().isdisjoint(hooks)
+        and members.keys().isdisjoint({"__delattr__", "__setattr__"})  # a frozen dataclass generates these
+        and not any(starmap(is_implicitly_called, members.items()))
         and not any(hasattr(type(value), "__set__") and type(value) is not property for value in setters)
     )
 

@@ -6,13 +6,22 @@ The target of each has `items`, a real container with the right keys, and the me
 
 from collections.abc import Collection, Iterator
 from operator import index as as_index
-from typing import Any
+from typing import Any, Never
 
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
 from seatrial.objects.runtime.sets import UnorderedDict
 from seatrial.objects.state.scope import per_check
 
-_UNREAD = object()
+
+class _Unread:
+    """The target of a placeholder. A view of a dict's keys lets a copy or a snapshot reach its values."""
+
+    def open(self) -> Never:
+        raise TypeError("an item is used before it was read")
+
+
+_UNREAD = proxy_class(Proxy, object)(_Unread())
+_ABSENT = object()
 
 
 def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
@@ -95,9 +104,9 @@ class _DictMethods(Proxy):
         node = target_of(self)
         return node.get(key) if key in node.items else default
 
-    def pop(self, key: Any, /, *default: Any) -> Any:
-        if key not in self:
-            return dict[Any, Any]().pop(key, *default)
+    def pop(self, key: Any, default: Any = _ABSENT, /) -> Any:
+        if key not in self and default is not _ABSENT:
+            return default
         value = self[key]
         del self[key]
         return value

@@ -13,12 +13,14 @@ import gc
 import sys
 from collections.abc import Iterable
 from enum import Enum
+from itertools import starmap
 from types import (
     BuiltinFunctionType,
     CodeType,
     FrameType,
     FunctionType,
     GeneratorType,
+    MemberDescriptorType,
     MethodDescriptorType,
     MethodWrapperType,
     ModuleType,
@@ -29,7 +31,13 @@ from typing import Any, ForwardRef, Literal, Protocol
 
 from seatrial.objects.inspection.bytecode import enclosing_variables
 from seatrial.objects.inspection.instructions import Op, facts_of
-from seatrial.objects.inspection.origin import is_generated, is_process, is_user_module, original_code
+from seatrial.objects.inspection.origin import (
+    is_generated,
+    is_implicitly_called,
+    is_process,
+    is_user_module,
+    original_code,
+)
 from seatrial.objects.runtime.sets import UnorderedDict
 from seatrial.objects.state.layout import is_library
 
@@ -66,7 +74,9 @@ _REFLECTIVE_NAMES = frozenset({
     "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame",
     "defaults_", "reader_", "source_", "target_", "writer_",
 })  # fmt: skip
-_TYPE_TESTS = frozenset({"Repr", "asdict", "astuple", "dir", "id", "is_dataclass"})
+_TYPE_TESTS = frozenset({
+    "Repr", "asdict", "astuple", "bisect_left", "bisect_right", "dir", "id", "is_dataclass", "length_hint",
+})  # fmt: skip
 """What the pure modules have, besides `type`, that treats a proxy differently without raising an error."""
 
 _PROXY_ATTRIBUTES = frozenset({"__class__", "_mapping", "mapping"})
@@ -88,6 +98,7 @@ class Proof:
         definitions: The model's functions and classes.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
         notices_proxies: Whether it could tell a `Proxy` from its value in any other way.
+        has_implicit_calls: Whether an operator or an attribute may call the model's own code.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
@@ -95,6 +106,7 @@ class Proof:
         self.definitions: list[Any] = []
         self.notices_sharing = False
         self.notices_proxies = False
+        self.has_implicit_calls = False
         self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
         self._attributes: set[str] = set()
         self._namespaces: list[ModuleType | FunctionType] = []
@@ -173,6 +185,7 @@ class Proof:
             _require(is_user_module(getattr(sys.modules.get(cls.__module__), "__dict__", {"__name__": "_"})))
         _require(Protocol not in cls.__bases__)  # from Python 3.12, `isinstance` reads ``__dict__`` for these
         self.definitions.append(cls)
+        self.has_implicit_calls |= any(starmap(_may_run_implicitly, vars(cls).items()))
         members = (
             value
             for name, value in vars(cls).items()
@@ -243,6 +256,14 @@ def _is_special(name: str) -> bool:
 
 def _is_descriptor(name: str, value: object) -> bool:
     return hasattr(type(value), "__get__") and name not in {"__dict__", "__weakref__"}
+
+
+def _may_run_implicitly(name: str, value: object) -> bool:
+    is_method = isinstance(value, FunctionType | staticmethod | classmethod | MemberDescriptorType)
+    module = str(getattr(value, "__module__", "builtins"))
+    if name == "__new__" or _is_ours(module) or module == "enum" or issubclass(type(value), _DESCRIPTORS):
+        return False
+    return is_implicitly_called(name, value) or (not is_method and _is_descriptor(name, value))
 
 
 def _is_ordinary(attribute: str) -> bool:

@@ -26,7 +26,7 @@ MAX_POLLS = 20
 """After the watchdog has seen one call so many times, which takes a second, the runner closes."""
 
 STRICT_INTERVAL = 64
-"""Every proven call is checked for changes outside the state; one in so many also for equal replacements."""
+"""Every proven call is checked for outside changes; the first, and one in so many, also for equal replacements."""
 
 Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
@@ -47,6 +47,7 @@ class Runner:
 
     shares_values = False
     allows_proxies = False
+    _skips_list_orders = False
     _external_ids: AbstractSet[int] = frozenset()
 
     def __init__(self) -> None:
@@ -58,7 +59,7 @@ class Runner:
     def _new_attempt(self, plan: Plan) -> Attempt:
         attempt = Attempt(is_same)
         attempt.plan, attempt.external_ids = plan, self._external_ids
-        attempt.allows_proxies = self.allows_proxies
+        attempt.skips_list_orders = self._skips_list_orders
         return attempt
 
     def is_current(self) -> bool:
@@ -112,6 +113,7 @@ class ProvenRunner(Runner):
 
         self.shares_values = not proof.notices_sharing
         self.allows_proxies = self.shares_values and not proof.notices_proxies
+        self._skips_list_orders = self.allows_proxies and not proof.has_implicit_calls
         self._external = ExternalState(instruments=proof.needs_instrumentation)
         self._external.add((*proof.definitions, *proof.roots), "")
         self._external.undo_changes(restore=False)
@@ -152,7 +154,7 @@ class ProvenRunner(Runner):
             for unused in attempt.unordered_lists.values():
                 unused.comprehension.feeds_choice = False
                 attempt.must_repeat = True
-            has_notes = attempt.choices or attempt.substitutes or attempt.may_have_caught_refusal
+            has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
             if has_notes or attempt.model_error or attempt.must_repeat:
                 self._idle = self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
@@ -160,7 +162,8 @@ class ProvenRunner(Runner):
             is_same = self._sample() == self._expected
         except Exception:  # noqa: BLE001  # as above
             is_same = False
-        if not (is_same and (self._runs % STRICT_INTERVAL or self._external.is_unchanged())):
+        is_strict = self._runs < STRICT_INTERVAL or self._runs % STRICT_INTERVAL == 0
+        if not is_same or (is_strict and not self._external.is_unchanged()):
             is_usual &= self._external.undo_changes() is None
             self._take_sample()
         if not (is_usual and self.is_open):

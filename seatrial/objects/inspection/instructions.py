@@ -132,6 +132,11 @@ class Instruction:
         return self.opname == "FOR_ITER"
 
     @property
+    def may_iterate(self) -> bool:
+        """Whether it loops over a value or spreads it, other than for ``in`` or to assign several names."""
+        return self.opname in {"CALL_FUNCTION_EX", "FOR_ITER", "GET_ITER", "LIST_EXTEND", "SET_UPDATE"}
+
+    @property
     def extends_comprehension(self) -> bool:
         """Whether it appends an item to the result of a list comprehension with one loop."""
         return self.opname == "LIST_APPEND" and self.value == 2

@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Iterable, Mapping
 from functools import cache
+from inspect import unwrap
 from pathlib import Path
 from traceback import walk_stack, walk_tb
 from types import CodeType, FrameType
@@ -47,6 +48,9 @@ def add_model_package(module: str) -> None:
         _is_user_file.cache_clear()
 
 
+_NEVER_IMPLICIT = frozenset({"__annotate__", "__annotate_func__", "__init__", "__post_init__", "__replace__"})
+
+
 def is_internal(module: object) -> bool:
     """Return whether a module name belongs to the checker itself."""
     return f"{module}.".startswith(_INTERNAL)
@@ -82,6 +86,14 @@ def is_user_code(code: CodeType, namespace: Mapping[str, Any]) -> bool:
 
 def is_generated(code: CodeType) -> bool:
     return code.co_filename.startswith("<attrs ") or code.co_qualname.startswith("__create_fn__")
+
+
+def is_implicitly_called(name: str, member: object) -> bool:
+    """Return whether a member of a class is a user's special method, which Python calls by itself."""
+    if not (name.startswith("__") and name.endswith("__") and callable(member)) or name in _NEVER_IMPLICIT:
+        return False
+    code = getattr(unwrap(member), "__code__", None)
+    return code is None or not is_generated(code)
 
 
 def user_location(error: BaseException | None = None) -> str:

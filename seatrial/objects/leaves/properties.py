@@ -42,6 +42,7 @@ class CheckLearner(Views):
         self.reads: dict[tuple[int, int], None] = {}
         self.leaves: list[tuple[Any, Cell]] = []
         self.opened: dict[_Container, tuple[Any, Any, list[Any]]] = {}
+        self._is_abandoned = False
         self._named = dict(system.references)
         self._fields = []
         self._objects = {}
@@ -55,7 +56,7 @@ class CheckLearner(Views):
     def learn(self, rows: Sequence[Row]) -> tuple[dict[tuple[int, int], None], bool]:
         """Return the `reads`, and whether the rows need a closer look.
 
-        They do if the property is violated, if the witness is reached, or if anything unusual has happened.
+        They do if the property is violated or has raised an error, or if the witness is reached.
         """
         predicate = self._check.predicate
         self.rows = rows
@@ -68,7 +69,14 @@ class CheckLearner(Views):
                 continue
             except (NeedsAllFields, NoCellError):
                 raise UnsupportedError from None
+        if predicate.is_condition:
+            raise UnsupportedError
         return self.reads, True
+
+    def abandon(self, *_: object) -> Never:
+        """End a run that tries to change something, even if it catches this exception."""
+        self._is_abandoned = True
+        raise NeedsAllFields
 
     def open(self, states: Mapping[Any, Any]) -> Mapping[Hashable, Any]:  # noqa: ARG002  # the interface of `Views`
         SCOPE.set(self.system.scope)
@@ -79,7 +87,7 @@ class CheckLearner(Views):
 
     def close(self, states: Mapping[Any, Any]) -> list[Read]:  # noqa: ARG002  # as above
         """Raise NeedsAllFields if the property has changed anything, or may have noticed a proxy."""
-        if self._runner.attempt.may_have_caught_refusal:
+        if self._is_abandoned or self._runner.attempt.may_notice_proxies:
             raise NeedsAllFields
         cells = self.columns.cells
         cells.begin()
@@ -142,10 +150,16 @@ class _Container:
         self._learner = learner
         self._cls = cls
         self.children = children
-        _, self.items = allocate(cls, children)
+        _, self._unread = allocate(cls, children)
+
+    @property
+    def items(self) -> Any:
+        """A property may change an open container for a while, so that has precedence."""
+        opened = self._learner.opened
+        return opened[self][1] if self in opened else self._unread
 
     def get(self, subscript: Any) -> Any:
-        return self.children[subscript].read()
+        return self.items[subscript] if self in self._learner.opened else self.children[subscript].read()
 
     def open(self) -> Any:
         opened = self._learner.opened
@@ -156,9 +170,10 @@ class _Container:
             opened[self] = real, items, _contents(items)
         return opened[self][0]
 
-    def __getattr__(self, name: str) -> Never:
-        """The other members of a `Node` change it."""
-        raise NeedsAllFields
+    def set(self, *_: object) -> Never:
+        self._learner.abandon()
+
+    delete = append = set  # noqa: A003  # the names of `Node`
 
 
 class _Fields(dict[str, Any]):
@@ -177,7 +192,7 @@ class _Fields(dict[str, Any]):
         self.view: Participant = object.__new__(type(system.participants[name]))
         object.__setattr__(self.view, "name_", str(name))
         set_fields(self.view, self)
-        set_role(self.view, VIEW, self._read, _abandon)
+        set_role(self.view, VIEW, self._read, learner.abandon)
 
     def _read(self, name: str) -> Any:
         if name in self._readers:
@@ -195,11 +210,7 @@ class _Fields(dict[str, Any]):
         if name == "is_stopped":
             return bool(self._stopped.read())
         if name in WHOLE_OBJECT:
-            _abandon()
+            self._learner.abandon()
         if isinstance(descriptor := class_attribute(type(self.view), name), cached_property):
             return descriptor.func(self.view)  # caching would change the state
         return object.__getattribute__(self.view, name)
-
-
-def _abandon(*_: object) -> Never:
-    raise NeedsAllFields

@@ -52,9 +52,10 @@ class Attempt:
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
-    allows_proxies = False
-    may_have_caught_refusal = False
-    """Whether a handler has seen an error that a `Proxy` may have caused, or have worded differently."""
+    skips_list_orders = False
+    """Whether `seatrial.objects.runtime.comprehensions` applies."""
+    may_notice_proxies = False
+    """Whether the run has caught an error, or seen the order of a set, that a `Proxy` may have changed."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
     """The lists that were built in only one order, and that `choose` has not taken yet, by their ids."""
     may_bypass_attributes = False

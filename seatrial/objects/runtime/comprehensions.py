@@ -8,11 +8,13 @@ from itertools import pairwise
 from types import CodeType
 from typing import Any
 
-from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
 from seatrial.objects.runtime.attempt import Attempt, DetourError, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
 from seatrial.objects.runtime.sets import SetIterator
 from seatrial.objects.runtime.shortcuts import only_computes
+
+_FUNCTIONS = frozenset({"abs", "bool", "isinstance", "len"})
 
 
 def simple_loops(code: CodeType) -> list[bool]:
@@ -21,10 +23,27 @@ def simple_loops(code: CodeType) -> list[bool]:
     found = []
     for loop in (op for op in ops if op.is_loop):
         body = [op for op in ops if loop.offset < op.offset < loop.value]
-        assigns = any(op.kind is Op.COPY and after.family == "store" for op, after in pairwise(body))
-        is_comprehension = any(op.extends_comprehension for op in body) and not any(op.is_loop for op in body)
-        found.append(is_comprehension and not assigns and only_computes(body, code))
+        is_comprehension = any(op.extends_comprehension for op in body)
+        found.append(is_comprehension and _only_reads(body, code))
     return found
+
+
+def _only_reads(body: list[Instruction], code: CodeType) -> bool:
+    """Return whether some instructions assign only the loop's variables, and advance no iterator."""
+    for op, following in pairwise(body):
+        is_walrus = op.kind is Op.COPY and following.family == "store"
+        is_other_call = op.kind is Op.GLOBAL and op.is_called and op.value not in _FUNCTIONS
+        if is_walrus or is_other_call or op.may_iterate or isinstance(op.value, CodeType):
+            return False
+    return only_computes(body, code)
+
+
+def watch_membership(container: object) -> object:
+    """Instrumented code calls this with the right side of each ``in`` in those loops, which may iterate."""
+    if hasattr(type(container), "__next__") and (attempt := running_attempt()):
+        for unordered in attempt.unordered_lists.values():
+            unordered.open()
+    return container
 
 
 class Comprehension:
@@ -35,7 +54,7 @@ class Comprehension:
 
     def begin(self, result: list[Any], iterator: object) -> None:
         attempt = running_attempt()
-        is_wanted = self.feeds_choice and attempt is not None and attempt.allows_proxies
+        is_wanted = self.feeds_choice and attempt is not None and attempt.skips_list_orders
         if is_wanted and type(iterator) is SetIterator and iterator.skip_choice():
             assert attempt is not None
             attempt.unordered_lists = {

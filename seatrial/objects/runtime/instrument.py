@@ -13,6 +13,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from functools import partial
+from itertools import chain
 from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
 from weakref import WeakSet
@@ -23,7 +24,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt
-from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops
+from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops, watch_membership
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -161,7 +162,7 @@ def _is_same(left: object, right: object) -> bool:
 
 def _note_exception(error: BaseException) -> BaseException:
     if isinstance(error, _REFUSALS) and (attempt := running_attempt()):
-        attempt.may_have_caught_refusal = True
+        attempt.may_notice_proxies = True
         for unordered in attempt.unordered_lists.values():
             unordered.open()
     if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
@@ -213,10 +214,16 @@ def _comprehension_hooks(items: list[Any], code: CodeType) -> dict[int, list[Ins
                 end += 1
             comprehension = Comprehension()
             operands = [Instr("COPY", 3), Instr("COPY", 3)]  # the list and the iterator
-            hooks[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
-            hooks[end] = _apply(comprehension.end)
-            for instruction in (*hooks[loop - 1], *hooks[end]):
+            own = {
+                index: _apply(watch_membership)
+                for index in range(loop, end)
+                if _opname(items[index]) == "CONTAINS_OP"
+            }
+            own[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
+            own[end] = _apply(comprehension.end)
+            for instruction in chain(*own.values()):
                 instruction.location = items[loop].location
+            hooks |= own
     return hooks
 
 

@@ -4,9 +4,12 @@ A proxy is no instance of the value's class, although `isinstance` says so. Code
 reach the contents only through the proxy's methods, or else raises TypeError.
 """
 
+import operator
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy, deepcopy
 from typing import Any, TypeVar
+
+from seatrial.objects.runtime.attempt import running_attempt
 
 P = TypeVar("P", bound="Proxy")
 
@@ -23,6 +26,17 @@ _NOT_FORWARDED = frozenset(
         "subclasshook",
     )
 )
+
+_OPERATORS: dict[str, Callable[[Any, Any], Any]] = {
+    **{
+        f"__{name}__": getattr(operator, name)
+        for name in ("add", "eq", "ge", "gt", "le", "lt", "ne", "sub", "xor")
+    },
+    "__and__": operator.and_,
+    "__or__": operator.or_,
+    "__ror__": lambda right, left: left | right,
+}
+"""Python prefers the method of a right operand whose class is a subclass, so it must see the real classes."""
 
 
 class Proxy:
@@ -69,4 +83,9 @@ def _forwarder(name: str) -> Callable[..., Any]:
     def forward(proxy: Proxy, /, *args: Any, **kwargs: Any) -> Any:
         return getattr(unwrapped(proxy), name)(*map(unwrapped, args), **kwargs)
 
-    return forward
+    def apply(proxy: Proxy, other: Any, /) -> Any:
+        if running_attempt() is None:  # it was stored outside the state, and must not pass for the old value
+            raise TypeError("a value of the state is compared outside its run")
+        return _OPERATORS[name](unwrapped(proxy), unwrapped(other))
+
+    return apply if name in _OPERATORS else forward

@@ -185,7 +185,11 @@ def _has_native_order(value: Any) -> bool:
     """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
     if type(value) is not SetMirror and type(value) is not FrozenSetMirror:
         return False
-    return cannot_collide(value.source_) if value.is_from_state_ else all(map(has_stable_hash, value.source_))
+    if value.is_from_state_ or not all(map(has_stable_hash, value.source_)):
+        return value.is_from_state_ and cannot_collide(value.source_)
+    if (attempt := running_attempt()) and len(value) > 1 and not cannot_collide(value.source_):
+        attempt.may_notice_proxies = True  # a set that is built from a real dict has another size
+    return True
 
 
 def cannot_collide(items: Iterable[Any]) -> bool:

@@ -257,7 +257,7 @@ class DirectPath:
         for fields in actor.fields:
             if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
                 raise DetourError
-            if fields.tracks and runner.attempt.may_have_caught_refusal:
+            if fields.tracks and runner.attempt.may_notice_proxies:
                 raise DetourError
         if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
             memo = StepMemo(actor.fields, [False] * len(actor.fields), can_track=False)

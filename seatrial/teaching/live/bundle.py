@@ -33,6 +33,7 @@ OMITTED = (
     "checker/search/compiled/",
     "checker/search/distributed/",
     "cli/",
+    "objects/leaves/",
     "real/go/",
     "render/text/",
     "testing/",

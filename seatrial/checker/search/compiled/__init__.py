@@ -12,5 +12,7 @@ once per distinct argument.
   probability. Fingerprints hash content rather than ids, so they are equal on every machine.
 - A system that would overflow a packed field is refused: see `limits`.
 
+`leaves` takes over if a Python model has nearly as many local states as global ones.
+
 Start at `search`, with `kernels.program` for the layout. See also docs/development/engine.md.
 """

@@ -175,8 +175,10 @@ class Exploration(Expansion):
         from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
 
         try:
-            leaves = LeafSearch(self.system, self.tables.properties, self.budget, self.on_progress)
-            return leaves.run(self.until, self.started, finds_deadlocks=self.limits.deadlock)
+            leaves = LeafSearch(
+                self.system, self.tables.properties, self.limits, self.budget, self.on_progress
+            )
+            return leaves.run(self.until, self.started)
         except UnsupportedError:
             return None
 

@@ -55,10 +55,6 @@ class Checker:
     def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
         return self._learners[root].learn(rows)
 
-    def forget(self, witness: str) -> None:
-        """Stop looking for a witness that was reached."""
-        self._of_states = [binding for binding in self._of_states if binding.prop.name != witness]
-
     def notable_states(self, rows: Array) -> Iterator[tuple[Property, int]]:
         """Yield each property with the first row that it must be evaluated on in full, if there is one."""
         for prop, root, _ in self._of_states:

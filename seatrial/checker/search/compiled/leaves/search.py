@@ -15,6 +15,7 @@ from seatrial.checker.search.compiled.leaves.expansion import Expander, settings
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.verdict import (
     DEADLOCK,
+    Limits,
     Progress,
     ProgressCallback,
     Result,
@@ -38,14 +39,21 @@ class LeafSearch:
     """One search. Raises UnsupportedError, at any point, if the ordinary search must do the work."""
 
     def __init__(
-        self, system: System, properties: Sequence[Property], budget: Budget, on_progress: ProgressCallback
+        self,
+        system: System,
+        properties: Sequence[Property],
+        limits: Limits,
+        budget: Budget,
+        on_progress: ProgressCallback,
     ) -> None:
         source = getattr(system.initial_locals[0], "system_", None)
         if source is None or source.mailbox or batches_of(system.react) is None:
             raise UnsupportedError
         self._system = system
         self._names = list(source.participants)
+        self._limits = limits
         self._budget = budget
+        self._most_steps = 1
         self._on_progress = on_progress
         self._inspector = Inspector(properties, raise_model_errors=True)
         self._expander = Expander(system, source, self._poll)
@@ -75,11 +83,11 @@ class LeafSearch:
         ):
             raise UnsupportedError
 
-    def run(self, until: str | None, started: float, *, finds_deadlocks: bool) -> Result:
+    def run(self, until: str | None, started: float) -> Result:
         """Search to the end of the level that has a violation, or the witness `until`."""
         is_interrupted = False
         try:
-            self._budget.call(lambda: self._search(until, started, finds_deadlocks=finds_deadlocks))
+            self._budget.call(lambda: self._search(until, started))
         except STOPPED as error:
             self._stopped_by = stop_reason(error)
         except KeyboardInterrupt:
@@ -105,23 +113,32 @@ class LeafSearch:
             evaluated=frozenset(self._inspector.evaluated | self._checker.evaluated),
         )
 
-    def _search(self, until: str | None, started: float, *, finds_deadlocks: bool) -> None:
+    def _search(self, until: str | None, started: float) -> None:
         self._start()
         while self._levels[-1] and not self._violated and until not in self._witnesses:
             rows = np.concatenate([self._expander.widened(batch) for batch, _ in self._levels[-1]])
             depth = self._depth
             self._levels.append([])
-            for first in range(0, len(rows), BATCH):
+            first = 0
+            while first < len(rows):
                 seconds = monotonic() - started
                 self._on_progress(
                     Progress(self._states, self._taken.total(), depth, len(rows) - first, seconds)
                 )
                 if reason := self._budget.reached(self._states, depth, self._visited.bytes_for(BATCH)):
                     raise LimitReached(reason)
-                self._expand(rows[first : first + BATCH], first, finds_deadlocks=finds_deadlocks)
+                end = first + self._batch_size()
+                self._expand(rows[first:end], first)
+                first = end
                 self._depth = depth + bool(self._levels[-1])
         if until in self._witnesses:
             self._stopped_by = f"{until} was reached"
+
+    def _batch_size(self) -> int:
+        """Batches shrink near the limit on states, so that the search ends at the row that reaches it."""
+        if self._limits.states is None:
+            return BATCH
+        return max(1, min(BATCH, (self._limits.states - self._states) // (2 * self._most_steps)))
 
     def _start(self) -> None:
         """Add the initial states. The ordinary search has found no violation in them."""
@@ -148,13 +165,14 @@ class LeafSearch:
             self._expander.columns.write_state(local, values)
         return values
 
-    def _expand(self, rows: Array, first: int, *, finds_deadlocks: bool) -> None:
+    def _expand(self, rows: Array, first: int) -> None:
         sources, targets, kinds, deadlocked = self._expander.expand(rows)
+        self._most_steps = int(np.bincount(sources).max(initial=self._most_steps))
         counts = np.bincount(kinds, minlength=len(self._system.kinds)).tolist()
         self._taken.update(
             {kind.name: count for kind, count in zip(self._system.kinds, counts, strict=True) if count}
         )
-        if finds_deadlocks and self._deadlocked is None and deadlocked.any():
+        if self._limits.deadlock and self._deadlocked is None and deadlocked.any():
             self._deadlocked = first + int(deadlocked.argmax())
             self._violated.add(DEADLOCK)
         rows = self._expander.widened(rows)
@@ -172,9 +190,10 @@ class LeafSearch:
         rows = rows.take(new, axis=0)
         predecessors = predecessors[new]
         self._levels[-1].append((rows, predecessors))
-        for prop, index in [*self._checker.notable_states(rows)]:
-            found = self._inspector.of_state(self._state_of(rows[index]))
-            self._record(found, int(predecessors[index]), prop)
+        for prop, index in self._checker.notable_states(rows):
+            if prop.name not in self._witnesses:
+                found = self._inspector.of_state(self._state_of(rows[index]))
+                self._record(found, int(predecessors[index]), prop)
         if self._has_message_properties:
             self._check_messages(rows, predecessors)
 
@@ -195,7 +214,6 @@ class LeafSearch:
                 self._bad_sources.append(source)
             else:
                 self._witnesses.setdefault(observation.prop.name, observation.message)
-                self._checker.forget(observation.prop.name)
 
     def _state_of(self, cells: Array) -> GlobalState:
         columns = self._expander.columns
