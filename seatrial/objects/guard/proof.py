@@ -75,7 +75,8 @@ _REFLECTIVE_NAMES = frozenset({
     "defaults_", "reader_", "source_", "target_", "writer_",
 })  # fmt: skip
 _TYPE_TESTS = frozenset({
-    "Repr", "asdict", "astuple", "bisect_left", "bisect_right", "dir", "id", "is_dataclass", "length_hint",
+    "Repr", "asdict", "astuple", "bisect_left", "bisect_right", "dir", "hasattr", "id", "is_dataclass",
+    "length_hint",
 })  # fmt: skip
 """What the pure modules have, besides `type`, that treats a proxy differently without raising an error."""
 

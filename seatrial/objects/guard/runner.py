@@ -26,7 +26,7 @@ MAX_POLLS = 20
 """After the watchdog has seen one call so many times, which takes a second, the runner closes."""
 
 STRICT_INTERVAL = 64
-"""Every proven call is checked for outside changes; the first, and one in so many, also for equal replacements."""
+"""Every proven call is checked for outside changes. Equal replacements are looked for only so often."""
 
 Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
