@@ -164,7 +164,8 @@ class System:
     """
 
     reactions: Any = None
-    """Its `seatrial.objects.steps.reaction.Reactions`, once it is compiled."""
+    starts: Any = None
+    """Its transition function and its initial states, once it is compiled; see `seatrial.objects.steps`."""
 
     def __init__(
         self,

@@ -168,3 +168,64 @@ class Generator:
 def nested_program(seed):
     """Return the source of a module with a scenario named `model`."""
     return Generator(seed).source()
+
+
+def live_program(seed):
+    """Return the source of a smaller model with liveness properties, and often several initial states."""
+    generator = Generator(seed)
+    generator.fields = generator.random.sample(["grid", "jobs", "pair"], 1)
+    pick = generator.random.choice
+    [field] = generator.fields
+    marks = ["may", "will", "will", "will(strong=True)"]
+    faults = pick(FAULTS)
+    start = pick(
+        ["pass", "self.count = choose([1, 0])", generator.statement("self.store") + "; self.count = 1"]
+    )
+    goal = pick(["eventually", "always_eventually", "eventually_always"])
+    return f"""{PRELUDE}from seatrial import will
+class Store(Shared):
+    {field} = {FIELDS[field]}
+
+class Worker(Process):
+    store: Store
+    sink: "Sink"
+    count = 0
+
+    @initially
+    def start(self):
+        {"pass" if "require" in start else start}
+
+    @{pick(marks)}
+    def work(self):
+        {generator.statement("self.store")}
+
+    @{pick(marks)}
+    def send(self):
+        require(self.count < {pick("123")})
+        self.count += 1
+        self.sink.put({pick(["0", "self.count % 2"])})
+
+class Sink(Process):
+    store: Store
+
+    @initially
+    def start(self):
+        {generator.statement("self.store") if field != "jobs" else "pass"}
+
+    def put(self, bit):
+        if bit: return
+        {generator.statement("self.store")}
+
+@scenario
+def model():
+    limits = {{"worker.count": {pick("23")}}}
+    return System(store=Store(), worker=Worker(), sink=Sink(), limits=limits, {faults})
+
+@model.{goal}
+def goal(store):
+    return {generator.fill(generator.bit(), "store")} == {pick("01")}
+
+@model.eventually
+def sends(worker):
+    return worker.count > 0
+"""

@@ -3,12 +3,11 @@
 import sys
 from collections import Counter
 from functools import cache
-from math import inf
 from pathlib import Path
 from types import ModuleType
 
 import pytest
-from nested_programs import nested_program
+from nested_programs import live_program, nested_program
 
 from seatrial import Process, System, WrongUsage, may, scenario
 from seatrial.checker.check import check
@@ -27,19 +26,21 @@ pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 DEPTH = 5
 
 
-def outcome(seed, engine=Engine(), min_local_states=inf):
+def outcome(seed, engine=Engine(), min_local_states=10**9, program=nested_program, depth=DEPTH):
     module = ModuleType(f"nested{seed}")
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(sys.modules, module.__name__, module)
         patch.setattr(compiled, "MIN_LOCAL_STATES", min_local_states)
-        exec(compile(nested_program(seed), __file__, "exec"), vars(module))  # noqa: S102
-        report = check(module.model, engine=engine, limits=Limits(depth=DEPTH, deadlock=seed % 3 == 0))
+        patch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
+        exec(compile(program(seed), __file__, "exec"), vars(module))  # noqa: S102
+        report = check(module.model, engine=engine, limits=Limits(depth=depth, deadlock=seed % 3 == 0))
     result = report.result
     return {
         "verdict": result.verdict.value,
         "counts": (result.states, result.transitions, result.depth),
         "trace": report.trace and report.trace.id,
         "violated": result.violated,
+        "liveness": dict(result.liveness),
         "witnesses": sorted(result.witnesses),
         "bounds": result.bounds_reached,
         "taken": +Counter(result.taken),
@@ -76,6 +77,20 @@ def test_random_programs_agree(seeds, finished):
         assert expected(seed) == outcome(seed, min_local_states=0), seed
     assert len(finished) > 0.7 * len(seeds)
     assert {"violated", "incomplete"} <= set(finished)
+
+
+@pytest.mark.parametrize(
+    "seeds",
+    [pytest.param(range(16), marks=pytest.mark.slow), pytest.param(range(16, 500), marks=pytest.mark.deep)],
+)
+def test_random_programs_agree_on_liveness(seeds, finished):
+    statuses = set()
+    for seed in seeds:
+        correct = outcome(seed, Engine(REFERENCE), program=live_program, depth=None)
+        assert correct == outcome(seed, min_local_states=0, program=live_program, depth=None), seed
+        statuses.update(correct["liveness"].values())
+    assert finished.count("holds") > 0.25 * len(seeds)
+    assert {"holds", "violated"} <= statuses
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from functools import cache
+from itertools import islice
 from typing import Any
 
 import numpy as np
@@ -38,6 +39,7 @@ class Graph:
         evaluate: Returns the mask of the states in which a goal or trigger returns None.
         stuttering: The states in which each `Stutter` is possible, once one property has needed them.
         has_fast_paths: Whether the model used its fast paths for the search, and so does for the goals.
+        merged_starts: The number of transitions from state 0 whose label stands for any initial state.
     """
 
     system: System
@@ -50,11 +52,18 @@ class Graph:
     evaluate: GoalEvaluator
     stuttering: dict[Stutter, Array] = Factory(dict)
     has_fast_paths: bool = Factory(FAST_PATHS.get)
+    merged_starts: int = 0
 
     @property
     def size(self) -> int:
         """The number of states."""
         return len(self.starts) - 1
+
+    def action_of(self, transition: int) -> Action:
+        if transition < self.merged_starts:
+            return next(islice(self.system.actions(self.system.initial()), transition, None))[0]
+        action: Action = self.actions[self.labels[transition]]
+        return action
 
     def sources(self) -> Array:
         """Return the source state of each transition (int32)."""

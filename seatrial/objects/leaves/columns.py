@@ -163,6 +163,9 @@ class Columns:
         snapshots = self.cells.snapshots_of(parts[: len(start.names_)])
         return type(start)(start.place_, is_stopped, links, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
 
+    def state_in(self, process: str, row: Row, links: Any) -> State:
+        return self.state(process, self.parts(process, row), links, is_stopped=self.is_stopped(process, row))
+
     def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[int]:
         """Yield the columns of a `Read`, each container before its items."""
         if index < len(self.fields[process]):

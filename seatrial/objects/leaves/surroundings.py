@@ -8,7 +8,7 @@ from seatrial.core.network import Messages
 from seatrial.core.process import ANONYMOUS, Event, Local, Message, Passed, exceeded
 from seatrial.core.system import Action, GlobalState
 from seatrial.objects.process import Shared
-from seatrial.objects.steps.events import Dequeue, Drop, With
+from seatrial.objects.steps.events import Dequeue, Drop, With, without_choices
 from seatrial.objects.steps.links import dequeue, drop, enqueue, longest_queue
 from seatrial.objects.system import System
 
@@ -68,7 +68,7 @@ class Surroundings:
         for index, (process, event) in enumerate(action.parts):
             if type(event) is With:
                 return action.parts[index + len(self._shared_in(action))][0], event.event
-            if process in self._positions and not isinstance(event, Dequeue | Drop | Passed):
+            if process in self._positions and not isinstance(without_choices(event), Dequeue | Drop | Passed):
                 return process, event
         return None
 
@@ -81,32 +81,43 @@ class Surroundings:
         for action in self._compiled.listed(setting.messages):
             if not action.starts:
                 results = self._before_step(setting, action)
-                for after in results:
-                    yield Offer(action, number if after is setting else self._number(after), len(results) > 1)
+                for position, after in results.items():
+                    is_branch = len(results) > 1
+                    offered = self._losing(action, position) if is_branch else action
+                    yield Offer(offered, number if after is setting else self._number(after), is_branch)
 
-    def _before_step(self, setting: Setting, action: Action) -> list[Setting]:
-        """Return what an action does besides its step. There is a result for each copy that it may lose."""
+    def _losing(self, action: Action, position: int) -> Action:
+        """Return the branch that loses the copy of a message at one position of its link."""
+        process, event = action.parts[0]
+        return self._system.reactions.branch_of(process, event, (position,))  # type: ignore[no-any-return]
+
+    def _before_step(self, setting: Setting, action: Action) -> dict[int, Setting]:
+        """Return what an action does besides its step, by the position of the copy that it loses, if any."""
         messages, links, environment = setting
-        variants = [links]
+        variants = {0: links}
         ordered = self._system.ordered
         for process, event in action.parts:
             if process == self._system.environment:
                 outcome = self._compiled.react(process, environment, event)
                 if outcome is None:
-                    return []
+                    return {}
                 environment = outcome.local
             elif type(event) is Dequeue:
                 own = dequeue(links[self._positions[process]], event, ordered=ordered)
                 if own is None:
-                    return []
-                variants = [self._with_own(links, process, own)]
+                    return {}
+                variants = {0: self._with_own(links, process, own)}
             elif type(event) is Drop:
                 results = drop(links[self._positions[process]], event.message, ordered=ordered)
-                variants = [self._with_own(links, process, own) for own in results.values()]
+                variants = {
+                    position: self._with_own(links, process, own) for position, own in results.items()
+                }
         if action.message is None:
-            return [setting if environment is setting.environment else Setting(messages, links, environment)]
+            return {
+                0: setting if environment is setting.environment else Setting(messages, links, environment)
+            }
         messages = self._compiled.network.after(messages, action.message if action.consumes else None, ())
-        return [Setting(messages, variant, environment) for variant in variants]
+        return {position: Setting(messages, variant, environment) for position, variant in variants.items()}
 
     def after_sending(self, number: int, sends: Messages) -> int:
         """Return the setting in which a process has sent some messages."""

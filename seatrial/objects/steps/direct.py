@@ -118,6 +118,8 @@ class DirectPath:
         }
         self._active: _Actor | None = None
         self._memoized = 0
+        self.runs = 0
+        """The runs that the memo lacked."""
         self._outbox: list[Any] = []
         self._step: dict[str, Any] = {}
 
@@ -207,6 +209,7 @@ class DirectPath:
         if self._memoized > MAX_RESULTS:
             self._forget()
         invocation, memo = call
+        self.runs += 1
         memo.trim()
         is_tracked = memo.is_tracked
         run = None

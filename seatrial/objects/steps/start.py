@@ -65,7 +65,7 @@ _Initial = tuple[dict[ProcessId, Outcome], tuple[Any, ...], tuple[str, ...]]
 
 def with_initial_states(compiled: core.System, system: System, reactions: Reactions) -> core.System:
     """Return a compiled system that starts after its `initially` methods. Raises WrongUsage if one fails."""
-    starts = _Starts(compiled, system, reactions)
+    starts = system.starts = _Starts(compiled, system, reactions)
     if not starts.calls:
         return compiled
     match [*islice(starts.initial_states(), 2)]:
@@ -111,6 +111,7 @@ class _Starts:
 
     def __init__(self, compiled: core.System, system: System, reactions: Reactions) -> None:
         self._compiled, self._system, self._reactions = compiled, system, reactions
+        self.constructed = compiled.initial_locals
         self.calls = [
             (ProcessId(name), [*map(partial(_call_of, method), choices_of(system, name, method))])
             for name, process in system.participants.items()
@@ -125,7 +126,7 @@ class _Starts:
 
     def initial_states(self) -> Iterator[_Initial]:
         """Yield the initial states depth first, each as soon as it is found."""
-        constructed = zip(self._compiled.processes, map(Outcome, self._compiled.initial_locals), strict=True)
+        constructed = zip(self._compiled.processes, map(Outcome, self.constructed), strict=True)
         pending: list[Iterator[_Initial]] = [iter([(dict(constructed), (), ())])]
         system = self._system
         while pending:
@@ -138,6 +139,13 @@ class _Starts:
                     links = enqueue((), _messages(initial[0]), ordered=False, merges=system.merge_messages)
                     initial[0][system.mailbox] = Outcome(Mailbox(links))
                 yield initial
+
+    def are_combinations(self, count: int) -> bool:
+        """Return whether several methods make more than so many local states, and do so soon."""
+        if len(self.calls) < 2:
+            return False
+        sample = islice(self.initial_states(), 2 * count)
+        return len({outcome.local for outcomes, _, _ in sample for outcome in outcomes.values()}) > count
 
     def _extend(self, initial: _Initial, index: int) -> Iterator[_Initial]:
         """Yield the results of one method. It runs again only if the states that it can read have changed."""

@@ -11,7 +11,7 @@ from functools import partial
 from math import inf
 from sys import maxsize
 from time import monotonic
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from attrs import evolve
@@ -48,6 +48,7 @@ from seatrial.support.clock import clock
 from seatrial.support.resources import defer_sigint, with_large_stack
 
 if TYPE_CHECKING:
+    from seatrial.checker.search.compiled.leaves.search import LeafSearch
     from seatrial.checker.search.compiled.resume import Baseline
 
 ENGINE = "compiled"
@@ -65,7 +66,8 @@ MIN_LOCAL_STATES = 1000
 """The leaf search starts at so many local states, times the square of the states for each local state."""
 
 MAX_RESTARTED = 20_000
-"""It does not start after more states than this."""
+MAX_RUNS_PER_REACTION = 0.75
+"""It does not start after more states, or if the steps have needed more runs despite their own memo."""
 
 MIN_BATCH_SECONDS = 0.05
 """Batches shrink as the deadline approaches, down to about this duration."""
@@ -87,9 +89,7 @@ def search(
     If `until` names a witness, stop after the level that reaches it. `symmetric` enables symmetry reduction.
     If `store` holds a checkpoint, resume from it.
     """
-    exploration = Exploration(system, properties, limits, on_progress, until, symmetric, workers, store)
-    exploration.may_use_leaves = store is None and not symmetric and batches_of(system.react) is not None
-    return exploration.run()
+    return Exploration(system, properties, limits, on_progress, until, symmetric, workers, store).run()
 
 
 class Exploration(Expansion):
@@ -98,6 +98,8 @@ class Exploration(Expansion):
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
     may_use_leaves = False
+    leaves: "LeafSearch | None" = None
+    """The leaf search, if the result is its own."""
 
     def __init__(  # noqa: PLR0917  # mirrors `search`
         self,
@@ -111,6 +113,11 @@ class Exploration(Expansion):
         store: StateStore | None = None,
     ) -> None:
         self.started = monotonic()
+        is_local = store is None and not self.shares_ids
+        self._source: Any = getattr(next(iter(system.initial_locals), None), "system_", None)
+        """The system of objects, if this is a Python model."""
+        is_plain = self._source is not None and batches_of(system.react) is not None
+        self.may_use_leaves = is_local and is_plain and not symmetric
         self.symmetric, self.is_closed_under_renaming = symmetric, False
         super().__init__(system, properties, store or StateStore(), workers, symmetric=symmetric)
         self.limits, self.on_progress, self.until = limits, on_progress, until
@@ -128,6 +135,8 @@ class Exploration(Expansion):
     def run(self) -> Result:  # noqa: C901  # one clause for each way in which a search ends
         violation = None
         try:
+            if self.budget.call(self._starts_with_many_local_states) and (result := self._search_by_leaves()):
+                return result
             self.budget.call(partial(enumerate_initial_states, self.system, self.budget, self.on_progress))
             level, next_level, done = self.budget.call(self._resume if self.store.saved else self._begin)
         except LimitReached as error:
@@ -138,7 +147,7 @@ class Exploration(Expansion):
             if self.monitor.violated:
                 violation = self.inspector.violation_of(self.system, ())
             while level.size and not violation and not self._should_stop(level, next_level, done):
-                if result := self._search_by_leaves():
+                if self._has_many_local_states() and (result := self._search_by_leaves()):
                     return result
                 self._advance(level, next_level, done)
                 violation = self._violation(level, next_level)
@@ -163,24 +172,44 @@ class Exploration(Expansion):
             self.baseline.check_properties()
         return self._result(violation)
 
+    def _starts_with_many_local_states(self) -> bool:
+        if (
+            not self.may_use_leaves
+            or self.system.start_kind is None
+            or self.limits.reached(MIN_LOCAL_STATES, 1)
+        ):
+            return False
+        return bool(self._source.starts.are_combinations(MIN_LOCAL_STATES))
+
+    def _has_many_local_states(self) -> bool:
+        count = len(self.tables.locals)
+        is_early = self.may_use_leaves and self.states <= MAX_RESTARTED
+        if not is_early or count < MIN_LOCAL_STATES * max(1, self.states / count) ** 2:
+            return False
+        path = self._source.reactions.direct_path()
+        self.may_use_leaves = path is not None and path.runs <= MAX_RUNS_PER_REACTION * self.tables.reactions
+        return self.may_use_leaves
+
     def _search_by_leaves(self) -> Result | None:
-        """Start again with the leaf search, once, if most states have a new local state. It may give up."""
-        local_states = len(self.tables.locals)
-        if not self.may_use_leaves or self.states > MAX_RESTARTED:
-            return None
-        if local_states < MIN_LOCAL_STATES * max(1, self.states / local_states) ** 2:
-            return None
+        """Start again with the leaf search. Return None if it gives up."""
         self.may_use_leaves = False
         from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
         from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
 
         try:
             leaves = LeafSearch(
-                self.system, self.tables.properties, self.limits, self.budget, self.on_progress
+                self.system,
+                self._source,
+                self.tables.properties,
+                limits=self.limits,
+                budget=self.budget,
+                on_progress=self.on_progress,
             )
-            return leaves.run(self.until, self.started)
+            result = leaves.run(self.until, self.started)
         except UnsupportedError:
             return None
+        self.leaves = leaves
+        return result
 
     def _call_model(self, function: Callable[[], None]) -> None:
         self.budget.call(function)

@@ -171,6 +171,11 @@ class Tables:
 
     # Lookups
 
+    @property
+    def reactions(self) -> int:
+        """The number of memoized reactions that are enabled."""
+        return len(self._outcome_before)
+
     def row_of(self, state: GlobalState, width: int | None = None) -> Array:
         """Encode a global state as a row of ids, padded to `width`."""
         row = np.full(width or len(state.locals) + len(state.messages), NO_MESSAGE, np.int32)

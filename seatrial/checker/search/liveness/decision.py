@@ -144,7 +144,7 @@ def _validated_counterexample(
     """Lift a run from the graph and validate it. Return None if there is none or it starves a message."""
     if outcome.status == "holds":
         return None
-    actions = (graph.actions[graph.labels[step]] for step in outcome.run)
+    actions = map(graph.action_of, outcome.run)
     run = lifted(graph.system, [action for action in actions if action.parts])  # stuttering is not a step
     validation = validate_lasso(graph.system, prop, run, outcome.loop)
     if validation.starves:

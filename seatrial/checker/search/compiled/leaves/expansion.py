@@ -6,16 +6,21 @@ from typing import NamedTuple
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, GrowableArray, resized
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, GOLDEN
 from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
 from seatrial.core.network import Messages, order_of
 from seatrial.core.process import Event
 from seatrial.core.system import Action, System
 from seatrial.objects import system as objects
-from seatrial.objects.leaves.columns import RESERVED, Columns
+from seatrial.objects.choose import MAX_OUTCOMES
+from seatrial.objects.leaves.columns import RESERVED, Columns, UnsupportedError
 from seatrial.objects.leaves.steps import Lesson, Patch, StepLearner
 from seatrial.objects.leaves.surroundings import Surroundings
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.step import Choices
+
+BATCH = 1 << 13
+"""The rows that are expanded at once."""
 
 _ROOT, _KIND, _NEEDS_EFFECT, _URGENT, _WAITS, _FAULT = range(6)
 """The facts about an action. One that needs an effect is disabled if it changes and sends nothing."""
@@ -37,6 +42,10 @@ class Steps(NamedTuple):
     kinds: Array
     deadlocked: Array
     """Whether nothing but faults is enabled, for each row."""
+    labels: Array
+    """The action of each step, for `Expander.action_of`."""
+    pruned: tuple[Array, Array]
+    """The row and the label of each step beyond a bound."""
 
 
 class Numbering(dict[tuple[object, ...], int]):
@@ -62,6 +71,7 @@ class Expander:
 
     def __init__(self, system: System, source: objects.System, poll: Callable[[], None]) -> None:
         self._system = system
+        self._source = source
         self.columns = Columns(source)
         self.surroundings = Surroundings(system, source)
         self._learner = StepLearner(system, source, self.columns)
@@ -69,6 +79,7 @@ class Expander:
         self.bounds_reached: set[str] = set()
         self._kinds = {kind.name: index for index, kind in enumerate(system.kinds)}
         self._action_numbers: dict[Action, int] = {}
+        self._numbered_actions: list[Action] = []
         self._actions = GrowableArray(np.int32, 6)
         self._offer_ranges = GrowableArray(np.int64, 2, fill=-1)
         self._offers = GrowableArray(np.int32, 3)
@@ -96,7 +107,9 @@ class Expander:
         return rows if rows.shape[1] == self.width else resized(rows, (len(rows), self.width))
 
     def expand(self, rows: Array) -> Steps:
-        sources, offers, patches = self._enabled(rows)
+        sources, offers = _ranges(self._offers_of(settings_of(rows)))
+        roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
+        sources, offers, patches = self._runs(rows, sources, offers, roots)
         actions = self._actions.array[self._offers.array[offers, _ACTION]]
         facts = self._patches.array[patches]
         before = self.widened(rows).take(sources, axis=0)
@@ -110,14 +123,37 @@ class Expander:
         for limits in (facts[:, _EXCEEDED], self._limits_of(settings)):
             for number in set(limits[is_enabled & (limits != 0)].tolist()):
                 self.bounds_reached.update(map(str, self._exceeded.values_[number]))
-        kept = np.flatnonzero(is_enabled & (facts[:, _EXCEEDED] == 0) & (self._limits_of(settings) == 0))
-        kept = kept[self._order(sources[kept], offers[kept], facts[kept, _CHOICES])]
-        return Steps(sources[kept], targets.take(kept, axis=0), actions[kept, _KIND], deadlocked)
+        is_pruned = (facts[:, _EXCEEDED] != 0) | (self._limits_of(settings) != 0)
+        kept = np.flatnonzero(is_enabled & ~is_pruned)
+        is_branch = (facts[kept, _CHOICES] != 0) | (self._offers.array[offers[kept], _IS_BRANCH] != 0)
+        kept = kept[self._order(2 * sources[kept] + is_branch, offers[kept], facts[kept, _CHOICES])]
+        labels = self._offers.array[offers, _ACTION].astype(np.int64) << 32 | facts[:, _CHOICES]
+        pruned = sources[is_enabled & is_pruned], labels[is_enabled & is_pruned]
+        return Steps(
+            sources[kept], targets.take(kept, axis=0), actions[kept, _KIND], deadlocked, labels[kept], pruned
+        )
 
-    def _enabled(self, rows: Array) -> tuple[Array, Array, Array]:
-        """Return the row, the offer and the patch of each run that ends."""
-        sources, offers = _ranges(self._offers_of(settings_of(rows)))
-        roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
+    def action_of(self, label: int) -> Action:
+        action = self._numbered_actions[label >> 32]
+        choices = self._choices.values_[label & 0xFFFFFFFF]
+        step = self.surroundings.step_of(action)
+        return self._source.reactions.branch_of(*step, choices) if step and choices else action
+
+    def after_start(self, rows: Array, process: str, events: Sequence[Event]) -> Array:
+        """Return all results of an `initially` method, which has an event for each argument, in order."""
+        if len(rows) * len(events) > MAX_OUTCOMES:
+            raise UnsupportedError
+        sources, calls = _ranges(np.tile([0, len(events)], (len(rows), 1)))
+        roots = np.array([self._root((process, event), ()) for event in events], np.int32)
+        sources, calls, patches = self._runs(rows, sources, calls, roots[calls])
+        facts = self._patches.array[patches]
+        if facts[:, [_SENDS, _EXCEEDED]].any() or len(patches) > MAX_OUTCOMES:
+            raise UnsupportedError
+        order = self._order(sources, calls, facts[:, _CHOICES])
+        return self._patched(self.widened(rows).take(sources[order], axis=0), patches[order])
+
+    def _runs(self, rows: Array, sources: Array, offers: Array, roots: Array) -> tuple[Array, Array, Array]:
+        """Follow some roots through all choices. Return the row, offer and patch of each result."""
         found = [(sources[:0], offers[:0], roots[:0])]
         while len(roots):
             leaves = self.trees.results([rows], sources, roots)
@@ -145,12 +181,11 @@ class Expander:
             result[:, column.number] *= self._has_key[column.number].take(result[:, parent.number])
         return result
 
-    def _order(self, sources: Array, offers: Array, choices: Array) -> Array:
-        """Return the permutation that sorts steps by their row, and then as `System.actions` does."""
+    def _order(self, groups: Array, offers: Array, choices: Array) -> Array:
+        """Return the permutation that sorts steps by their group, their offer and their choices."""
         tuples = self._choices.values_
         ranks = np.argsort(sorted(range(len(tuples)), key=lambda number: order_of(tuples[number])))
-        is_branch = (choices != 0) | (self._offers.array[offers, _IS_BRANCH] != 0)
-        return np.lexsort((offers * len(tuples) + ranks[choices], 2 * sources + is_branch))
+        return np.lexsort((offers * len(tuples) + ranks[choices], groups))
 
     # Surroundings
 
@@ -190,6 +225,7 @@ class Expander:
             facts = (needs_effect, kind.urgent, kind.waits_for_urgent, self._system.is_fault(action))
             number = self._actions.append((self._root(step, ()), self._kinds[action.kind], *facts))
             self._action_numbers[action] = number
+            self._numbered_actions.append(action)
         return number
 
     def _root(self, step: _Step, choices: Choices) -> int:
@@ -241,3 +277,23 @@ def _ranges(ranges: Array) -> tuple[Array, Array]:
     owners = np.repeat(np.arange(len(ranges)), lengths)
     shifts = starts - (np.cumsum(lengths) - lengths)
     return owners, np.arange(len(owners)) + shifts[owners]
+
+
+def fingerprints(rows: Array) -> tuple[Array, Array]:
+    """Return the fingerprint and the bucket of each row. Further columns of 0 change neither."""
+    primary = np.zeros(len(rows), np.uint64)
+    secondary = np.zeros(len(rows), np.uint64)
+    for index, words in enumerate(rows.view(np.uint64).T, 1):
+        seed = np.full(1, index, np.uint64) * GOLDEN
+        hashes = _mixed(words ^ _mixed(seed)) - _mixed(_mixed(seed))
+        primary += hashes
+        secondary += hashes * (seed | 1) >> 32
+    return np.maximum(primary, 1), (secondary % BUCKETS).astype(np.uint16)
+
+
+def _mixed(words: Array) -> Array:
+    """The finalizer of SplitMix64, in which every bit depends on every other."""
+    words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
+    words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
+    words ^= words >> 31
+    return words

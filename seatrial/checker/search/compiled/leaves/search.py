@@ -9,9 +9,10 @@ import numpy as np
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.fingerprints import collision_probability
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, GOLDEN
 from seatrial.checker.search.compiled.leaves.checks import Checker
-from seatrial.checker.search.compiled.leaves.expansion import Expander, settings_of
+from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, fingerprints, settings_of
+from seatrial.checker.search.compiled.leaves.graph import graph_of
+from seatrial.checker.search.graph import Graph
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.verdict import (
     DEADLOCK,
@@ -22,13 +23,10 @@ from seatrial.checker.search.verdict import (
     Violation,
     verdict_of,
 )
-from seatrial.core.process import batches_of
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.objects import system as objects
 from seatrial.objects.leaves.columns import UnsupportedError, Values
-
-BATCH = 1 << 13
-"""The rows that are expanded at once."""
 
 FREE_RUNS = 3500
 RUNS_PER_LOOKUP = 0.15
@@ -41,15 +39,17 @@ class LeafSearch:
     def __init__(
         self,
         system: System,
+        source: objects.System,
         properties: Sequence[Property],
+        *,
         limits: Limits,
         budget: Budget,
         on_progress: ProgressCallback,
     ) -> None:
-        source = getattr(system.initial_locals[0], "system_", None)
-        if source is None or source.mailbox or batches_of(system.react) is None:
+        if source.mailbox:
             raise UnsupportedError
         self._system = system
+        self._source = source
         self._names = list(source.participants)
         self._limits = limits
         self._budget = budget
@@ -68,6 +68,7 @@ class LeafSearch:
         self._witnesses: dict[str, str] = {}
         self._violated: set[str] = set()
         self._bad_sources: list[int] = []
+        self._starts: Array = np.zeros((0, 4), np.uint16)
         self._deadlocked: int | None = None
         self._stopped_by: str | None = None
         self._depth = self._placeholders
@@ -113,6 +114,12 @@ class LeafSearch:
             evaluated=frozenset(self._inspector.evaluated | self._checker.evaluated),
         )
 
+    def graph(self) -> Graph:
+        """Return the state graph, once the search has found that the safety properties hold."""
+        widened = self._expander.widened
+        levels = [np.concatenate([widened(rows) for rows, _ in level]) for level in self._levels if level]
+        return graph_of(self._system, self._expander, levels, widened(self._starts))
+
     def _search(self, until: str | None, started: float) -> None:
         self._start()
         while self._levels[-1] and not self._violated and until not in self._witnesses:
@@ -141,32 +148,31 @@ class LeafSearch:
         return max(1, min(BATCH, (self._limits.states - self._states) // (2 * self._most_steps)))
 
     def _start(self) -> None:
-        """Add the initial states. The ordinary search has found no violation in them."""
+        """Add the initial states."""
         system = self._system
-        states = [system.initial()]
-        if system.start_kind is not None:
-            steps = list(system.actions(states[0]))
-            self._expander.bounds_reached.update(name for _, _, names in steps for name in names)
-            states = [state for _, state, names in steps if not names]
-            self._taken[system.start_kind] = len(states)
-        elif system.exceeded(states[0]):  # only the steps that leave such a process alone are possible
+        first = system.initial()
+        if self._placeholders:
+            first = GlobalState(self._source.starts.constructed)
+        if system.exceeded(first):  # only the steps that leave such a process alone are possible
             raise UnsupportedError
-        all_values = [self._values_of(state) for state in states]
-        rows = np.zeros((len(states), self._expander.width), np.uint16)
-        for row, values in zip(rows, all_values, strict=True):
-            row[list(values)] = list(values.values())
-        settings_of(rows)[:] = [*map(self._expander.surroundings.of, states)]
+        values: Values = {}
+        for local in first.locals[: len(self._names)]:
+            self._expander.columns.write_state(local, values)
+        rows = np.zeros((1, self._expander.width), np.uint16)
+        rows[0, list(values)] = list(values.values())
+        settings_of(rows)[0] = self._expander.surroundings.of(first)
+        if system.start_kind is not None:
+            for process, events in self._source.starts.calls:
+                rows = self._expander.after_start(rows, process, events)
+            self._starts = rows
+            self._taken[system.start_kind] = len(rows)
+            if self._limits.reached(len(rows), 1):  # the ordinary search knows where to stop among them
+                raise UnsupportedError
         self._levels.append([])
         self._add(rows, np.zeros(len(rows), np.int32))
 
-    def _values_of(self, state: GlobalState) -> Values:
-        values: Values = {}
-        for local in state.locals[: len(self._names)]:
-            self._expander.columns.write_state(local, values)
-        return values
-
     def _expand(self, rows: Array, first: int) -> None:
-        sources, targets, kinds, deadlocked = self._expander.expand(rows)
+        sources, targets, kinds, deadlocked, *_ = self._expander.expand(rows)
         self._most_steps = int(np.bincount(sources).max(initial=self._most_steps))
         counts = np.bincount(kinds, minlength=len(self._system.kinds)).tolist()
         self._taken.update(
@@ -184,7 +190,7 @@ class LeafSearch:
 
     def _add(self, rows: Array, predecessors: Array) -> None:
         """Add those rows to the last level that are new, and check them."""
-        new = np.flatnonzero(self._visited.put(*_fingerprints(rows)))
+        new = np.flatnonzero(self._visited.put(*fingerprints(rows)))
         if not len(new):
             return
         rows = rows.take(new, axis=0)
@@ -219,10 +225,7 @@ class LeafSearch:
         columns = self._expander.columns
         row = cells.tolist()
         messages, links, environment = self._expander.surroundings.settings[settings_of(cells[None])[0]]
-        states = tuple(
-            columns.state(name, columns.parts(name, row), own, is_stopped=columns.is_stopped(name, row))
-            for name, own in zip(self._names, links, strict=True)
-        )
+        states = tuple(columns.state_in(name, row, own) for name, own in zip(self._names, links, strict=True))
         return GlobalState(states if environment is None else (*states, environment), messages)
 
     # The trace
@@ -264,23 +267,3 @@ class LeafSearch:
 
     def _steps_from(self, state: GlobalState) -> Iterable[tuple[Action, GlobalState]]:
         return ((action, after) for action, after, names in self._system.actions(state) if not names)
-
-
-def _fingerprints(rows: Array) -> tuple[Array, Array]:
-    """Return the fingerprint and the bucket of each row. Further columns of 0 change neither."""
-    primary = np.zeros(len(rows), np.uint64)
-    secondary = np.zeros(len(rows), np.uint64)
-    for index, words in enumerate(rows.view(np.uint64).T, 1):
-        seed = np.full(1, index, np.uint64) * GOLDEN
-        hashes = _mixed(words ^ _mixed(seed)) - _mixed(_mixed(seed))
-        primary += hashes
-        secondary += hashes * (seed | 1) >> 32
-    return np.maximum(primary, 1), (secondary % BUCKETS).astype(np.uint16)
-
-
-def _mixed(words: Array) -> Array:
-    """The finalizer of SplitMix64, in which every bit depends on every other."""
-    words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
-    words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
-    words ^= words >> 31
-    return words
