@@ -132,6 +132,7 @@ EXPRESSIONS = [
     "attempt(lambda: s.x[0][s.x[0][0]])",
     "isinstance(collections.defaultdict(int) | s.d, collections.defaultdict)",
     "isinstance(s.d | collections.OrderedDict(), collections.OrderedDict)",
+    "(view := s.d.values()) == view",
     "hasattr(s.x, 'keys') or hasattr(s.box, 'append')",
 ]
 
@@ -256,7 +257,25 @@ class Capturing(Pods):
         self.evicted = choose([lambda: name for name in self.objects])()  # noqa: B023  # the point
 
 
-@pytest.mark.parametrize("cls", [Counting, Consuming, Capturing])
+class Intersecting(Pods):
+    @may
+    def evict(self):
+        numbers, keys = iter([1]), {1: 0}.keys()
+        self.evicted = choose([name for name in self.objects if keys & numbers])
+
+
+class Catching(Pods):
+    @may
+    def evict(self):
+        names = self._names()
+        choose(names)
+        try:
+            self.evicted = ([0] + names)[1]  # noqa: RUF005  # a proxy is refused here
+        except TypeError:
+            self.evicted = 0
+
+
+@pytest.mark.parametrize("cls", [Counting, Consuming, Capturing, Intersecting, Catching])
 def test_a_comprehension_with_a_hidden_side_effect_is_still_refused(cls):
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         search(lambda: System(pods=cls()), engines=[COMPILED])

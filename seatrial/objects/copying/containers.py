@@ -8,8 +8,9 @@ from collections.abc import Collection, Iterator
 from operator import index as as_index
 from typing import Any, Never
 
+from seatrial.objects.runtime.attempt import running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
-from seatrial.objects.runtime.sets import UnorderedDict
+from seatrial.objects.runtime.sets import UnorderedDict, cannot_collide, has_stable_hash
 from seatrial.objects.state.scope import per_check
 
 
@@ -20,7 +21,7 @@ class _Unread:
         raise TypeError("an item is used before it was read")
 
 
-_UNREAD = proxy_class(Proxy, object)(_Unread())
+UNREAD = proxy_class(Proxy, object)(_Unread())
 _ABSENT = object()
 
 
@@ -28,9 +29,9 @@ def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
     """Return a container whose items are placeholders, and the list or dict that has those."""
     items: Any
     if cls is list or cls is tuple:
-        items = [_UNREAD] * len(subscripts)
+        items = [UNREAD] * len(subscripts)
         return items, items
-    items = dict.fromkeys(subscripts, _UNREAD)
+    items = dict.fromkeys(subscripts, UNREAD)
     if cls is dict:
         return items, items
     if cls is UnorderedDict:
@@ -86,7 +87,12 @@ class _DictMethods(Proxy):
         return len(target_of(self).items)
 
     def __iter__(self) -> Iterator[Any]:
-        return iter(target_of(self).items)
+        items = target_of(self).items
+        # A set that is built from a real dict is sized for it in advance, which can change its order.
+        is_order_at_risk = len(items) > 4 and all(map(has_stable_hash, items)) and not cannot_collide(items)
+        if is_order_at_risk and (attempt := running_attempt()):
+            attempt.may_notice_proxies = True
+        return iter(items)
 
     def __contains__(self, key: Any) -> bool:
         return key in target_of(self).items
@@ -141,9 +147,11 @@ class _View:
     def __init__(self, node: Any, *, has_keys: bool) -> None:
         self.node = node
         self.has_keys = has_keys
+        self._real = node.items.items() if has_keys else node.items.values()
 
     def open(self) -> Any:
-        return self.node.open().items() if self.has_keys else self.node.open().values()
+        self.node.open()
+        return self._real
 
 
 class _ViewMethods(Proxy):

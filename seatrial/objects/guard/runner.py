@@ -151,11 +151,12 @@ class ProvenRunner(Runner):
             is_usual = False
         finally:
             attempt.is_running, self._current["attempt"] = False, None
-            for unused in attempt.unordered_lists.values():
-                unused.comprehension.feeds_choice = False
-                attempt.must_repeat = True
+            for unordered in attempt.unordered_lists.values():
+                if not unordered.is_taken:
+                    unordered.comprehension.feeds_choice = False
+                    attempt.must_repeat = True
             has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
-            if has_notes or attempt.model_error or attempt.must_repeat:
+            if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
                 self._idle = self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
         try:

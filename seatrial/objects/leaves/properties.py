@@ -9,7 +9,7 @@ from operator import is_
 from typing import Any, Never
 
 from seatrial.objects.copying.cells import Cell, NoCellError, Outline, copy_of
-from seatrial.objects.copying.containers import allocate, proxy_of
+from seatrial.objects.copying.containers import UNREAD, allocate, proxy_of
 from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.leaves.columns import Column, Columns, Row, UnsupportedError
 from seatrial.objects.predicates.checks import Check
@@ -28,7 +28,7 @@ class CheckLearner(Views):
         rows: The row of each side.
         reads: The side and the column of each read.
         leaves: The mutable leaves that this run has got, with their cells.
-        opened: The real containers that it has got, each with its items and a copy of those.
+        opened: The containers that it has got in full, each with its keys and items at that time.
     """
 
     def __init__(self, check: Check, system: System, columns: Columns) -> None:
@@ -41,7 +41,7 @@ class CheckLearner(Views):
         self.rows: Sequence[Row] = ()
         self.reads: dict[tuple[int, int], None] = {}
         self.leaves: list[tuple[Any, Cell]] = []
-        self.opened: dict[_Container, tuple[Any, Any, list[Any]]] = {}
+        self.opened: dict[_Container, list[Any]] = {}
         self._is_abandoned = False
         self._named = dict(system.references)
         self._fields = []
@@ -91,10 +91,11 @@ class CheckLearner(Views):
             raise NeedsAllFields
         cells = self.columns.cells
         cells.begin()
-        for _, items, before in self.opened.values():
-            after = _contents(items)
+        for container, before in self.opened.items():
+            after = _contents(container.items)
             if len(after) != len(before) or not all(map(is_, after, before)):
                 raise NeedsAllFields
+            container.close()
         if any(self._fields) or any(
             cells.recognize[type(value)](value) is not cell for value, cell in self.leaves
         ):
@@ -148,27 +149,22 @@ class _Container:
 
     def __init__(self, learner: CheckLearner, cls: type, children: dict[Any, _Reader]) -> None:
         self._learner = learner
-        self._cls = cls
         self.children = children
-        _, self._unread = allocate(cls, children)
-
-    @property
-    def items(self) -> Any:
-        """A property may change an open container for a while, so that has precedence."""
-        opened = self._learner.opened
-        return opened[self][1] if self in opened else self._unread
+        self._real, self.items = allocate(cls, children)
 
     def get(self, subscript: Any) -> Any:
         return self.items[subscript] if self in self._learner.opened else self.children[subscript].read()
 
     def open(self) -> Any:
-        opened = self._learner.opened
-        if self not in opened:
-            real, items = allocate(self._cls, self.children)
+        if self not in self._learner.opened:
             for subscript, child in self.children.items():
-                items[subscript] = child.read()
-            opened[self] = real, items, _contents(items)
-        return opened[self][0]
+                self.items[subscript] = child.read()
+            self._learner.opened[self] = _contents(self.items)
+        return self._real
+
+    def close(self) -> None:
+        for subscript in self.children:
+            self.items[subscript] = UNREAD
 
     def set(self, *_: object) -> Never:
         self._learner.abandon()

@@ -57,7 +57,7 @@ class Attempt:
     may_notice_proxies = False
     """Whether the run has caught an error, or seen the order of a set, that a `Proxy` may have changed."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
-    """The lists that were built in only one order, and that `choose` has not taken yet, by their ids."""
+    """The lists that were built in only one order, by their ids."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None

@@ -4,46 +4,58 @@ The model gets a `Proxy` of the list. If a run does anything else with it that m
 run is discarded, and that comprehension is tried in every order from then on.
 """
 
-from itertools import pairwise
+from collections.abc import Mapping
+from enum import Enum
+from itertools import dropwhile
 from types import CodeType
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
+from seatrial.objects.inspection.origin import is_process
 from seatrial.objects.runtime.attempt import Attempt, DetourError, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
-from seatrial.objects.runtime.sets import SetIterator
+from seatrial.objects.runtime.sets import SetIterator, StandIn
 from seatrial.objects.runtime.shortcuts import only_computes
 
 _FUNCTIONS = frozenset({"abs", "bool", "isinstance", "len"})
+_INERT = frozenset({type(None), bool, bytes, dict, float, frozenset, int, list, range, set, str, tuple})
 
 
-def simple_loops(code: CodeType) -> list[bool]:
+def simple_loops(code: CodeType, namespace: Mapping[str, Any]) -> list[bool]:
     """Return for each loop whether it is the only one of a list comprehension, and has no side effect."""
     ops = instructions_of(code)
+    functions = _FUNCTIONS.difference(namespace)
     found = []
     for loop in (op for op in ops if op.is_loop):
         body = [op for op in ops if loop.offset < op.offset < loop.value]
+        rest = dropwhile(lambda op: op.family in {"store", "unpack"}, body)  # after the loop's target
         is_comprehension = any(op.extends_comprehension for op in body)
-        found.append(is_comprehension and _only_reads(body, code))
+        only_reads = only_computes(body, code) and all(_only_reads(op, functions) for op in rest)
+        found.append(is_comprehension and only_reads)
     return found
 
 
-def _only_reads(body: list[Instruction], code: CodeType) -> bool:
-    """Return whether some instructions assign only the loop's variables, and advance no iterator."""
-    for op, following in pairwise(body):
-        is_walrus = op.kind is Op.COPY and following.family == "store"
-        is_other_call = op.kind is Op.GLOBAL and op.is_called and op.value not in _FUNCTIONS
-        if is_walrus or is_other_call or op.may_iterate or isinstance(op.value, CodeType):
-            return False
-    return only_computes(body, code)
+def _only_reads(op: Instruction, functions: frozenset[str]) -> bool:
+    if op.kind is Op.GLOBAL and op.is_called:
+        return op.value in functions
+    return not (op.family in {"store", "unpack"} or op.may_iterate or isinstance(op.value, CodeType))
 
 
-def watch_membership(container: object) -> object:
-    """Instrumented code calls this with the right side of each ``in`` in those loops, which may iterate."""
-    if hasattr(type(container), "__next__") and (attempt := running_attempt()):
+def watch_operand(value: object) -> object:
+    """Instrumented code calls this with each value in those loops. Merely using an iterator changes it."""
+    cls = type(value)
+    is_inert = cls in _INERT or is_process(value) or isinstance(value, Enum | type) or _is_plain(cls)
+    if not is_inert and (attempt := running_attempt()):
         for unordered in attempt.unordered_lists.values():
             unordered.open()
-    return container
+    return value
+
+
+def _is_plain(cls: type) -> bool:
+    """Return whether a class is a proxy, a set, or a dataclass that inherits from no other kind of class."""
+    if issubclass(cls, Proxy) or (type(cls) is StandIn and not hasattr(cls, "__missing__")):
+        return True
+    return cls is not object and all("__dataclass_fields__" in vars(base) for base in cls.__mro__[:-1])
 
 
 class Comprehension:
@@ -75,6 +87,7 @@ class _Unordered:
         self.comprehension = comprehension
         self.items = items
         self.attempt = attempt
+        self.is_taken = False
 
     def open(self) -> list[Any]:
         self.comprehension.feeds_choice = False
@@ -99,6 +112,5 @@ def unordered_options(options: Any) -> list[Any] | None:
     if type(options) is not _Options:
         return None
     target: _Unordered = target_of(options)
-    lists = target.attempt.unordered_lists
-    target.attempt.unordered_lists = {key: other for key, other in lists.items() if other is not target}
+    target.is_taken = True
     return target.items

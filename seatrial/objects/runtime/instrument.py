@@ -24,7 +24,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt
-from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops, watch_membership
+from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops, watch_operand
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -184,7 +184,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
-        hooks = _comprehension_hooks(items, code)
+        hooks = _comprehension_hooks(items, simple_loops(code, namespace))
         program.clear()
         for index, item in enumerate(items):
             program.extend(hooks.get(index, ()))
@@ -203,11 +203,11 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
     return _rewritten[id(code)]
 
 
-def _comprehension_hooks(items: list[Any], code: CodeType) -> dict[int, list[Instr]]:
+def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, list[Instr]]:
     """Return the calls of a `Comprehension` around each simple one, by the index of the item that follows."""
     hooks = {}
     loops = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
-    for loop, is_simple in zip(loops, simple_loops(code), strict=True):
+    for loop, is_simple in zip(loops, are_simple, strict=True):
         if is_simple and isinstance(items[loop - 1], Label):
             end = items.index(items[loop].arg) + 1
             while _opname(items[end]) in _LOOP_ENDS:
@@ -215,9 +215,7 @@ def _comprehension_hooks(items: list[Any], code: CodeType) -> dict[int, list[Ins
             comprehension = Comprehension()
             operands = [Instr("COPY", 3), Instr("COPY", 3)]  # the list and the iterator
             own = {
-                index: _apply(watch_membership)
-                for index in range(loop, end)
-                if _opname(items[index]) == "CONTAINS_OP"
+                index + 1: _apply(watch_operand) for index in range(loop, end) if _is_operand(items[index])
             }
             own[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
             own[end] = _apply(comprehension.end)
@@ -225,6 +223,11 @@ def _comprehension_hooks(items: list[Any], code: CodeType) -> dict[int, list[Ins
                 instruction.location = items[loop].location
             hooks |= own
     return hooks
+
+
+def _is_operand(item: Any) -> bool:
+    """Return whether an instruction computes a value, other than the function of a call."""
+    return _opname(item) in _PRODUCERS and not (isinstance(item.arg, tuple) and item.arg[0])
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:

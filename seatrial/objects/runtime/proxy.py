@@ -88,4 +88,5 @@ def _forwarder(name: str) -> Callable[..., Any]:
             raise TypeError("a value of the state is compared outside its run")
         return _OPERATORS[name](unwrapped(proxy), unwrapped(other))
 
+    forward.__name__ = name
     return apply if name in _OPERATORS else forward
