@@ -205,7 +205,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
 
 def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, list[Instr]]:
     """Return the calls of a `Comprehension` around each simple one, by the index of the item that follows."""
-    hooks = {}
+    hooks: dict[int, list[Instr]] = {}
     loops = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
     for loop, is_simple in zip(loops, are_simple, strict=True):
         if is_simple and isinstance(items[loop - 1], Label):
