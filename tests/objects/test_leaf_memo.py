@@ -2,6 +2,7 @@
 
 # ruff: noqa: FBT001, RUF012  # an action may take a boolean, and a list as a default is safe in a process
 
+import enum
 from copy import deepcopy
 
 import pytest
@@ -19,7 +20,7 @@ from seatrial import (
     remote,
     require,
 )
-from seatrial.checker.search.engines import COMPILED
+from seatrial.checker.search.engines import COMPILED, REFERENCE
 from seatrial.objects.copying.tracking import Node
 from seatrial.objects.guard.runner import ProvenRunner
 
@@ -275,7 +276,78 @@ class Catching(Pods):
             self.evicted = 0
 
 
-@pytest.mark.parametrize("cls", [Counting, Consuming, Capturing, Intersecting, Catching])
+class Unpacking(Pods):
+    @may
+    def evict(self):
+        numbers = iter([1])
+        pairs = UnorderedDict(dict.fromkeys(sorted(self.objects), numbers))
+        self.evicted = choose([name for name, (*rest,) in pairs.items() if rest])
+
+
+class CountingLikeAnEnum(Pods):
+    tickets = 0
+    ticket = enum.property(Counting.ticket.fget)
+    evict = Counting.evict
+
+
+class Turns(Process):
+    names = {"a", "b", "c"}
+    tickets = 0
+    result = None
+
+    @property
+    def ticket(self):
+        self.tickets = self.tickets % 3 + 1
+        return self.tickets
+
+    @property
+    def last(self):
+        return "c"
+
+    def __contains__(self, name):
+        return self.ticket == 1
+
+
+@pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
+@pytest.mark.parametrize(
+    "reduce",
+    [
+        lambda s, letters: all(name in letters for name in s.names),
+        lambda s, letters: sum(name in letters for name in s.names),
+        lambda s, letters: sorted(name for name in s.names if name in letters),
+        lambda s, letters: choose(name for name in s.names if name in letters),
+        lambda s, letters: all(name in box[0] for box in [[letters]] for name in s.names),
+        lambda s, letters: all(name in max(box) for box in [[letters]] for name in s.names),
+        lambda s, letters: all(any(letter == name for letter in letters) for name in s.names),
+        lambda s, letters: min(name for box in [[letters]] for name in s.names for (*rest,) in box if rest),
+        lambda s, _: choose(name for name in s.names if s.ticket == 1),
+        lambda s, _: any(s.ticket == 1 and name == "c" for name in s.names),
+        lambda s, _: max(name for name in s.names if name in s),
+    ],
+)
+def test_a_generator_with_a_hidden_side_effect_is_refused(reduce, engine):
+    class Reduces(Turns):
+        @may
+        def act(self):
+            self.result = reduce(self, iter("abc"))
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        search(lambda: System(turns=Reduces()), engines=[engine])
+
+
+def test_a_generator_without_side_effects_runs_in_one_order(runs):
+    class Reduces(Turns):
+        @may
+        def act(self):
+            self.result = all(any(name <= other <= self.last for other in self.names) for name in self.names)
+
+    assert (2, 1) == counts(search(lambda: System(turns=Reduces())))
+    assert 1 <= runs.count("act") <= 2
+
+
+@pytest.mark.parametrize(
+    "cls", [Counting, Consuming, Capturing, Intersecting, Catching, Unpacking, CountingLikeAnEnum]
+)
 def test_a_comprehension_with_a_hidden_side_effect_is_still_refused(cls):
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         search(lambda: System(pods=cls()), engines=[COMPILED])

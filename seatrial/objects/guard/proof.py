@@ -262,6 +262,8 @@ def _is_descriptor(name: str, value: object) -> bool:
 def _may_run_implicitly(name: str, value: object) -> bool:
     is_method = isinstance(value, FunctionType | staticmethod | classmethod | MemberDescriptorType)
     module = str(getattr(value, "__module__", "builtins"))
+    if module == "enum" and getattr(value, "fget", None):  # `enum.property` may wrap the model's function
+        module = str(getattr(value.fget, "__module__", "builtins"))  # type: ignore[attr-defined]
     if name == "__new__" or _is_ours(module) or module == "enum" or issubclass(type(value), _DESCRIPTORS):
         return False
     return is_implicitly_called(name, value) or (not is_method and _is_descriptor(name, value))

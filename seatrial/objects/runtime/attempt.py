@@ -99,6 +99,14 @@ class Attempt:
         self.use_shortcuts, self.must_repeat = False, True
 
 
+class _Attempts(set[Attempt]):
+    __hash__ = object.__hash__  # type: ignore[assignment]  # the constants of a code object need one
+
+
+skipping = _Attempts()
+"""The attempts that are now inside a generator expression that has skipped a choice point, in any thread."""
+
+
 def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
     """Yield the plans to compare a run with. `latest` returns that run, then the one for each plan."""
     plans, budget = deque(latest().alternatives()), MAX_COMBINATIONS

@@ -14,6 +14,7 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from functools import partial
 from itertools import chain
+from operator import call
 from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
 from weakref import WeakSet
@@ -23,7 +24,7 @@ from bytecode import Bytecode, Instr, Label
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
-from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.runtime.attempt import running_attempt, skipping
 from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops, watch_operand
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
@@ -35,7 +36,15 @@ from seatrial.objects.runtime.sets import (
     mirror,
     original,
 )
-from seatrial.objects.runtime.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
+from seatrial.objects.runtime.shortcuts import (
+    REDUCERS,
+    for_generators,
+    for_sets,
+    is_simple_generator,
+    may_have_effects,
+    note_effect,
+    note_iterator,
+)
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish
 
@@ -72,6 +81,8 @@ _LOOKAHEAD = 15
 """How many of the following instructions `_translate` may inspect."""
 _IS_311 = sys.version_info < (3, 12)
 _NULL_IS_ON_TOP = sys.version_info >= (3, 13)
+_JUMPS_NEED_BOOLS = sys.version_info >= (3, 13)
+_JUMP_IF_FALSE = "POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE"
 
 _rewritten: dict[int, CodeType] = {}
 """The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
@@ -185,8 +196,10 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
         hooks = _comprehension_hooks(items, simple_loops(code, namespace))
+        effect_hooks = _effect_hooks(items, code)
         program.clear()
         for index, item in enumerate(items):
+            program.extend(effect_hooks.get(index, ()))
             program.extend(hooks.get(index, ()))
             if not isinstance(item, Instr):
                 program.append(item)
@@ -214,9 +227,7 @@ def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, 
                 end += 1
             comprehension = Comprehension()
             operands = [Instr("COPY", 3), Instr("COPY", 3)]  # the list and the iterator
-            own = {
-                index + 1: _apply(watch_operand) for index in range(loop, end) if _is_operand(items[index])
-            }
+            own = {index: _apply(watch_operand) for index in range(loop, end) if _has_operand(items, index)}
             own[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
             own[end] = _apply(comprehension.end)
             for instruction in chain(*own.values()):
@@ -225,9 +236,42 @@ def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, 
     return hooks
 
 
-def _is_operand(item: Any) -> bool:
-    """Return whether an instruction computes a value, other than the function of a call."""
-    return _opname(item) in _PRODUCERS and not (isinstance(item.arg, tuple) and item.arg[0])
+def _effect_hooks(items: list[Any], code: CodeType) -> dict[int, list[Any]]:
+    """Return the calls that notice hidden side effects of simple generators, indexed in the same way."""
+    hooks: dict[int, list[Any]] = {}
+    start = [*map(_opname, items)].index("RESUME")
+    if may_have_effects(code):
+        hooks[start + 1] = _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
+    elif is_simple_generator(code):
+        for index in range(start + 1, len(items)):
+            if _has_operand(items, index) and not _has_own_iterator(items, index):
+                hooks[index] = _while_skipping(_apply(note_iterator))
+    for index, hook in hooks.items():
+        location = next(item.location for item in reversed(items[:index]) if isinstance(item, Instr))
+        for instruction in filter(_opname, hook):
+            instruction.location = location
+    return hooks
+
+
+def _while_skipping(instructions: list[Instr]) -> list[Any]:
+    done = Label()
+    to_bool = [Instr("TO_BOOL")] if _JUMPS_NEED_BOOLS else []
+    return [_constant(skipping), *to_bool, Instr(_JUMP_IF_FALSE, done), *instructions, done]
+
+
+def _has_operand(items: list[Any], index: int) -> bool:
+    """Return whether a new value, other than the function of a call, is on the stack before an item."""
+    previous = items[index - 1]
+    if _opname(items[index]).startswith("UNPACK_"):
+        return True
+    return _opname(previous) in _PRODUCERS and not (isinstance(previous.arg, tuple) and previous.arg[0])
+
+
+def _has_own_iterator(items: list[Any], index: int) -> bool:
+    """Return whether that value is a generator expression's hidden argument, or a new generator."""
+    names = [name for name in map(_opname, items[:index]) if name != "PRECALL"]
+    is_argument = names[-1].startswith("LOAD_FAST") and items[index - 1].arg == ".0"
+    return is_argument or names[-2:] == ["GET_ITER", "CALL"]
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:
@@ -321,7 +365,7 @@ def _adapt_top(following: list[Any]) -> list[Any]:
     is_write = consumer in _ATTRIBUTE_LOADS and _operand(following[0]) in ITEM_MUTATORS
     adapters, done = _WRITE_ADAPTERS if is_write else _ADAPTERS, Label()
     test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
-    skip = Instr("POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE", done)
+    skip = Instr(_JUMP_IF_FALSE, done)
     adapt = [Instr("COPY", 1), *_apply(type), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
     return [*test, skip, *adapt, done]
 

@@ -10,7 +10,7 @@ from typing import Any, Self
 
 from seatrial.objects.inspection.instructions import is_starting_loop
 from seatrial.objects.inspection.origin import is_process
-from seatrial.objects.runtime.attempt import current, in_order, running_attempt, sort_key
+from seatrial.objects.runtime.attempt import current, in_order, running_attempt, skipping, sort_key
 from seatrial.objects.runtime.proxy import Proxy, target_of
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
@@ -92,6 +92,7 @@ class SetIterator:
             if self._size > 1 and (attempt := running_attempt()):
                 if self.feeds_loop and attempt.reducing is sys._getframe(1):
                     attempt.skipped_choices += 1
+                    skipping.add(attempt)
                 else:
                     items = attempt.arrange(items)
             self._remaining = items[::-1]

@@ -9,8 +9,8 @@ from types import CodeType, GeneratorType
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
-from seatrial.objects.inspection.origin import original_code
-from seatrial.objects.runtime.attempt import running_attempt
+from seatrial.objects.inspection.origin import is_generated, original_code
+from seatrial.objects.runtime.attempt import running_attempt, skipping
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
     StateSet,
@@ -44,6 +44,28 @@ def only_computes(ops: Iterable[Instruction], code: CodeType) -> bool:
         unknown_calls -= op.kind is Op.GLOBAL and op.value in _PURE_FUNCTIONS and op.is_called
         unknown_calls -= is_simple_generator(op.value)
     return unknown_calls == 0
+
+
+def may_have_effects(code: CodeType) -> bool:
+    """Return whether a function may change something, should a simple generator call it implicitly."""
+    if is_generated(code) or is_simple_generator(code):
+        return False
+    ops = instructions_of(code)
+    return not only_computes(ops, code) or any(op.family == "store" or op.may_iterate for op in ops)
+
+
+def note_effect() -> None:
+    """Instrumented code calls this on entry to such a function, while `skipping` is not empty."""
+    attempt = running_attempt()
+    if attempt in skipping:
+        attempt.abandon_shortcuts()
+
+
+def note_iterator(value: object) -> object:
+    """Likewise, it calls this with each value in a simple generator. Merely using an iterator changes it."""
+    if hasattr(type(value), "__next__"):
+        note_effect()
+    return value
 
 
 def _ignores_order(function: Any, items: list[Any]) -> bool:
@@ -97,6 +119,8 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
             if not is_safe and attempt.skipped_choices != skipped:
                 attempt.abandon_shortcuts()
             attempt.reducing, attempt.skipped_choices = outer, skipped
+            if not skipped:
+                skipping.discard(attempt)
 
     return reduce
 
