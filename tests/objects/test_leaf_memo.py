@@ -339,7 +339,7 @@ def test_a_generator_without_side_effects_runs_in_one_order(runs):
     class Reduces(Turns):
         @may
         def act(self):
-            self.result = all(any(name <= other <= self.last for other in self.names) for name in self.names)
+            self.result = all(sum(name <= other <= self.last for other in self.names) for name in self.names)
 
     assert (2, 1) == counts(search(lambda: System(turns=Reduces())))
     assert 1 <= runs.count("act") <= 2

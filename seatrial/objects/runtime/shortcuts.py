@@ -57,7 +57,7 @@ def may_have_effects(code: CodeType) -> bool:
 def note_effect() -> None:
     """Instrumented code calls this on entry to such a function, while `skipping` is not empty."""
     attempt = running_attempt()
-    if attempt in skipping:
+    if attempt and attempt in skipping:
         attempt.abandon_shortcuts()
 
 
