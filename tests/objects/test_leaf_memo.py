@@ -3,7 +3,9 @@
 # ruff: noqa: FBT001, RUF012  # an action may take a boolean, and a list as a default is safe in a process
 
 import enum
+from collections import ChainMap, defaultdict
 from copy import deepcopy
+from itertools import count
 
 import pytest
 from outcomes import counts, search, steps
@@ -290,6 +292,22 @@ class CountingLikeAnEnum(Pods):
     evict = Counting.evict
 
 
+class Wrapper:
+    def __init__(self, iterator):
+        self.iterator = iterator
+
+    def __contains__(self, item):
+        return item in self.iterator
+
+
+class Numbering(defaultdict):
+    pass
+
+
+def numbered_first(names, numbers):
+    return choose(name for name in names if numbers[name] == 0)
+
+
 class Turns(Process):
     names = {"a", "b", "c"}
     tickets = 0
@@ -320,6 +338,12 @@ class Turns(Process):
         lambda s, letters: all(name in max(box) for box in [[letters]] for name in s.names),
         lambda s, letters: all(any(letter == name for letter in letters) for name in s.names),
         lambda s, letters: min(name for box in [[letters]] for name in s.names for (*rest,) in box if rest),
+        lambda s, letters: all(name in box for box in [Wrapper(letters)] for name in s.names),
+        lambda s, _: numbered_first(s.names, Numbering(count().__next__)),
+        lambda s, _: numbered_first(s.names, ChainMap(defaultdict(count().__next__))),
+        lambda s, _: min(
+            name for box in [[1, 2, 3]] for name in s.names if max([0], key=box.pop) + len(box) == 2
+        ),
         lambda s, _: choose(name for name in s.names if s.ticket == 1),
         lambda s, _: any(s.ticket == 1 and name == "c" for name in s.names),
         lambda s, _: max(name for name in s.names if name in s),

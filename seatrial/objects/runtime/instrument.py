@@ -43,7 +43,7 @@ from seatrial.objects.runtime.shortcuts import (
     is_simple_generator,
     may_have_effects,
     note_effect,
-    note_iterator,
+    note_operand,
 )
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish
@@ -196,7 +196,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
         hooks = _comprehension_hooks(items, simple_loops(code, namespace))
-        effect_hooks = _effect_hooks(items, code)
+        effect_hooks = _effect_hooks(items, code, namespace)
         program.clear()
         for index, item in enumerate(items):
             program.extend(effect_hooks.get(index, ()))
@@ -236,21 +236,28 @@ def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, 
     return hooks
 
 
-def _effect_hooks(items: list[Any], code: CodeType) -> dict[int, list[Any]]:
+def _effect_hooks(items: list[Any], code: CodeType, namespace: Mapping[str, Any]) -> dict[int, list[Any]]:
     """Return the calls that notice hidden side effects of simple generators, indexed in the same way."""
     hooks: dict[int, list[Any]] = {}
     start = [*map(_opname, items)].index("RESUME")
     if may_have_effects(code):
-        hooks[start + 1] = _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
-    elif is_simple_generator(code):
+        hooks[start + 1] = _note_effect()
+    else:
         for index in range(start + 1, len(items)):
+            previous = items[index - 1]
             if _has_operand(items, index) and not _has_own_iterator(items, index):
-                hooks[index] = _while_skipping(_apply(note_iterator))
+                hooks[index] = _while_skipping(_apply(note_operand))
+            elif _opname(previous) == "LOAD_GLOBAL" and _operand(previous) in namespace:  # hides a built-in
+                hooks[index] = _note_effect()
     for index, hook in hooks.items():
         location = next(item.location for item in reversed(items[:index]) if isinstance(item, Instr))
         for instruction in filter(_opname, hook):
             instruction.location = location
     return hooks
+
+
+def _note_effect() -> list[Any]:
+    return _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
 
 
 def _while_skipping(instructions: list[Instr]) -> list[Any]:

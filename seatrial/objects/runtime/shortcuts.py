@@ -1,11 +1,12 @@
 """Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
 
+from collections import Counter
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import islice
 from operator import lt
-from types import CodeType, GeneratorType
+from types import BuiltinFunctionType, CodeType, FunctionType, GeneratorType, MappingProxyType
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
@@ -19,11 +20,12 @@ from seatrial.objects.runtime.sets import (
     members,
     original,
 )
+from seatrial.support.cleanup import on_finish
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 
 _SETS = StateSet, FrozenStateSet
-_PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "isinstance", "len", "range", "type"}
+_PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range", "type"}
 
 
 def is_simple_generator(code: object) -> bool:
@@ -51,7 +53,9 @@ def may_have_effects(code: CodeType) -> bool:
     if is_generated(code) or is_simple_generator(code):
         return False
     ops = instructions_of(code)
-    return not only_computes(ops, code) or any(op.family == "store" or op.may_iterate for op in ops)
+    return not only_computes(ops, code) or any(
+        op.family in {"store", "delete"} or op.may_iterate for op in ops
+    )
 
 
 def note_effect() -> None:
@@ -61,11 +65,25 @@ def note_effect() -> None:
         attempt.abandon_shortcuts()
 
 
-def note_iterator(value: object) -> object:
-    """Likewise, it calls this with each value in a simple generator. Merely using an iterator changes it."""
-    if hasattr(type(value), "__next__"):
+def note_operand(value: object) -> object:
+    """Likewise, it calls this with each value in all other code. Merely using some values changes them."""
+    is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
+    if not is_pure and _changes_when_used(type(value)):
         note_effect()
     return value
+
+
+@lru_cache(1024, typed=True)
+def _changes_when_used(cls: type) -> bool:
+    """Return whether an instance is an iterator, may fill itself, or may be called as a ``key``."""
+    members = {name: member for base in cls.__mro__ for name, member in vars(base).items()}
+    fills_keys = ("__missing__" in members and cls is not Counter) or cls is MappingProxyType
+    fills_attributes = any(isinstance(member, cached_property) for member in members.values())
+    is_callable = "__call__" in members and not issubclass(cls, type | FunctionType)
+    return "__next__" in members or fills_keys or fills_attributes or is_callable
+
+
+on_finish(_changes_when_used.cache_clear)
 
 
 def _ignores_order(function: Any, items: list[Any]) -> bool:
