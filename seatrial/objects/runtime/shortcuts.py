@@ -68,7 +68,8 @@ def note_effect() -> None:
 def note_operand(value: object) -> object:
     """Likewise, it calls this with each value in all other code. Merely using some values changes them."""
     is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
-    if not is_pure and _changes_when_used(type(value)):
+    cls: type = type(value)
+    if not is_pure and _changes_when_used(cls):
         note_effect()
     return value
 
