@@ -344,6 +344,8 @@ class Turns(Process):
         lambda s, _: min(
             name for box in [[1, 2, 3]] for name in s.names if max([0], key=box.pop) + len(box) == 2
         ),
+        lambda s, _: choose([name for name in s.names if name != me][0] for me in "a"),  # noqa: RUF015
+        lambda s, _: max({len(name): name for name in s.names}[size] for size in [1]),
         lambda s, _: choose(name for name in s.names if s.ticket == 1),
         lambda s, _: any(s.ticket == 1 and name == "c" for name in s.names),
         lambda s, _: max(name for name in s.names if name in s),
@@ -357,6 +359,21 @@ def test_a_generator_with_a_hidden_side_effect_is_refused(reduce, engine):
 
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         search(lambda: System(turns=Reduces()), engines=[engine])
+
+
+@pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
+def test_a_generator_leaves_the_rest_of_the_models_iterator(engine):
+    class Reduces(Turns):
+        @may
+        def act(self):
+            numbers = iter([1, 2, 3])
+            any(number == 1 for number in numbers for _ in self.names)
+            self.result = list(numbers)
+
+    def is_python(turns):
+        return turns.result in (None, [2, 3])
+
+    assert (2, 1) == counts(search(lambda: System(turns=Reduces()), always=is_python, engines=[engine]))
 
 
 def test_a_generator_without_side_effects_runs_in_one_order(runs):

@@ -137,6 +137,11 @@ class Instruction:
         return self.opname in {"CALL_FUNCTION_EX", "FOR_ITER", "GET_ITER", "LIST_EXTEND", "SET_UPDATE"}
 
     @property
+    def starts_inlined_comprehension(self) -> bool:
+        """Whether it saves a variable for a comprehension, which has no frame of its own from Python 3.12."""
+        return self.opname == "LOAD_FAST_AND_CLEAR"
+
+    @property
     def extends_comprehension(self) -> bool:
         """Whether it appends an item to the result of a list comprehension with one loop."""
         return self.opname == "LIST_APPEND" and self.value == 2

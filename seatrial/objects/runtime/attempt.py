@@ -46,6 +46,8 @@ class Attempt:
     reducing: FrameType | None = None
     """The generator expression, if any, whose consumer ignores order."""
     skipped_choices = 0
+    has_fresh_source = False
+    """Whether the newest generator expression loops over a container, so that nothing shares its iterator."""
     is_locating = False
     """Whether to record the locations of choice points, which is slow."""
     is_running = False

@@ -44,6 +44,7 @@ from seatrial.objects.runtime.shortcuts import (
     may_have_effects,
     note_effect,
     note_operand,
+    note_source,
 )
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish
@@ -304,10 +305,12 @@ def _operand(item: Any) -> Any:
     return item.arg[1] if isinstance(item.arg, tuple) else item.arg
 
 
-def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:
+def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:  # noqa: PLR0911  # one case per kind
     """Return the instructions that replace one instruction."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
         return [_constant(instrument_code(item.arg, namespace))]
+    if item.name == "GET_ITER" and _opname(following[0]) in {"PRECALL", "CALL"}:
+        return [*_apply(note_source), item]
     if item.name == "PUSH_EXC_INFO":
         return [item, *_apply(_note_exception)]
     if item.name == "IS_OP":

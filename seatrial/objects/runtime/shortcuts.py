@@ -30,8 +30,10 @@ _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range
 
 def is_simple_generator(code: object) -> bool:
     """Return whether code is a generator expression that assigns nothing and calls only pure built-ins."""
-    is_generator = isinstance(code, CodeType) and code.co_name == "<genexpr>"
-    return is_generator and only_computes(instructions_of(code), code)  # type: ignore[arg-type]
+    if not isinstance(code, CodeType) or code.co_name != "<genexpr>":
+        return False
+    ops = instructions_of(code)
+    return only_computes(ops, code) and not any(op.starts_inlined_comprehension for op in ops)
 
 
 def only_computes(ops: Iterable[Instruction], code: CodeType) -> bool:
@@ -65,8 +67,15 @@ def note_effect() -> None:
         attempt.abandon_shortcuts()
 
 
+def note_source(iterable: object) -> object:
+    """Instrumented code calls this with the outermost iterable of a generator expression."""
+    if attempt := running_attempt():
+        attempt.has_fresh_source = hasattr(type(iterable), "__len__")
+    return iterable
+
+
 def note_operand(value: object) -> object:
-    """Likewise, it calls this with each value in all other code. Merely using some values changes them."""
+    """Like `note_effect`, for each value in all other code. Merely using some values changes them."""
     is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
     cls: type = type(value)
     if not is_pure and _changes_when_used(cls):
@@ -128,9 +137,13 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
             return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
         outer, skipped = attempt.reducing, attempt.skipped_choices
         attempt.reducing, is_safe = generator.gi_frame, False
+        has_fresh_source = attempt.has_fresh_source
         try:
             items = generator if function in (all, any) else [*islice(generator, limit)]
             result = function(items, **kwargs)
+            has_stopped_early = (function is any and result) or (function is all and not result)
+            if has_stopped_early and not has_fresh_source:
+                return result  # the model may still want the rest of its iterator
             # Exhaust the generator: in another order, the remaining items come first and might raise.
             is_safe = attempt.skipped_choices == skipped or _ignores_order(function, list(items))
             return result
