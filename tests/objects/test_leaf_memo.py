@@ -299,6 +299,12 @@ class Wrapper:
     def __contains__(self, item):
         return item in self.iterator
 
+    def __iter__(self):
+        return self.iterator
+
+    def __len__(self):
+        return 3
+
 
 class Numbering(defaultdict):
     pass
@@ -362,12 +368,13 @@ def test_a_generator_with_a_hidden_side_effect_is_refused(reduce, engine):
 
 
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
-def test_a_generator_leaves_the_rest_of_the_models_iterator(engine):
+@pytest.mark.parametrize("wrap", [iter, Wrapper])
+def test_a_generator_leaves_the_rest_of_the_models_iterator(wrap, engine):
     class Reduces(Turns):
         @may
         def act(self):
             numbers = iter([1, 2, 3])
-            any(number == 1 for number in numbers for _ in self.names)
+            any(number == 1 for number in wrap(numbers) for _ in self.names)
             self.result = list(numbers)
 
     def is_python(turns):
@@ -381,6 +388,8 @@ def test_a_generator_without_side_effects_runs_in_one_order(runs):
         @may
         def act(self):
             self.result = all(sum(name <= other <= self.last for other in self.names) for name in self.names)
+            self.result &= any(name == wanted for wanted in ["a", "b"] for name in self.names)
+            self.result &= any(name == "a" for name in self.names)
 
     assert (2, 1) == counts(search(lambda: System(turns=Reduces())))
     assert 1 <= runs.count("act") <= 2

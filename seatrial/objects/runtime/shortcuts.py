@@ -6,7 +6,14 @@ from contextlib import suppress
 from functools import cached_property, lru_cache
 from itertools import islice
 from operator import lt
-from types import BuiltinFunctionType, CodeType, FunctionType, GeneratorType, MappingProxyType
+from types import (
+    BuiltinFunctionType,
+    CodeType,
+    FunctionType,
+    GeneratorType,
+    MappingProxyType,
+    WrapperDescriptorType,
+)
 from typing import Any
 
 from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
@@ -70,8 +77,15 @@ def note_effect() -> None:
 def note_source(iterable: object) -> object:
     """Instrumented code calls this with the outermost iterable of a generator expression."""
     if attempt := running_attempt():
-        attempt.has_fresh_source = hasattr(type(iterable), "__len__")
+        attempt.has_fresh_source = _is_container(type(iterable))
     return iterable
+
+
+def _is_container(cls: type) -> bool:
+    """Return whether a class has a length, and is iterated by C code or by ours, not by the model's."""
+    method = getattr(cls, "__iter__", None)
+    is_ours = isinstance(method, FunctionType) and str(method.__module__).startswith("seatrial.objects.")
+    return hasattr(cls, "__len__") and (is_ours or isinstance(method, WrapperDescriptorType))
 
 
 def note_operand(value: object) -> object:
