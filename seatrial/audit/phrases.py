@@ -118,14 +118,9 @@ def settled(answer: Answer) -> str:
 
 
 def lost_heading(case: Case) -> str:
-    failure = case.failure
-    return (
-        "lost or to evict"
-        if failure.lost and failure.drained
-        else "lost at once"
-        if failure.lost
-        else "to evict"
-    )
+    if not case.failure.lost:
+        return "to evict"
+    return "lost or to evict" if case.failure.drained else "lost at once"
 
 
 def lost(answer: Answer) -> str:

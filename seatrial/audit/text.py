@@ -1,6 +1,7 @@
 """Render an audit as text: a summary of many cases on one screen, or each case in full."""
 
 from collections.abc import Iterator, Sequence
+from shutil import get_terminal_size
 from textwrap import wrap
 
 from seatrial.audit import phrases
@@ -10,9 +11,10 @@ from seatrial.audit.findings import BadOrder, Findings
 from seatrial.audit.grouping import CauseGroup, group_by_cause
 from seatrial.audit.listing import some_of
 from seatrial.audit.scenario import describe_step
+from seatrial.render.lines import WIDTH, terminal_width
+from seatrial.support.printable import printable
 from seatrial.support.text import plural
 
-WIDTH = 110
 _MAX_GROUPS, _MAX_CAUSES, _MAX_ROWS, _MAX_STEPS = 3, 8, 12, 12
 """How much of each list is shown without ``--all``. The report counts what it leaves out."""
 
@@ -28,10 +30,10 @@ def render_text(findings: Findings, *, is_complete: bool = False) -> str:
     cases = findings.cases
     sections = [
         [
-            phrases.headline(findings),  # on one line, which a pipeline may show alone
-            *(line for item in phrases.stated_assumptions(findings) for line in _wrapped(f"- {item}", "  ")),
+            phrases.headline(findings),
+            *(f"  - {item}" for item in phrases.stated_assumptions(findings)),
             f"Cluster: {phrases.size(findings)}",
-            *_wrapped(f"Control plane: {phrases.control_plane(findings)}"),
+            f"Control plane: {phrases.control_plane(findings)}",
         ]
     ]
     if len(cases) > 1:
@@ -42,10 +44,13 @@ def render_text(findings: Findings, *, is_complete: bool = False) -> str:
         sections += [list(_case(case, is_complete=is_complete)) for case in cases]
         order = findings.main_order()
         sections.append(list(_order(order)) if order and order.is_avoidable else [])
-    sections.append([line for note in findings.notes() for line in _wrapped(note)])
+    sections.append(list(findings.notes()))
     if len(cases) > 1 and not is_complete:
         sections[-1].append("For details, add --lose NODE, --drain NODE, --all or --format html.")
-    return "\n\n".join("\n".join(line.replace("\n", "\\n") for line in lines) for lines in sections if lines)
+    text = "\n\n".join("\n".join(line.replace("\n", "\\n") for line in lines) for lines in sections if lines)
+    headline, *body = printable(text).split("\n")
+    heading = _wrapped(headline) if terminal_width() else [headline]  # a pipeline may show that line alone
+    return "\n".join([*heading, *("\n".join(_wrapped(line)) for line in body)])
 
 
 def _groups(all_groups: Sequence[CauseGroup], impact: Impact, limit: int | None) -> Iterator[str]:
@@ -53,12 +58,12 @@ def _groups(all_groups: Sequence[CauseGroup], impact: Impact, limit: int | None)
     if groups:
         yield _HEADINGS[impact]
     for group in groups[:limit]:
-        yield from _wrapped(f"{group.summary}.", "  ")
+        yield f"  {group.summary}."
         if group.workloads:
             yield _fitted("    Affects: ", group.workloads)
         yield _fitted("    After: ", list(group.cases))
         if group.remedy:
-            yield from _wrapped(f"Remedy: {group.remedy}.", "    ")
+            yield f"    Remedy: {group.remedy}."
     if limit is not None and len(groups) > limit:
         yield f"  and {plural(len(groups) - limit, 'more cause')}: add --all"
 
@@ -66,7 +71,7 @@ def _groups(all_groups: Sequence[CauseGroup], impact: Impact, limit: int | None)
 def _fitted(label: str, names: Sequence[str]) -> str:
     """Return a line with as many of some names as fit."""
     lines = [label + some_of(names, limit) for limit in range(min(max(len(names), 2), 12), 1, -1)]
-    return next((line for line in lines if len(line) <= WIDTH), lines[-1])
+    return next((line for line in lines if len(line) <= _width()), lines[-1])
 
 
 def _key(cases: Sequence[Case]) -> Iterator[str]:
@@ -80,9 +85,7 @@ def _key(cases: Sequence[Case]) -> Iterator[str]:
         if answer.recovery is Recovery.ALWAYS and answer.lost == answer.ready_before
     }
     if interrupted:
-        yield from _wrapped(
-            f"Interrupted until replaced, if a single node is lost: {some_of(list(interrupted))}"
-        )
+        yield f"Interrupted until replaced, if a single node is lost: {some_of(list(interrupted))}"
 
 
 def _causes(case: Case, limit: int | None) -> Iterator[str]:
@@ -93,37 +96,35 @@ def _causes(case: Case, limit: int | None) -> Iterator[str]:
     if found:
         yield "Why:"
     for cause, names in list(found.items())[:limit]:
-        yield from _wrapped(f"{some_of(names, 3) + ': ' if names else ''}{cause.reason}.", "  ")
+        yield f"  {some_of(names, 3) + ': ' if names else ''}{cause.reason}."
         if cause.remedy:
-            yield from _wrapped(f"Remedy: {cause.remedy}.", "    ")
+            yield f"    Remedy: {cause.remedy}."
     if limit is not None and len(found) > limit:
         yield f"  and {plural(len(found) - limit, 'more reason')}: add --all"
 
 
 def _case(case: Case, *, is_complete: bool) -> Iterator[str]:
     outcomes = [phrases.writes(case), *([phrases.DRAINS[case.drain]] if case.drain else [])]
-    yield from _wrapped(f"{case.name}: {'; '.join(outcomes)}")
+    yield f"{case.name}: {'; '.join(outcomes)}"
     answers = case.affected if is_complete else case.affected[:_MAX_ROWS]
     rows = [
         (answer.name, phrases.lost(answer), phrases.settled(answer), phrases.recovery(answer))
         for answer in answers
     ]
     if rows:
-        rows.insert(
-            0,
-            (
-                "workload",
-                phrases.lost_heading(case),
-                "ready once settled",
-                "recovers",
-            ),
-        )
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        yield "  " + "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
+        yield from _table(("workload", phrases.lost_heading(case), "ready once settled", "recovers"), rows)
     if len(answers) < len(case.affected):
         yield f"  and {len(case.affected) - len(answers):,} more: add --all"
     yield from _causes(case, None if is_complete else _MAX_CAUSES)
+
+
+def _table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> list[str]:
+    """Align the rows under their headings or, if that is too wide, put each heading before its value."""
+    widths = [max(map(len, column)) for column in zip(headings, *rows, strict=True)]
+    lines = ["  " + "  ".join(map(str.ljust, row, widths)).rstrip() for row in (headings, *rows)]
+    if all(len(line) <= _width() for line in lines):
+        return lines
+    return [f"  {name}: " + ", ".join(map("{} {}".format, headings[1:], cells)) for name, *cells in rows]
 
 
 def _order(order: BadOrder) -> Iterator[str]:
@@ -135,12 +136,12 @@ def _order(order: BadOrder) -> Iterator[str]:
         yield f"  and {plural(len(steps) - _MAX_STEPS, 'more step')}"
 
 
-def _wrapped(text: str, indent: str = "") -> list[str]:
-    return wrap(
-        text,
-        WIDTH,
-        initial_indent=indent,
-        subsequent_indent=f"{indent}  ",
-        break_long_words=False,
-        break_on_hyphens=False,
-    )
+def _width() -> int:
+    """Return the width of the terminal, or the value of ``COLUMNS``, up to the usual maximum."""
+    return min(WIDTH, get_terminal_size((WIDTH, 0)).columns)
+
+
+def _wrapped(line: str) -> list[str]:
+    """Wrap a line with a hanging indent. A name is never split."""
+    indent = " " * (len(line) - len(line.lstrip(" ")) + 2)
+    return wrap(line, _width(), subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)

@@ -82,7 +82,9 @@ def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
     # One empty list is not enough: kubectl cluster-info dump lists the default namespace even without -A.
     expected = max(len(INITIAL_NAMESPACES), len(dump.objects["Namespace"]))
     lacks_lists = len(namespaces) + dump.empty_pod_lists < expected
-    if lacks_lists and (len(namespaces) == 1 or namespaces == ["default", "kube-system"]):
+    # Without -A, kubectl get gives one namespace. Only cluster-info dump, which writes PodLists, gives two.
+    is_default_pair = namespaces == ["default", "kube-system"] and "Pod" in dump.listed
+    if lacks_lists and (len(namespaces) == 1 or is_default_pair):
         yield f"it has only the pods of {' and '.join(namespaces)}; if there are more, add -A to kubectl"
     elif dump.lacks_inventories() and not dump.is_damaged:
         yield "a must-gather has only selected namespaces"

@@ -1,0 +1,45 @@
+"""The text report fits the terminal, and that of the sample asks for no better dump."""
+
+import sys
+
+import pytest
+from audit_helpers import audit, two_nodes
+from console import run_in_process
+
+from seatrial import audit_cluster
+from seatrial.audit.text import render_text
+from seatrial.cli.audit import SAMPLE
+
+
+@pytest.fixture(scope="module")
+def reports():
+    failures = ({}, {"drain": "north-1,north-2"}, {"lose": "zone=east", "drain": "north-1"})
+    return [audit_cluster(SAMPLE, **failure).findings for failure in failures]
+
+
+@pytest.mark.parametrize("width", [60, 80, 100])
+def test_report_fits_the_terminal(reports, monkeypatch, width):
+    monkeypatch.setenv("COLUMNS", str(width))
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    for findings in reports:
+        for is_complete in (False, True):
+            text = render_text(findings, is_complete=is_complete)
+            assert [] == [line for line in text.splitlines() if len(line) > width]
+
+
+def test_table_that_is_too_wide_keeps_its_headings(reports, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "50")
+    words = " ".join(render_text(reports[1]).split())
+    assert "default/web: to evict 2, ready once settled 5/6, recovers never" in words
+
+
+def test_redirected_verdict_stays_on_one_line(tmp_path, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "40")
+    text = str(audit(tmp_path, two_nodes(), drain="a"))
+    assert text.startswith("HOLDS: the cluster survives: drain a, with assumptions\n")
+
+
+def test_sample_asks_for_no_better_dump(capsys):
+    words = " ".join(run_in_process(capsys, "audit", "--sample", "--rolling").out.split())
+    assert "kubectl" not in words
+    assert "partial" not in words
