@@ -346,11 +346,15 @@ class Admission:
 
 @frozen(eq=False)
 class Unmodelled:
-    """What the model leaves out about the replacements of pods, about their evictions, and about nodes."""
+    """What the model leaves out about the replacements of pods, about their evictions, and about nodes.
+
+    `elsewhere` has those doubts of `pods` that do not apply on the node where the pod already runs.
+    """
 
     pods: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
     evictions: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
     nodes: Mapping[str, Sequence[Doubt]] = Factory(dict)
+    elsewhere: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
 
 
 @frozen

@@ -12,6 +12,7 @@ from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import controller_of
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import claims_of
+from seatrial.audit.model.problem import Phase
 
 _EMPTY = Fields({}, "")
 _NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")
@@ -28,12 +29,15 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
     of_evictions = _budget_doubts(budgets)
     of_nodes = {name: list(_node_doubts(node)) for (_, name), node in objects["Node"].items()}
     repelling: dict[Doubt, None] = {}
+    elsewhere = {}
     in_controller = cache(_in_controller)
     for pod in pods:
         running = objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
         controller = controller_of(objects, pod)
         unread = [*unread_fields(running["spec"], "PodSpec", "pod"), *_in_annotations(running)]
         unread += _in_volumes(objects, pod, running, controller)
+        if pod.phase is Phase.READY:
+            elsewhere[pod] = [doubt for doubt, row in unread if row and row.is_about_host]
         if pod.workload and controller:
             kind = pod.workload.kind
             top = objects[kind].get((pod.namespace, pod.workload.name.rpartition("/")[2]), _EMPTY)
@@ -51,7 +55,7 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
         for doubt in _creation_doubts(objects, pod.namespace, running, controller):
             of_pods[pod].append(doubt)
     nodes = {name: [*doubts, *repelling] for name, doubts in of_nodes.items()}
-    return Unmodelled(dict(of_pods), dict(of_evictions), nodes)
+    return Unmodelled(dict(of_pods), dict(of_evictions), nodes, elsewhere)
 
 
 def _budget_doubts(budgets: Sequence[DisruptionBudget]) -> defaultdict[Pod, list[Doubt]]:

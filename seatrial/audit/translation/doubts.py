@@ -17,7 +17,10 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
         yield workload.doubt
     if workload.kind == Kind.POD and pod.node:
         return
-    yield from index.cluster.unmodelled.pods.get(pod, ())
+    unmodelled = index.cluster.unmodelled
+    has_one_node = len(index.cluster.nodes) == 1  # a surge node counts as another
+    refuted = unmodelled.elsewhere.get(pod, ()) if has_one_node else ()
+    yield from (doubt for doubt in unmodelled.pods.get(pod, ()) if doubt not in refuted)
     yield from spec.doubts
     if pod in index.maybe_repelled or any(
         index.pods.select(term.uncertain, term.selector) for term in spec.affinity
