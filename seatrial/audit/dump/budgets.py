@@ -14,7 +14,7 @@ from seatrial.audit.model.problem import Phase
 from seatrial.audit.pod_index import PodIndex
 from seatrial.audit.selectors import NOTHING, matches
 
-_AMOUNT = re.compile(r"(\d{1,10})(%?)", re.ASCII)
+_PERCENTAGE = re.compile(r"(\d{1,10})%", re.ASCII)
 
 
 def read_budgets(
@@ -95,8 +95,8 @@ def _expected_pods(budget: Fields, owners: Collection[Workload | None]) -> int |
 
 def _desired(spec: Fields, expected: int) -> int:
     name = "maxUnavailable" if "maxUnavailable" in spec else "minAvailable"
-    match = _AMOUNT.fullmatch(spec.text(name, "0"))
-    if match is None:
-        raise spec.invalid(name, "a number or a percentage")
-    amount = -(-int(match[1]) * expected // 100) if match[2] else int(match[1])  # both kinds round up
+    if percentage := _PERCENTAGE.fullmatch(spec.text(name)):
+        amount = -(-int(percentage[1]) * expected // 100)  # both kinds round up
+    elif (amount := spec.integer(name, expected="a number or a percentage")) < 0:
+        raise spec.invalid(name, "at least 0")
     return max(expected - amount, 0) if name == "maxUnavailable" else amount

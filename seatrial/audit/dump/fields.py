@@ -3,12 +3,13 @@
 import re
 from collections.abc import Mapping
 from datetime import UTC, datetime
+from fractions import Fraction
 from typing import Any
 
 from seatrial.audit.dump.quantity import thousandths
 from seatrial.core.errors import WrongUsage
 
-_INTEGER = re.compile(r"[+-]?\d{1,19}", re.ASCII)
+_NUMBER = re.compile(r"[+-]?\d{1,19}(?:\.\d{0,40})?(?:[eE][+-]?\d{1,2})?", re.ASCII)
 
 
 class Fields:
@@ -52,12 +53,14 @@ class Fields:
         mapping = self[name]
         return {key: mapping.text(key) for key in mapping.content}
 
-    def integer(self, name: str, default: int = 0) -> int:
+    def integer(self, name: str, default: int = 0, *, expected: str = "an integer") -> int:
+        """Return a whole number. A collector may have written it as a float, such as ``2e+09``."""
         if name not in self:
             return default
-        if not _INTEGER.fullmatch(self.text(name)):
-            raise self.invalid(name, "an integer")
-        return int(self.text(name))
+        text = self.text(name)
+        if not _NUMBER.fullmatch(text) or (number := Fraction(text)).denominator != 1:
+            raise self.invalid(name, expected)
+        return int(number)
 
     def flag(self, name: str) -> bool:
         value = self.text(name, "false").lower()

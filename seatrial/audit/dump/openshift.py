@@ -76,7 +76,7 @@ def _context_settings(context: Fields) -> Iterator[tuple[str, object]]:
             yield name, context.flag(name)
     for name in ("runAsUser", "runAsGroup", "fsGroup", "procMount"):
         if name in context:
-            yield name, context.text(name)
+            yield name, context.text(name) if name == "procMount" else context.integer(name)
     for name in ("seLinuxOptions", "seccompProfile", "appArmorProfile"):
         yield from ((name, option) for option in context.text_map(name).items())
     yield from (("capabilities", name) for name in context["capabilities"].texts("add"))

@@ -141,8 +141,7 @@ def _node_selectors(spec: Fields) -> Iterator[NodeSelector]:
 
 def _toleration(toleration: Fields) -> Toleration:
     value = toleration.text("value") if toleration.text("operator", "Equal") == "Equal" else None
-    limit = str(toleration.content.get("tolerationSeconds"))
-    seconds = int(limit) if limit.isdecimal() and len(limit) < 20 else 0  # a negative one means 0
+    seconds = max(toleration.integer("tolerationSeconds"), 0)
     return Toleration(
         toleration.text("key"), toleration.text("effect"), value, "tolerationSeconds" in toleration, seconds
     )

@@ -42,7 +42,7 @@ class Hook:
         resource, _, subresource = request.resource.partition("/")
         wanted = {
             "operations": {request.operation, "*"},
-            "apiGroups": {request.group, "*"},
+            "apiGroups": {request.group, request.group or "null", "*"},  # Rancher writes "null" for ""
             "resources": {
                 f"{name}/{part}".removesuffix("/") for name in (resource, "*") for part in (subresource, "*")
             },
