@@ -45,6 +45,30 @@ PLURALS = {
     "pdbs": "PodDisruptionBudget",
 }
 
+SIGNS = {
+    "spec.containers": "Pod",
+    "spec.template.spec.containers": "Deployment ReplicaSet StatefulSet DaemonSet Job ReplicationController",
+    "status.nodeInfo": "Node",
+    "status.allocatable": "Node",
+    "spec.minAvailable": "PodDisruptionBudget",
+    "spec.maxUnavailable": "PodDisruptionBudget",
+    "spec.hard": "ResourceQuota",
+    "spec.limits": "LimitRange",
+    "spec.finalizers": "Namespace",
+    "spec.clusterIP": "Service",
+    "spec.accessModes": "PersistentVolumeClaim PersistentVolume",
+    "spec.drivers": "CSINode",
+    "spec.attacher": "VolumeAttachment",
+    "spec.matchConstraints": "ValidatingAdmissionPolicy MutatingAdmissionPolicy",
+    "spec.policyName": "ValidatingAdmissionPolicyBinding MutatingAdmissionPolicyBinding",
+    "webhooks": "ValidatingWebhookConfiguration MutatingWebhookConfiguration",
+    "value": "PriorityClass",
+    **dict.fromkeys(("secrets", "imagePullSecrets", "automountServiceAccountToken"), "ServiceAccount"),
+}
+"""The fields that give away an object without a kind, and the kinds that have them."""
+
+COMMON_KEYS = frozenset({"apiVersion", "kind", "items", "metadata", "spec", "status"})
+
 _CLUSTER_SCOPED = frozenset(
     {
         "Node",
@@ -64,7 +88,7 @@ Objects: TypeAlias = defaultdict[str, dict[Name, Fields]]
 
 
 class NotObjectsError(WrongUsage):
-    """A file is valid JSON or YAML, but holds something else."""
+    """A file is valid JSON or YAML, but holds something else, or only one page of a list."""
 
 
 def is_built_in(reference: Fields, kind: str) -> bool:
@@ -88,7 +112,7 @@ def add_objects(objects: Objects, items: Iterable[tuple[str, Fields]], file: str
         objects[kind][namespace, name] = Fields(item.content, f"{file}: {kind} {qualified}: ")
 
 
-def built_in_items(
+def built_in_items(  # noqa: C901  # one branch for each thing that a file may hold
     documents: list[Any], file: str, listed: set[str], implied_kind: str = ""
 ) -> Iterator[tuple[str, Fields]]:
     """Yield each object that is read, with its kind. A list such as ``PodList`` adds its kind to `listed`."""
@@ -100,13 +124,14 @@ def built_in_items(
         if isinstance(value, list):
             stack += [(item, implied) for item in reversed(value)]
             continue
-        item = Fields(value if isinstance(value, dict) else {}, f"{file}: ")
+        is_object = isinstance(value, dict) and not isinstance(value.get("kind"), dict | list)
+        item = Fields(value if is_object else {}, f"{file}: ")
         kind = item.text("kind")
         if "items" in item.content and (kind.endswith("List") or "List".startswith(kind)):
-            _check_whole(item, file)
             inner = kind.removesuffix("List") or _linked_kind(item) or implied
             # The version of a plain List says nothing about its items.
             if kind == "List" or inner not in GROUPS or is_built_in(item, inner):
+                _check_whole(item, inner, file)
                 listed.add(inner)
                 stack.append((value["items"] or [], inner))
         elif kind == "Status" and item.text("status") == "Failure":
@@ -116,16 +141,58 @@ def built_in_items(
         elif kind == "Table" and "rows" in item.content:
             raise WrongUsage(f"{file} holds a table in place of objects; use {DUMP_COMMAND}")
         elif not (kind or (implied and "metadata" in item)):
-            raise NotObjectsError(f"{file} holds something other than Kubernetes objects; use {DUMP_COMMAND}")
+            raise NotObjectsError(
+                f"{file} holds something other than Kubernetes objects with a kind; use {DUMP_COMMAND}"
+            )
+        elif "metadata" not in item and any(name.startswith(kind) for name in GROUPS):  # it may be cut short
+            raise NotObjectsError(f"{file} has a {kind} without a name; create it with {DUMP_COMMAND}")
         elif is_built_in(item, kind or implied):
             yield kind or implied, item
 
 
-def _check_whole(listing: Fields, file: str) -> None:
+def _check_whole(listing: Fields, inner: str, file: str) -> None:
     if "apiVersion" in listing and not listing.text("kind").endswith("List"):  # it follows the items
         raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
-    if listing["metadata"].text("continue"):
-        raise WrongUsage(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
+    # A list that does not show its kind may be one of pods.
+    if _is_page(listing.content) and any(held_kinds([listing.content], inner or "Pod")):
+        raise NotObjectsError(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
+
+
+def _is_page(listing: object) -> bool:
+    return _field(listing, "metadata.continue") not in (None, "", "null")  # Rancher writes "null" for ""
+
+
+def held_kinds(documents: list[Any], default: str) -> Iterator[str]:
+    """Yield the kinds that are read and that some data may hold, at any depth outside other objects."""
+    stack = [(document, default) for document in documents]
+    while stack:
+        value, implied = stack.pop()
+        if isinstance(value, list):
+            stack += [(item, implied) for item in value]
+        elif isinstance(value, dict):
+            stated = str(value.get("kind") or "").removesuffix("List")
+            yield from (kind for kind in _kinds_of(value, stated, implied) if kind in GROUPS)
+            if not _field(value, "metadata.name"):
+                stack += [(item, stated or implied) for item in value.values()]
+
+
+def _kinds_of(value: dict[str, Any], stated: str, implied: str) -> list[str]:
+    """Return the kind that an object states, or else those that its fields allow. A reference has none."""
+    if stated and value.keys() & {"metadata", "spec", "items"}:
+        version = Fields({"apiVersion": str(value.get("apiVersion") or "")}, "")
+        return [stated] if is_built_in(version, stated) else []
+    for path, names in SIGNS.items():
+        if _field(value, "metadata.name") and _field(value, path) is not None:
+            return [implied] if implied in names.split() else names.split()
+    if "items" in value:  # they speak for their list, unless they are on a later page
+        return [implied] if _is_page(value) and not value["items"] else []
+    return [implied] if value.keys() & {"apiVersion", "metadata"} and COMMON_KEYS.issuperset(value) else []
+
+
+def _field(value: object, path: str) -> object:
+    for name in path.split("."):
+        value = value.get(name) if isinstance(value, dict) else None
+    return value
 
 
 def kind_named(plural: str) -> str:

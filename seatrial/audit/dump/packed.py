@@ -3,7 +3,9 @@
 import bz2
 import gzip
 import io
+import json
 import lzma
+import re
 import tarfile
 import zipfile
 import zlib
@@ -13,7 +15,9 @@ from typing import IO, Any
 
 from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile
+from seatrial.audit.dump.objects import built_in_items
 from seatrial.audit.dump.tables import bare_names, named_objects
+from seatrial.core.errors import WrongUsage
 
 _DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
     b"\x1f\x8b": gzip.open,
@@ -22,35 +26,41 @@ _DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
 }
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06")
 _UNSUPPORTED = (b"\x28\xb5\x2f\xfd", b"7z\xbc\xaf", b"Rar!\x1a")
-# Hypothesis would take a literal of eight bytes for a seed, which changes seeded runs.
-_WORDS = tuple(word.encode() for word in ("kind", "items", "NAME ", "metadata", "k\0i\0n\0d", ".txt\0"))
-_SIGNS = (*_DECOMPRESSORS, *_ZIP, *_UNSUPPORTED, *_WORDS)
 _ERRORS = (OSError, EOFError, RuntimeError, ValueError, zlib.error, lzma.LZMAError)
 _MAX_DEPTH = 8
 
 
-def may_hold_objects(data: bytes, *, is_compressed: bool) -> bool:
+def is_packed(data: bytes) -> bool:
+    return data.startswith((*_ZIP, *_DECOMPRESSORS, *_UNSUPPORTED)) or documents.is_tar(data)
+
+
+def may_hold_objects(data: bytes, *, is_compressed: bool, name: str = "") -> bool:
     """Return whether a file shows objects once it is unpacked, or cannot be unpacked."""
     size = 0
     try:
-        for name, content in _unpacked("", data, depth=0):
+        for member, content in _unpacked(name, data, depth=0):
             size += len(content)
-            if size > documents.MAX_BYTES or _shows_objects(name, content):
+            if size > documents.MAX_BYTES or _shows_objects(_entry(member), content):
                 return True
     except (*_ERRORS, zipfile.BadZipFile, tarfile.TarError):
         return True
-    return is_compressed and not data.startswith((*_ZIP, *_DECOMPRESSORS))
+    return is_compressed and not is_packed(data)
 
 
-def _shows_objects(name: str, data: bytes) -> bool:
-    if data.startswith((*_ZIP, *_DECOMPRESSORS)) or documents.is_tar(data):
+def _shows_objects(file: BundleFile, data: bytes) -> bool:
+    if is_packed(data):
         return False  # its members are judged one by one
-    # A table, or a list of a support bundle, may have its kind only in its path.
-    if kind := relevance.promised_kind(_entry(name)):
-        text = data.decode(errors="replace")
-        if '"metadata"' in text or any(named_objects(text, kind)) or any(bare_names(text, kind)):
-            return True
-    return relevance.shows_objects(data)
+    text = data.decode(json.detect_encoding(data), "replace")
+    kind = relevance.promised_kind(file)  # a table may have its kind only in its path
+    if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
+        return True
+    is_collected = relevance.is_data(file) or (relevance.looks_collected(text) and (kind or text.strip()))
+    if not is_collected or relevance.is_null(text):
+        return relevance.shows_objects(data)
+    try:
+        return bool(list(built_in_items(documents.parse_documents(text, file.label), file.label, set())))
+    except WrongUsage as error:
+        return relevance.is_damaged_part(file, text, error)
 
 
 def _unpacked(name: str, data: bytes, depth: int) -> Iterator[tuple[str, bytes]]:
@@ -70,15 +80,13 @@ def _members(name: str, data: bytes) -> Iterator[tuple[str, IO[bytes]]]:
         with zipfile.ZipFile(stream) as archive:
             yield from ((member.filename, archive.open(member)) for member in archive.infolist())
     elif documents.is_tar(data):
-        if any(sign in data for sign in _SIGNS):  # far faster than parsing its headers
-            with tarfile.open(mode="r:", fileobj=stream, ignore_zeros=True) as tar:
-                for entry in tar:
-                    if entry.isfile() and (content := tar.extractfile(entry)):
-                        yield entry.name, content
-    else:
-        yield from (
-            (name, unpack(stream)) for magic, unpack in _DECOMPRESSORS.items() if data.startswith(magic)
-        )
+        with tarfile.open(mode="r:", fileobj=stream, ignore_zeros=True) as tar:
+            for entry in tar:
+                if entry.isfile() and (content := tar.extractfile(entry)):
+                    yield entry.name, content
+    for magic, unpack in _DECOMPRESSORS.items():
+        if data.startswith(magic):
+            yield re.sub(r"\.(?:gz|bz2|xz)$", "", name), unpack(stream)
 
 
 def _entry(name: str) -> BundleFile:

@@ -10,7 +10,7 @@ from typing import Any
 
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents, without_logs
-from seatrial.audit.dump.objects import GROUPS, PLURALS, NotObjectsError
+from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
 
 HEAD_BYTES = 4096
@@ -47,17 +47,20 @@ _OTHER_KINDS = re.compile(
 )
 """Unread kinds whose names contain that of a read one. A singular, like ``api-service``, may be an object."""
 
+_SIGN = re.compile("|".join(rf'\b{path.rpartition(".")[2]}"?:' for path in SIGNS))
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
-_OBJECTS = re.compile(r"""^(?:- |[\[{][\[{\s]{0,20})?"?(?:apiVersion|kind|items)"?:""", re.MULTILINE)
+_OBJECTS = re.compile(r"""^(?:- |[\[{][\[{\s]{0,20})?"?(?:apiVersion|kind|items|metadata)"?:""", re.MULTILINE)
 _LIST = re.compile(
     r"""(?:\s*(?:#.*\n|---))*[\s{]*(?:"?apiVersion"?:\s*"?v1[",\s]+"?items|"?kind"?:\s*"?List)\b"""
 )
 """The start of a list that may mix kinds."""
 _FAILURE = re.compile(
-    r"^E\d{4} |\b(?:errors?|forbidden|unauthorized|timed out|denied|refused|not found)\b", re.IGNORECASE
+    r"^E\d{4} |\b(?:errors?|forbidden|unauthorized|timed out|denied|refused|not found|(?:unable|failed) to"
+    r'|deadline exceeded)\b(?!"?:\s*(?:0\b|null|false|\[\]|\{\}|""))',
+    re.IGNORECASE,
 )
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
@@ -153,7 +156,18 @@ def promised_kind(file: BundleFile) -> str:
 
 def looks_collected(text: str) -> bool:
     """Return whether a text is what a request for objects leaves: the objects, an error or nothing."""
-    return bool(re.match(r'\s*\Z|[\s\[]*\{\s*"', text) or _OBJECTS.search(text) or KUBECTL_ERROR.search(text))
+    has_objects = re.match(r'[\s\[]*\{\s*"', text) or _OBJECTS.search(text)
+    return bool(has_objects or KUBECTL_ERROR.search(text) or _ends_in_first_key(text))
+
+
+def _ends_in_first_key(text: str) -> bool:
+    """Return whether a text is empty, or only the first characters of an object or a list."""
+    return any(f"{key}:".startswith(text.strip("[{- \t\r\n\0")) for key in COMMON_KEYS)
+
+
+def is_null(text: str) -> bool:
+    """Return whether a text is an empty list as Go writes it, in JSON or YAML."""
+    return text.strip(". \t\r\n") == "null"
 
 
 def reports_failure(text: str) -> bool:
@@ -169,35 +183,26 @@ def shows_objects(data: bytes, *, at_start: bool = False) -> bool:
 
 
 def contains_objects(documents: list[Any], subject: str) -> bool:
-    """Return whether data has an object that is read, at any depth. `subject` is the default kind."""
-    stack = list(documents)
-    while stack:
-        value = stack.pop()
-        if isinstance(value, list):
-            stack += value
-        elif isinstance(value, dict):
-            kind = str(value.get("kind", subject)).removesuffix("List")
-            if kind in GROUPS and "metadata" in value:
-                return True
-            stack += [value.get("items")] if "metadata" in value else value.values()
-    return False
+    """Return whether data may have an object that is read, at any depth. `subject` is the default kind."""
+    return any(held_kinds(documents, subject))
 
 
 def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
     """Return whether a file that cannot be read as objects was meant to hold some of the dump's."""
+    subject = kind_in_path(file)
     if isinstance(error, NotObjectsError):
-        subject = kind_in_path(file)
         parsed = parse_documents(without_logs(text)[0], file.label)
-        is_plain_text = any(isinstance(document, str) for document in parsed)
-        return bool(subject and is_plain_text) or contains_objects(parsed, subject)
+        return contains_objects(parsed, subject) or bool(subject and _ends_in_first_key(text))
     mentioned = [kind for kind in _KIND.findall(_REFERENCE.sub("", text)) if kind != "List"]
     is_refusal = "Status" in mentioned or KUBECTL_ERROR.search(text)
-    if kind_in_path(file) or (is_refusal and PLURALS.keys() & (mentioned + _REFUSED.findall(text))):
+    if subject or (is_refusal and PLURALS.keys() & (mentioned + _REFUSED.findall(text))):
         return True
     name = resource_name(file.path).replace("-", "")
     if any(name in {f"{kind.lower()}s", f"{kind.lower()}es"} for kind in mentioned):
         return False  # its name and its content agree on another kind, which only refers to ours
-    return bool(GROUPS.keys() & mentioned or (_LIST.match(text) and not is_refusal))
+    header, _, body = text.partition("metadata")
+    has_signs = _SIGN.search(body) and not _KIND.search(header)
+    return bool(GROUPS.keys() & mentioned or has_signs or (_LIST.match(text) and not is_refusal))
 
 
 def _kind_word(name: str) -> str:

@@ -15,9 +15,10 @@ from seatrial.audit.dump.objects import (
     Objects,
     add_objects,
     built_in_items,
+    held_kinds,
     kind_named,
 )
-from seatrial.audit.dump.packed import may_hold_objects
+from seatrial.audit.dump.packed import is_packed, may_hold_objects
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
@@ -93,7 +94,7 @@ def read_dump(sources: Iterable[Source]) -> Dump:
     for kind, file in dump.described.items():
         if not dump.has(kind):
             raise WrongUsage(
-                f"{file} holds text in place of objects, and no other file has a {kind}; "
+                f"{file} holds something other than Kubernetes objects, and no other file has a {kind}; "
                 f"{DUMP_AGAIN}, or remove the file if it is unrelated"
             )
     _compare_tables(dump)
@@ -206,11 +207,12 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
     try:
         text = _text_of(file, data)
     except WrongUsage:
-        is_packed = file.path.suffix.lower() in _COMPRESSED
-        is_named = relevance.kind_in_path(file) and (relevance.is_data(file) or relevance.promised_kind(file))
-        if is_named or (relevance.is_data(file) and not is_packed):
-            raise
-        if may_hold_objects(data, is_compressed=is_packed):
+        is_named = relevance.promised_kind(file) or relevance.is_data(file)
+        if is_named and relevance.kind_in_path(file) and not is_packed(data):
+            raise  # its content tells nothing
+        if may_hold_objects(data, is_compressed=file.path.suffix.lower() in _COMPRESSED, name=file.name):
+            if is_named:
+                raise
             dump.add_damage(f"{file.name} may hold objects but is not text; unpack, convert or remove it")
         return None
     if relevance.is_error_list(file):
@@ -221,7 +223,8 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
 
 
 def _text_of(file: BundleFile, data: bytes) -> str:
-    if file.path.suffix.lower() in _COMPRESSED:
+    is_cut_in_signature = file.path.suffix.lower() in _COMPRESSED and len(data) < len(b"PK\x03\x04")
+    if is_packed(data) or is_cut_in_signature:
         raise WrongUsage(f"{file.label} is compressed; decompress it")
     return documents.decode(data, file.label)
 
@@ -256,8 +259,10 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
         kind = kind_named(relevance.resource_name(file.path))
         listed = {kind}
         try:
-            parsed = [[]] if subject and text.strip() == "null" else _parse(dump, text, file.label, kind)
-            items = list(built_in_items(parsed, file.label, listed, kind))
+            parsed = [[]] if relevance.is_null(text) else _parse(dump, text, file.label, kind)
+            # The path gives a kind to objects that lack one, unless their fields contradict it.
+            implied = kind if set(held_kinds(parsed, kind)) == {kind} else ""
+            items = list(built_in_items(parsed, file.label, listed, implied))
         except WrongUsage as error:
             if relevance.is_damaged_part(file, text, error):
                 raise
@@ -277,7 +282,7 @@ def _note_other_text(dump: Dump, file: BundleFile, text: str, subject: str) -> N
     is_failure = not rows and relevance.reports_failure(text)
     if not (rows or is_failure) and relevance.promised_kind(file):
         dump.mentioned |= dict.fromkeys(bare_names(text, subject), file.name)
-    if is_failure or any(kind == subject for kind, _, _ in rows) or relevance.promised_kind(file):
+    if is_failure or any(kind == subject for kind, _, _ in rows):
         dump.described[subject] = file.label
     if is_failure and (relevance.promised_kind(file) or relevance.is_data(file)):
         raise WrongUsage(f"{file.label} holds an error in place of objects; dump it again")

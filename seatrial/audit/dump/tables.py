@@ -12,7 +12,7 @@ _DESCRIBED = re.compile(r"^Name:[ \t]+(\S+)\s*\n(?:Namespace:\s+(\S+)|Roles:|Lab
 _HEADER = re.compile(r"(NAMESPACE\s+)?NAME(?:\s|$)")
 _ROW = re.compile(r"([a-z0-9][a-z0-9./-]*)(?:\s+([a-z0-9][a-z0-9./-]*))?(?:\s|$)")
 _AGE = re.compile(r"\s\s(?:\d+[smhdy])+(?:\s|$)|\s\d+[smhdy]$")
-_NAME = re.compile(r"(?:([a-z0-9.-]+)/)?(?!\d+$)([a-z0-9][a-z0-9.-]*)")
+_NAME = re.compile(r"(?:([a-z0-9.-]+)/)?(?!(?:\d+(?:\.\d+)?|true|false|null)$)([a-z0-9][a-z0-9.-]*)")
 _NAMESPACE = re.compile(r'"namespace":\s*"([a-z0-9-]+)"')
 _UNSTABLE_POLICIES = re.compile(
     r"^mutatingadmissionpolicies +\S+/v1(?:alpha|beta)"

@@ -1,0 +1,178 @@
+"""The content of a bundle's file decides whether it matters. Shapes are crossed with names and containers."""
+
+import json
+import re
+from itertools import product
+
+import pytest
+import yaml
+from audit_helpers import audit, two_nodes
+from audit_objects import as_list, budget, container, node, workload, write_dump
+from test_audit_uncollected import packed
+
+from seatrial import WrongUsage, audit_cluster
+from seatrial.audit.dump.sources import read_dump
+
+POD = two_nodes()[-1]
+BUDGET = budget("web", {"app": "web"}, minAvailable=1)
+SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}}
+LONGHORN_NODE = {"apiVersion": "longhorn.io/v1beta2", "kind": "Node", "metadata": {"name": "c"}}
+
+
+def without_kind(item):
+    return {key: value for key, value in item.items() if key not in {"apiVersion", "kind"}}
+
+
+def page(items, position="eyJ2IjoxfQ", **fields):
+    return as_list(items) | {"metadata": {"continue": position}} | fields
+
+
+UNRELATED = {
+    "number": 1.5,
+    "flag": True,
+    "null": None,
+    "sentence": "All is well.",
+    "empty mapping": {},
+    "nested arrays": [["one", "two"]],
+    "counts": {"running": 3, "errors": 0},
+    "numbers as items": {"items": [1, 2]},
+    "report": {"metadata": {"version": 1}, "results": []},
+    "kind that is a mapping": {"kind": {"Pod": 3}},
+    "references": [{"apiVersion": "v1", "kind": "Pod", "name": "web-0"}],
+    "role binding": [{"metadata": {"name": "r"}, "subjects": [{"kind": "ServiceAccount", "name": "s"}]}],
+    "event": [{"metadata": {"name": "e"}, "involvedObject": {"kind": "Pod", "name": "web-0"}}],
+    "wrapped secret": {"result": SECRET},
+    "wrapped custom node": {"result": LONGHORN_NODE},
+    "page of secrets": page([SECRET]),
+    "typed page of secrets": page([without_kind(SECRET)], kind="SecretList"),
+    "empty page of secrets": page([], kind="SecretList"),
+    "page of custom nodes": page([LONGHORN_NODE]),
+    "empty list of Rancher": page([], "null"),
+}
+UNREADABLE = {
+    "page": page([POD]),
+    "mixed page": page([SECRET, BUDGET]),
+    "page without kinds": page([without_kind(POD)]),
+    "typed page": page([without_kind(POD)], kind="PodList"),
+    "empty typed page": page([], kind="PodList"),
+    "wrapped": {"result": [BUDGET]},
+    "wrapped beside metadata": {"metadata": {"version": 1}, "results": [node("c")]},
+    "wrapped without a kind": {"result": without_kind(BUDGET)},
+    "budget without a kind": [without_kind(BUDGET)],
+    "after other data": [["one"], POD],
+}
+STEMS = ["more", "pods", "nodes/a", "config/namespaces_with_uids", "cluster-resources/jobs/shop", "services"]
+FORMATS = {"json": json.dumps, "yaml": yaml.safe_dump}
+CONTAINERS = ["{}", "{}.gz -", "nodes/a.zip {}", "pods.tar.gz {}"]
+
+
+def is_harmless(directory, nesting, text):
+    """Return whether a directory with one file neither is refused, prevents a pass, nor yields objects."""
+    names = nesting.split()
+    path = directory / names[0]
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(packed(names, text.encode()))
+    try:
+        dump = read_dump([directory])
+    except WrongUsage as error:
+        if path.name not in str(error):
+            raise
+        return False
+    finally:
+        path.unlink()
+    return not (dump.is_damaged or any(dump.objects.values()))
+
+
+def outcomes(directory, value):
+    """Return where a value is harmless, and where it is not."""
+    found = {True: [], False: []}
+    for stem, suffix, form in product(STEMS, FORMATS, CONTAINERS):
+        nesting = form.format(f"{stem}.{suffix}")
+        found[is_harmless(directory, nesting, FORMATS[suffix](value))].append(nesting)
+    return found
+
+
+@pytest.mark.slow_except("nested arrays", "role binding", "empty list of Rancher")
+@pytest.mark.parametrize("shape", UNRELATED)
+def test_unrelated_data_is_harmless_under_any_name(tmp_path, shape):
+    assert [] == outcomes(tmp_path, UNRELATED[shape])[False]
+
+
+@pytest.mark.slow_except("mixed page", "budget without a kind")
+@pytest.mark.parametrize("shape", UNREADABLE)
+def test_unreadable_objects_are_noticed_under_any_name(tmp_path, shape):
+    assert [] == outcomes(tmp_path, UNREADABLE[shape])[True]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("form", CONTAINERS)
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_list_that_is_cut_anywhere_is_noticed(tmp_path, suffix, form):
+    """Under another name, it is noticed once the text shows its kind."""
+    text = FORMATS[suffix](as_list([BUDGET])).rstrip()
+    shown = text.index("PodDisruptionBudget") + len("PodDisruptionBudget")
+    for stem, start in (("pdb", 0), ("more", shown)):
+        nesting = form.format(f"{stem}.{suffix}")
+        assert [] == [end for end in range(start, len(text)) if is_harmless(tmp_path, nesting, text[:end])]
+
+
+def test_cut_list_without_kinds_is_noticed_by_its_fields(tmp_path):
+    assert not is_harmless(tmp_path, "more.json", json.dumps([without_kind(POD)]).removesuffix("}]"))
+
+
+def test_objects_without_a_kind_are_not_read_as_the_kind_in_their_path(tmp_path):
+    (tmp_path / "services.json").write_text(json.dumps([without_kind(BUDGET)]))
+    with pytest.raises(WrongUsage, match="objects with a kind"):
+        read_dump([tmp_path])
+
+
+@pytest.mark.parametrize(
+    "nesting",
+    ["nodes/a.zip a/logs/kernel.log", "pods.zip notes.txt", "jobs.tar.gz a", "nodes.txt", "pdb.gz -"],
+)
+def test_unrelated_text_is_harmless(tmp_path, nesting):
+    assert is_harmless(tmp_path, nesting, "Linux version 6.1 (Debian)\n")
+
+
+@pytest.mark.parametrize("content", [b"", b"PK", b"\xff\x01 not an archive", b"\x1f\x8b\x08"])
+def test_damaged_archive_may_hold_objects(tmp_path, content):
+    (tmp_path / "more.zip").write_bytes(content)
+    assert read_dump([tmp_path]).is_damaged
+
+
+def test_page_of_another_kind_may_be_named_as_a_dump(tmp_path):
+    (tmp_path / "secrets.json").write_text(json.dumps(page([SECRET])))
+    assert audit_cluster(write_dump(tmp_path, two_nodes()), tmp_path / "secrets.json", drain="a")
+
+
+@pytest.mark.parametrize("spelling", ["{}.0", "{}e+00", "{}0E-1"])
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_every_integer_may_be_written_as_a_float(tmp_path, suffix, spelling):
+    spec = {"priority": 2000000000, "containers": [container(ports=[{"hostPort": 80}])]}
+    objects = [node("a"), node("b"), node("c"), *workload("web", ["a", "b"], **spec), BUDGET]
+    expected = audit(tmp_path, objects).as_json()
+    text = FORMATS[suffix](json.loads(json.dumps(objects)))
+    (tmp_path / "floats").write_text(re.sub(r"(?<=: )\d+", lambda match: spelling.format(match[0]), text))
+    assert expected == audit_cluster(tmp_path / "floats").as_json()
+
+
+@pytest.mark.parametrize("number", ["1.5", "1e-1", "1e999", "NaN", "1/1"])
+def test_other_number_is_not_an_integer(tmp_path, number):
+    with pytest.raises(WrongUsage, match="priority must be an integer"):
+        audit(tmp_path, two_nodes(priority=number))
+
+
+@pytest.mark.parametrize("group", ["", "null"], ids=["kubectl", "Rancher"])
+def test_webhook_for_the_core_group(tmp_path, group):
+    rule = {"operations": ["CREATE"], "apiGroups": [group], "apiVersions": ["v1"], "resources": ["pods"]}
+    hook = {"name": "gate", "rules": [rule], "clientConfig": {"url": "https://gate.example"}}
+    gate = {"kind": "ValidatingWebhookConfiguration", "metadata": {"name": "gate"}, "webhooks": [hook]}
+    assert "undetermined" == audit(tmp_path, [*two_nodes(), gate], drain="a").verdict
+
+
+def test_only_node_has_the_image_that_it_runs(tmp_path):
+    objects = [node("a"), *workload("web", ["a"], containers=[container(imagePullPolicy="Never")])]
+    assert audit(tmp_path, objects)
+    assert audit(tmp_path, objects, accept="pod.containers.imagePullPolicy")
+    assert "undetermined" == audit(tmp_path, objects, rolling=True, surge=True).verdict
+    assert "undetermined" == audit(tmp_path, [*objects, node("b")], rolling=True).verdict
