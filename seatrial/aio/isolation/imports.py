@@ -22,6 +22,8 @@ class _Imports:
     Attributes:
         running: For each import that a host has in progress, whether it reads real values.
         private: The packages of which each host has its own copy. They always read simulated values.
+        registries: The packages of which a host gets a copy with any private import.
+        observe_private: Gives a context for the import of a private module.
         late: The modules that a host of any test was the first to import.
         observers: Each gives a context for such an import, together with the imports that it causes.
     """
@@ -29,6 +31,8 @@ class _Imports:
     def __init__(self) -> None:
         self.running: list[bool] = []
         self.private: set[str] = set()
+        self.registries: list[str] = []
+        self.observe_private: Callable[[], AbstractContextManager[None]] = nullcontext
         self.late: list[str] = []
         self.observers: list[Callable[[], AbstractContextManager[None]]] = []
         self._known: set[str] = set()
@@ -67,9 +71,9 @@ class _Imports:
     @contextmanager
     def _importing(self, name: str, module: ModuleType) -> Iterator[None]:
         package = name.partition(".")[0]
-        is_shared = package not in self.private and sys.modules.get(name) is module
-        is_new = is_shared and name not in self._known
-        with ExitStack() as stack:
+        is_private = package in self.private
+        is_new = not is_private and sys.modules.get(name) is module and name not in self._known
+        with self.observe_private() if is_private else nullcontext(), ExitStack() as stack:
             if is_new and not any(self.running):
                 for observer in self.observers:
                     stack.enter_context(observer())

@@ -4,15 +4,19 @@ import builtins
 import logging
 import sys
 import warnings
+from collections import defaultdict
 from collections.abc import Callable
+from functools import partial
 from inspect import currentframe
 from io import StringIO
 from traceback import walk_stack
 from typing import Any
 
+from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches, dispatcher
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.plan import CLIENT
 
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
 """Exceptions that point to a mistake in the code, or that may end a task, at any level of logging."""
@@ -98,6 +102,27 @@ def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any)
     for frame, _ in program_frames(walk_stack(currentframe()))[:1]:
         loop.world.on_error(loop, {"dropped by": frame.f_code})
     original(coroutine)
+
+
+def undo_log_additions(patches: Patches) -> None:
+    """Remove a host's log handlers and filters when another program adds its own, and after the run."""
+    added = defaultdict[tuple[object, str], list[tuple[HostLoop, object]]](list)
+
+    def remove(owner: object, kind: str, spared: HostLoop | None) -> None:
+        stale = [item for adder, item in added[owner, kind] if adder is not spared]
+        setattr(owner, kind, [item for item in getattr(owner, kind) if item not in stale])
+
+    def add(kind: str, loop: HostLoop, original: Any, owner: object, *args: Any, **named: Any) -> None:
+        (item,) = (*args, *named.values())
+        is_lasting = loop.machine.name == CLIENT or any(imports.running)  # such setup happens only once
+        if not is_lasting and item not in getattr(owner, kind):
+            remove(owner, kind, loop)
+            added[owner, kind].append((loop, item))
+            patches.callback(remove, owner, kind, None)
+        original(owner, item)
+
+    patches.method(logging.Logger, "addHandler", partial(add, "handlers"))
+    patches.method(logging.Filterer, "addFilter", partial(add, "filters"))
 
 
 def capture_output(patches: Patches) -> None:

@@ -43,8 +43,9 @@ class PrivateImports:
         top = name if name.startswith("seatrial.examples.") else name.partition(".")[0]
         if top == "seatrial" or top in sys.stdlib_module_names:
             refuse(f"asks for a private copy of {top}", "name the package of the program under test")
-        imports.private.add(top)
-        self._packages.setdefault(top, _Package(top)).copies.setdefault(loop, {})
+        for package in (top, *imports.registries):
+            imports.private.add(package)
+            self._packages.setdefault(package, _Package(package)).copies.setdefault(loop, {})
         if self.switch not in loop.world.on_switch:
             loop.world.on_switch.append(self.switch)
         self._module_count = 0

@@ -24,7 +24,7 @@ from seatrial.aio.isolation.generators import outside_generators
 from seatrial.aio.isolation.guards import install_guards
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.names import patch_sockets
-from seatrial.aio.isolation.output import capture_output
+from seatrial.aio.isolation.output import capture_output, undo_log_additions
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.isolation.polling import patch_polling
 from seatrial.aio.isolation.signals import outside_signals, raise_if_interrupted
@@ -116,6 +116,7 @@ def isolated_run(directory: Path, seed: int) -> Iterator[None]:
         patches.callback(setattr, current, "loop", None)
         patches.callback(_collect_garbage, directory)
         stored_assertions.clear_tracebacks(patches)
+        undo_log_additions(patches)
         raise_if_interrupted()
         yield
     raise_if_interrupted()

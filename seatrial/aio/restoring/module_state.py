@@ -36,6 +36,7 @@ from seatrial.aio.restoring.kept import (
     write_entries,
 )
 from seatrial.aio.restoring.records import Records, is_within, source_of, split_path, statements
+from seatrial.aio.restoring.registries import Registries
 from seatrial.aio.restoring.totals import Total, overwritten_names
 
 _SCALARS = (int, float, str, Enum, NoneType)
@@ -63,6 +64,7 @@ class ModuleState:
     def __init__(self, definition: Definition) -> None:
         self.changes: Values = {}
         self.guards: Values = {}
+        self.registries = Registries(definition, self.watches)
         self._is_running = False
         self._test = type(definition.test)
         self._records = Records(definition)
@@ -90,7 +92,7 @@ class ModuleState:
         self._inputs = self._read_inputs(definition)
         self.setup = Setup({}, [])
         for (inputs, _), setup in zip(_setups, self.earlier_setups, strict=True):
-            if all(_are_equal(self._inputs.get(key, items), items) for key, items in inputs.items()):
+            if all(are_equal(self._inputs.get(key, items), items) for key, items in inputs.items()):
                 self.setup = setup  # which this before_run would only repeat
 
     def _read_inputs(self, definition: Definition) -> dict[object, Content]:
@@ -342,7 +344,7 @@ class ModuleState:
             self._cells.setdefault((type(cell), id(cell.owner)), cell)
 
 
-def _are_equal(first: Content, second: Content) -> bool:
+def are_equal(first: Content, second: Content) -> bool:
     """Return whether two contents have the same objects, or equal numbers and strings."""
     return len(first) == len(second) and all(
         old == new if isinstance(old, _SCALARS) and type(old) is type(new) else not differ(old, new)

@@ -47,6 +47,7 @@ class Observer:
 
     def start(self, world: World[HostLoop]) -> None:
         """Take the state before the hosts boot."""
+        self.schedule = []
         self._cells = self._find_cells()
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
         self._countdown = SCAN_SPACING * len(self._cells)

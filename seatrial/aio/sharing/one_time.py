@@ -82,6 +82,10 @@ class OneTimeSetup:
         repaired = [plan for plan in self._passed if self.repair_ending(plan, None)]
         return bool(repaired)
 
+    def has_spoiled_runs(self) -> bool:
+        """Return whether a run that has passed now fails."""
+        return not all(self._try(plan, None, {}) for plan in self._passed)
+
     def names(self, values: Values) -> set[str]:
         """Return the variables to which entries belong, except those that only ``before_run`` changes."""
         return {_variable(entry) for entry in values.keys() - self._state.setup.values.keys()}

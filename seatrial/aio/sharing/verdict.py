@@ -71,6 +71,7 @@ class SharedGlobals:
         self._shared: set[str] = set()
         self._written: set[str] = set()
         self._excused: set[str] = set()
+        self._causes: set[str] = set()
         self._aliases: dict[str, str] = {}
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
@@ -107,7 +108,7 @@ class SharedGlobals:
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
         if result.failure and result.failure.title != STALLED:
-            self._require_own_primitives(plan, result.failure)
+            self._find_causes(plan, result.failure)
         result = self._stale.judge(plan, result)
         self.failed = (plan, result) if result.failure else None
         return result
@@ -134,7 +135,8 @@ class SharedGlobals:
                 f"Each host and the client has its own os.environ, and they changed "
                 f"{_listed(environment.changed)}. If they must see each other's changes, {OPT_OUT}."
             )
-        if self._runs > 1 and (restored := self._setup.names(self._setup.changes)):
+        restored = self._setup.names(self._setup.changes)
+        if restored and self.failed and self._setup.has_spoiled_runs():
             lines.append(
                 f"These variables were restored after each run: {_listed(restored)}. If one guards setup "
                 "that must happen only once, list it in shared_globals."
@@ -142,16 +144,19 @@ class SharedGlobals:
         return lines
 
     def note(self) -> str:
-        """Name the variables that programs have changed, and those that cannot be restored."""
+        """Name the variables that are shared or not restored. After a failure, name only possible causes."""
         notes = []
-        if self._written:
-            notes.append(f"globals that hosts share (see host.import_private): {_listed(self._written)}")
-        if unrestored := module_state(self._definition).unrestored():
+        if shared := (self._causes if self.failed else self._written):
+            notes.append(f"globals that hosts share (see host.import_private): {_listed(shared)}")
+        unrestored = module_state(self._definition).unrestored()
+        if unrestored and not (self.failed and self._runs == 1):
             notes.append(f"globals that outlive a run unless before_run resets them: {_listed(unrestored)}")
         lasting = {name for cell in self._installed.changed() for name in cell.changes_since(cell.initial)}
         lasting -= self._written
-        if lasting:
+        if lasting and not self.failed:  # `Carryover` has seen the run fail without their state
             notes.append(f"globals of packages that outlive a run: {_listed(lasting)}")
+        if not self.failed and (copied := module_state(self._definition).registries.copied):
+            notes.append(f"registries of which each host has a copy: {_listed(copied)}")
         return "; ".join(notes)
 
     def require_independence(self) -> None:
@@ -209,15 +214,23 @@ class SharedGlobals:
                 stacklevel=1,
             )
 
-    def _require_own_primitives(self, plan: Plan, failure: Failure) -> None:
-        """Raise WrongUsage if a run has failed only because programs share a lock, a queue or the like."""
+    def _find_causes(self, plan: Plan, failure: Failure) -> None:
+        """Find the shared variables that a failure needs. Raise WrongUsage for a lock or the like."""
         observer = PrimitiveObserver(self._find_cells, self._changed)
         result = run_plan(self._directory, self._definition, plan, monitor=observer)
-        paths = observer.primitives
-        if paths and failure.is_like(result.failure):
-            self._changed.update(observer.changed)
-            if not failure.is_like(self._run_separately(plan, paths, with_records=True).failure):
-                raise self._refusal(paths, "An asyncio lock, event or queue belongs to one process", "fails")
+        self._changed.update(observer.changed)
+
+        def is_cause(paths: Collection[str], *, with_records: bool = False) -> bool:
+            if not paths or not failure.is_like(result.failure):
+                return False
+            return not failure.is_like(self._run_separately(plan, paths, with_records=with_records).failure)
+
+        if is_cause(observer.primitives, with_records=True):
+            reason = "An asyncio lock, event or queue belongs to one process"
+            raise self._refusal(observer.primitives, reason, "fails")
+        paths = [*observer.changed] if is_cause(observer.changed) else []
+        culprits = [path for path in paths if is_cause([path])] or paths
+        self._causes = {name for path in culprits for name in observer.changed[path]}
 
     def _judge(self) -> None:
         for name, path in self._aliases.items():

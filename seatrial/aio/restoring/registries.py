@@ -1,0 +1,110 @@
+"""Give each program its own copy of a registry that refuses a second private import, as for a metric."""
+
+import builtins
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from traceback import walk_tb
+from types import FunctionType
+from typing import Any
+
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import Definition
+from seatrial.aio.isolation.imports import imports
+from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.kernel import current
+from seatrial.aio.restoring.cells import Cell, CellFinder, is_library, package_of, write_changed
+from seatrial.core.errors import WrongUsage
+
+Ending = tuple[Result, str | None]
+"""The result of a run, and its refusal."""
+
+
+class Registries:
+    """Watches the private imports of one test. `is_restored` tells which cells each run restores anyway."""
+
+    def __init__(self, definition: Definition, is_restored: Callable[[Cell], bool]) -> None:
+        self._name = definition.name
+        self._test_module = sys.modules.get(type(definition.test).__module__, builtins)
+        self._exempt = {"seatrial", *sys.stdlib_module_names, *map(package_of, definition.shared_globals)}
+        self._is_restored = is_restored
+        self._cells: dict[str, list[Cell]] = {}
+        self._own: list[str] = []
+        self._suspects: list[str] = []
+        self.copied: list[str] = []
+
+    def separate(self, run: Callable[[], Ending]) -> Ending:
+        """Execute a run. If an import raises, look for the fewest packages whose copies prevent that."""
+        ending = self._try(run, [])
+        failure = ending[0].failure
+        if failure is None or not self._suspects:
+            return ending
+
+        def helps(packages: list[str]) -> bool:
+            result, refusal = self._try(run, packages)
+            is_sooner = result.failure is not None and result.failure.time < failure.time
+            return not (self._suspects or refusal or is_sooner)
+
+        added: list[str] = []
+        is_solved = False
+        while new := [package for package in self._suspects if package not in added]:
+            added += new
+            is_solved = helps(added)
+        for package in [*added]:
+            if helps([other for other in added if other != package]):
+                added.remove(package)
+                is_solved = True
+        if not is_solved:
+            return ending
+        for package in added:
+            self._adopt(package)
+        return self._try(run, [])
+
+    def _try(self, run: Callable[[], Ending], packages: list[str]) -> Ending:
+        self._suspects = []
+        with Patches() as patches:
+            patches.set(imports, "registries", [*self.copied, *packages])
+            patches.set(imports, "observe_private", self._observe)
+            patches.callback(imports.private.difference_update, packages)
+            return run()
+
+    def _adopt(self, package: str) -> None:
+        """Undo the first host's registration. A check would pass in vain if it read the unused original."""
+        cells = self._cells[package]
+        write_changed({cell: cell.initial for cell in cells if not self._is_restored(cell)})
+        owners = {id(cell.owner) for cell in cells}
+        for name, value in vars(self._test_module).items():
+            if id(value) in owners or (
+                type(value) is FunctionType and package_of(value.__module__) == package
+            ):
+                raise WrongUsage(
+                    f"{self._name}: a private import fails because the hosts share {package}, from which the "
+                    f"test imports {name}. In boot, first call host.import_private({package!r}), and let the "
+                    "test use that copy"
+                )
+        self.copied.append(package)
+
+    @contextmanager
+    def _observe(self) -> Iterator[None]:
+        """Suspect the user's packages that were imported, and then the libraries that raised."""
+        earlier = self._suspects
+        try:
+            with Patches() as patches:
+                patches.method(builtins, "__import__", self._import)
+                yield
+        except Exception as error:
+            raising = {current.package_of(frame) for frame, _ in walk_tb(error.__traceback__)}
+            self._suspects = [*self._own, *(name for name in self._cells if name in raising)]
+            raise
+        self._suspects = earlier  # the module has caught the exceptions of its own imports
+
+    def _import(self, _loop: object, original: Callable[..., Any], *args: Any, **options: Any) -> Any:
+        module = original(*args, **options)
+        package = package_of(getattr(module, "__name__", "builtins"))
+        if not any(imports.running) and package not in {*self._exempt, *imports.private, *self._cells}:
+            modules = [module]  # searching all of a framework would be slow
+            if not is_library(module):
+                modules = [item for name, item in sys.modules.items() if item and package_of(name) == package]
+                self._own.append(package)
+            self._cells[package] = CellFinder(modules, lambda _path: False).cells()
+        return module
