@@ -1,8 +1,10 @@
 """An operation that can never finish fails a run. One that only waits does not."""
 
 import asyncio
+import re
 from collections import defaultdict
 from contextlib import asynccontextmanager, closing, suppress
+from math import inf
 
 import pytest
 from hypothesis import strategies as st
@@ -451,8 +453,8 @@ def test_a_standby_may_record_its_name():
     assert 1 == len(passing(Standby, WRITES[0], WRITES[0]).warnings)
 
 
-@pytest.mark.parametrize("call", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
-def test_an_operation_that_handles_data_is_no_standby(call):
+@pytest.mark.parametrize("first", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
+def test_an_operation_that_handles_data_is_no_standby(first):
     class Leak(writing(None)):
         stored = 0
 
@@ -466,19 +468,64 @@ def test_an_operation_that_handles_data_is_no_standby(call):
             await host.app.acquire()
             return self.stored
 
-    assert f"the operation {call.operation} never finishes" == run(Leak, call, call).failure.title
+    second = Call(2, "write", "n1", {"name": "2"})
+    assert "the operation write never finishes" == run(Leak, first, second).failure.title
 
 
-def test_returning_another_id_is_no_standby():
+def test_an_operation_that_hands_out_ids_is_no_standby():
     class Leak(writing(None)):
         next_id = 0
 
         @operation
         async def write(self, host):
             await host.app.acquire()
+            self.next_id += 1
             return self.next_id
 
-    assert "the operation write never finishes" == run(Leak, WRITES[0], WRITES[0]).failure.title
+    failure = run(Leak, WRITES[0], WRITES[0]).failure
+    assert "the operation write never finishes" == failure.title
+    assert "may_hang = ['write']" in failure.message
+
+
+def test_standbys_on_several_hosts_may_overwrite_one_record():
+    class Standby(writing(None)):
+        @operation
+        async def write(self, host):
+            await host.app.acquire()
+            self.leader = host.name
+
+    assert 1 == len(passing(Standby, *WRITES, *WRITES).warnings)
+
+
+@pytest.mark.parametrize(
+    ("name", "start"),
+    [
+        ("wait", lambda: asyncio.create_task(asyncio.Event().wait())),
+        ("get", lambda: asyncio.ensure_future(asyncio.Queue().get())),
+        ("sleep", lambda: asyncio.shield(asyncio.sleep(inf))),
+        ("acquire", lambda: asyncio.gather(asyncio.Semaphore(0).acquire())),
+        ("get", lambda: asyncio.create_task(asyncio.wait_for(asyncio.Queue().get(), 10**9))),
+    ],
+)
+def test_a_task_without_a_line_of_its_own_is_named_by_its_creation(name, start):
+    message = run(writing(lambda _: start()), WRITES[0]).failure.message
+    assert re.search(rf"task in asyncio's {name}, created in <lambda>, test_hangs.py:\d+: ", message)
+
+
+def test_a_leak_names_the_line_that_created_a_bare_acquire():
+    async def start_to_acquire(lock):
+        await asyncio.wait([asyncio.create_task(lock.acquire())], timeout=1)
+
+    failure = run(writing(start_to_acquire), WRITES[0], WRITES[0]).failure
+    assert "created in start_to_acquire, test_hangs.py:" in failure.message.splitlines()[0]
+    assert "" == failure.place  # which identifies the failures that are already saved
+
+
+def test_a_boot_that_hangs_shows_where_it_waits():
+    async def boot(self, host):
+        await asyncio.Event().wait()
+
+    assert "in boot, test_hangs.py:" in run(booting(boot)).failure.message
 
 
 def test_a_cycle_through_a_condition_from_before_the_run():

@@ -191,7 +191,7 @@ def test_hosts_do_not_share_context_variables():
         variable.set(host.name)
 
     passing(booting(boot))
-    assert [None] * 3 == seen
+    assert ["pytest"] * 3 == seen
 
 
 def test_private_imports(tmp_path, monkeypatch):

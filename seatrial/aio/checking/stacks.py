@@ -4,12 +4,22 @@ import asyncio
 import gc
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from inspect import currentframe
 from itertools import pairwise
 from linecache import getline
 from operator import attrgetter
 from pathlib import Path
-from types import AsyncGeneratorType, CoroutineType, FrameType, FunctionType, GeneratorType, MethodType
-from typing import Any
+from traceback import walk_stack
+from types import (
+    AsyncGeneratorType,
+    CodeType,
+    CoroutineType,
+    FrameType,
+    FunctionType,
+    GeneratorType,
+    MethodType,
+)
+from typing import Any, cast
 
 from seatrial.aio.kernel.current import Frames, is_own, program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -53,6 +63,11 @@ def waiting_frames(task: asyncio.Task[Any]) -> Frames:
     return [(frame, frame.f_lineno) for frame in reversed(frames) if not is_own(frame)]
 
 
+def waiting_places(task: asyncio.Task[Any]) -> list[tuple[str, int]]:
+    """Return the files and lines of the program on that stack."""
+    return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]
+
+
 def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
     """Yield the seconds of the ``asyncio.wait_for`` calls and ``asyncio.timeout`` blocks of a task."""
     for _, frame in awaited_coroutines(task):
@@ -77,7 +92,7 @@ def describe_tasks(loops: Iterable[HostLoop]) -> str:
     """List where the tasks of some programs wait. Those that only sleep come last."""
     lines = ["Where the tasks wait:"]
     for loop in sorted(loops, key=lambda loop: loop.machine.name):
-        counts = Counter(filter(None, map(describe_wait, asyncio.all_tasks(loop))))
+        counts = Counter(map(describe_wait, asyncio.all_tasks(loop)))
         places = sorted(counts, key=lambda place: ("sleep(" in place, place))
         lines += [
             f"  {loop.machine.name}: {plural(counts[place], 'task')} {place}" for place in places[:MAX_PLACES]
@@ -87,13 +102,28 @@ def describe_tasks(loops: Iterable[HostLoop]) -> str:
     return "\n".join(lines)
 
 
-def describe_wait(task: asyncio.Task[Any]) -> str | None:
-    """Return the line of the program at which a task waits."""
-    frames = program_frames(waiting_frames(task))
-    if not frames:
-        return None
-    own = (item for item in frames if not is_installed(item[0].f_code.co_filename))
-    frame, line = next(own, frames[0])
-    code = frame.f_code
-    source = getline(code.co_filename, line).strip()
-    return f"in {code.co_name}, {Path(code.co_filename).name}:{line}: {source}"
+def describe_wait(task: asyncio.Task[Any]) -> str:
+    """Return the line of the program at which a task waits, or else the one that has created it."""
+    if place := _place_in(waiting_frames(task)):
+        return f"in {_describe_line(*place)}"
+    name = getattr(task.get_coro(), "__name__", "an awaitable")
+    origin = cast("HostLoop", task.get_loop()).world.waits.origins.get(task)
+    return f"in asyncio's {name}" + (f", created in {_describe_line(*origin)}" if origin else "")
+
+
+def note_origin(loop: HostLoop, task: asyncio.Task[Any]) -> None:
+    """Record the line that creates a task with no line of its own, as in ``create_task(lock.acquire())``."""
+    if not waiting_places(task):
+        origins = loop.world.waits.origins
+        parent = asyncio.current_task(loop) or task
+        if origin := _place_in(walk_stack(currentframe())) or origins.get(parent):
+            origins[task] = origin
+
+
+def _place_in(frames: Frames) -> tuple[CodeType, int] | None:
+    places = [(frame.f_code, line) for frame, line in program_frames(frames)]
+    return min(places, key=lambda place: is_installed(place[0].co_filename), default=None)
+
+
+def _describe_line(code: CodeType, line: int) -> str:
+    return f"{code.co_name}, {Path(code.co_filename).name}:{line}: {getline(code.co_filename, line).strip()}"

@@ -4,6 +4,7 @@ References to tasks are weak, because asyncio reports an exception when its task
 """
 
 from asyncio import Future, Task
+from types import CodeType
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, ref
 
@@ -65,6 +66,7 @@ class Waits:
         parts: The futures of each ``gather``, ``shield`` and task group.
         parents: For the members of a failed task group, the task that gets their exceptions.
         successes: The name of each operation that has returned, and a reference to its task.
+        origins: The line that has created each task that runs only asyncio's code.
     """
 
     def __init__(self) -> None:
@@ -72,6 +74,7 @@ class Waits:
         self.parts: WeakKeyDictionary[object, list[ref[Future[Any]]]] = WeakKeyDictionary()
         self.parents: dict[object, ref[Task[Any]]] = {}
         self.successes: list[tuple[str, object]] = []
+        self.origins: WeakKeyDictionary[Task[Any], tuple[CodeType, int]] = WeakKeyDictionary()
         self._locks: dict[int, LockRecord] = {}
 
     def has_leak(self, loop: object) -> bool:

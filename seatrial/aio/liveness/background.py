@@ -19,7 +19,7 @@ from weakref import ref
 from attrs import define, evolve
 
 from seatrial.aio.checking.failure import Failure, failure_from
-from seatrial.aio.checking.stacks import describe_wait, waiting_frames
+from seatrial.aio.checking.stacks import describe_wait, note_origin, waiting_frames
 from seatrial.aio.checking.tolerance import IN_CHECK, leaves
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -33,8 +33,8 @@ START_SECONDS = 0.1
 """A task that one from boot creates within this time of its own start also counts as from boot."""
 
 Task = asyncio.Task[Any]
-Key = tuple[HostLoop, str]
-"""A program, and the name of one of its coroutine functions."""
+Key = tuple[HostLoop, CodeType | None]
+"""A program, and the code of one of its coroutine functions."""
 
 _FAILED: ContextVar[ref[Task] | None] = ContextVar("failed task", default=None)
 """The task whose exception has led to the running callback."""
@@ -72,8 +72,8 @@ class BackgroundTasks:
         self._deaths: dict[ref[Task], _Death] = {}
         self._successors: dict[ref[Task], list[ref[Task]]] = {}
         self._may_go_on: list[ref[Task]] = []
-        self._plain_names: set[str] = set()
-        self._wrapped_names: dict[ref[Task], str] = {}
+        self._plain: set[CodeType | None] = set()
+        self._wrapped: dict[ref[Task], CodeType] = {}
 
     def is_from_boot(self, task: Task) -> bool:
         """Return whether a task was created while its program started."""
@@ -82,11 +82,12 @@ class BackgroundTasks:
     def on_start(self, loop: HostLoop, task: Task) -> None:
         """Note that a program has created a task."""
         self._note_successor(loop, task)
-        name = _name_of(task)
-        if name not in self._plain_names:
-            name = self._unwrap(task, name)
-        key = loop, name
+        code = _code_of(task)
+        key = loop, code if code in self._plain else self._unwrap(task)
         start = self._latest.get(key)
+        # It is slow, and only a failure's recorded run or a warning about a standby from boot shows it.
+        if loop.world.timeline is not None or self._is_booting(loop, is_first=True):
+            note_origin(loop, task)
         now = loop.world.now
         if start is None or (start.time < now and not (start.is_from_boot and _is_sibling(loop, start))):
             is_serving = IS_SERVING.get()
@@ -128,14 +129,14 @@ class BackgroundTasks:
             if self._forget_survivors not in loop.world.on_switch:
                 loop.world.on_switch.append(self._forget_survivors)
 
-    def _unwrap(self, task: Task, name: str) -> str:
-        """Return the name of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
+    def _unwrap(self, task: Task) -> CodeType | None:
+        """Return the code of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
         for item in gc.get_referents(task.get_coro()):
             if type(item) is CoroutineType:
-                self._wrapped_names[ref(task)] = item.cr_code.co_qualname
-                return item.cr_code.co_qualname
-        self._plain_names.add(name)
-        return name
+                self._wrapped[ref(task)] = item.cr_code
+                return item.cr_code
+        self._plain.add(_code_of(task))
+        return _code_of(task)
 
     def _is_booting(self, loop: HostLoop, *, is_first: bool) -> bool:
         """Return whether boot is running, or a task that it started is still starting others."""
@@ -149,7 +150,7 @@ class BackgroundTasks:
 
     def on_uncaught(self, loop: HostLoop, task: Task, error: BaseException) -> None:
         """Note that an exception has ended a task, and nothing has retrieved it."""
-        key = loop, self._wrapped_names.get(ref(task), _name_of(task))
+        key = loop, self._wrapped.get(ref(task), _code_of(task))
         start = self._latest.get(key)
         if start is not None and ref(task) in start.tasks:
             for part in leaves(error):
@@ -157,12 +158,12 @@ class BackgroundTasks:
 
     def on_logged(self, loop: HostLoop, error: BaseException) -> None:
         """Note an exception that may end a task, whether the task or a callback logs it."""
-        names = {frame.f_code.co_qualname for frame, _ in walk_tb(error.__traceback__)}
+        codes: list[CodeType | None] = [frame.f_code for frame, _ in walk_tb(error.__traceback__)]
         running = asyncio.current_task(loop)
         # A function that it calls may have caught the exception. In a dying task, that is only cleanup.
         if running is not None and ref(running) not in self._deaths:
-            names.add(self._wrapped_names.get(ref(running), _name_of(running)))
-        for key, start, reference in self._tasks_of((loop, name) for name in sorted(names)):
+            codes.append(self._wrapped.get(ref(running), _code_of(running)))
+        for key, start, reference in self._tasks_of((loop, code) for code in dict.fromkeys(codes)):
             task = reference()
             if task is None:
                 continue
@@ -190,7 +191,7 @@ class BackgroundTasks:
             task = reference()
             if task is not None and task.done() and not task.cancelled():
                 error = task.exception()
-                if error is not None and _outermost_name(error) == _name_of(task):  # nothing has awaited it
+                if error is not None and _outermost_code(error) is _code_of(task):  # nothing has awaited it
                     self._record(key, start, reference, error)
         # If a fallback has died too, that is the bug, so it comes first.
         fallbacks = {task for tasks in self._successors.values() for task in tasks}
@@ -216,10 +217,10 @@ class BackgroundTasks:
             family += self._successors.get(member, ())  # a breadth-first search
             task = member()
             if task and is_in_working_loop(waiting_frames(task)):
-                name = self._wrapped_names.get(member, _name_of(task))
+                name = _name_of(self._wrapped.get(member, _code_of(task)))
                 return (
                     f"{failure.title} or hands over at {failure.place}: {failure.message}\n"
-                    f"The task {_short(name)} is taken for its fallback, and waits {describe_wait(task)}\n"
+                    f"The task {name} is taken for its fallback, and waits {describe_wait(task)}\n"
                     "If it does other work, catch the exception inside the loop, or restart the dead task."
                 )
         return None
@@ -234,7 +235,7 @@ class BackgroundTasks:
     def _record(
         self, key: Key, start: _Start, task: ref[Task], error: BaseException, *, is_caught: bool = False
     ) -> None:
-        program, name = key
+        program, code = key
         frames = program_frames(reversed([*walk_tb(error.__traceback__)]))
         for frame, line in reversed(frames):
             if loop := service_loop_at(frame.f_code.co_filename, line):
@@ -243,13 +244,13 @@ class BackgroundTasks:
             return
         if start.is_serving and not (loop.sleeps and isinstance(error, ConnectionRefusedError)):
             return  # it ends with its connection
-        is_main_loop = start.is_from_boot and (loop.sleeps or frame.f_code.co_qualname == name)
+        is_main_loop = start.is_from_boot and (loop.sleeps or frame.f_code is code)
         if is_caught:
             is_certain = loop.is_endless and (loop.sleeps or not isinstance(error, EOFError))
         else:
             is_certain = loop.is_endless or is_main_loop
         if is_certain or is_main_loop or loop.sleeps:
-            title = f"the background task {_short(name)} dies"
+            title = f"the background task {_name_of(code)} dies"
             failure = failure_from(0, program.machine.name, title, error)
             self._deaths[task] = _Death(key, start, frame.f_code, failure, is_certain)
 
@@ -265,14 +266,13 @@ def _is_sibling(loop: HostLoop, start: _Start) -> bool:
     return all(_is_running(task) and task() is not running for task in start.tasks)
 
 
-def _name_of(task: Task) -> str:
-    code: CodeType | None = getattr(task.get_coro(), "cr_code", None)
-    return "" if code is None else code.co_qualname
+def _code_of(task: Task) -> CodeType | None:
+    return getattr(task.get_coro(), "cr_code", None)
 
 
-def _short(name: str) -> str:
-    return name.rpartition("<locals>.")[2]
+def _name_of(code: CodeType | None) -> str:
+    return "" if code is None else code.co_qualname.rpartition("<locals>.")[2]
 
 
-def _outermost_name(error: BaseException) -> str | None:
-    return None if error.__traceback__ is None else error.__traceback__.tb_frame.f_code.co_qualname
+def _outermost_code(error: BaseException) -> CodeType | None:
+    return None if error.__traceback__ is None else error.__traceback__.tb_frame.f_code

@@ -14,14 +14,14 @@ from seatrial.aio.checking.stacks import (
     describe_wait,
     pending_timeouts,
     waiting_frames,
+    waiting_places,
 )
 from seatrial.aio.definition import Definition
-from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
-from seatrial.aio.liveness.source_loops import is_in_service_loop
-from seatrial.aio.liveness.standbys import endless_lines, only_waits
+from seatrial.aio.liveness.source_loops import endless_lines, is_in_service_loop
+from seatrial.aio.liveness.standbys import does_work
 from seatrial.aio.liveness.wait_graph import Task, WaitGraph
 from seatrial.aio.plan import Call
 
@@ -54,6 +54,7 @@ class _Hangs:
         self._graph = WaitGraph(world)
         self._deadlocked = self._graph.deadlocked()
         self._overview = cache(partial(describe_tasks, world.loops))
+        self._experiments: dict[int, Callable[[], bool]] = {}
 
     def suspects(self, operations: Iterable[Pending]) -> Iterator[Suspect]:
         graph = self._graph
@@ -87,27 +88,29 @@ class _Hangs:
             and not any(MIN_SECONDS < seconds < inf for seconds in pending_timeouts(operation.task))
         )
 
-    def _is_standby(self, operation: Pending) -> bool:
-        """Return whether earlier calls have succeeded in taking for good the lock that this one wants."""
+    def _allow_for_standby(self, operation: Pending, suspect: Suspect) -> Suspect:
+        """Make a suspect uncertain if earlier calls may have taken for good the lock that it wants."""
         wait = self._graph.lock_waits.get(operation.task)
         if wait is None or wait.record.was_released or not wait.record.holds:
-            return False
+            return suspect
         if self._waits_for_leader(operation.task):
-            return True
-        handles_data = bool(operation.arguments) or hasattr(self._definition.specification, operation.name)
-        if not all(only_waits(*place, handles_data=handles_data) for place in _places(operation.task)):
-            return False
-        return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
+            return suspect._replace(is_certain=False)
+        successes = self._world.waits.successes
+        if wait.is_scoped or any((operation.name, hold.task) not in successes for hold in wait.record.holds):
+            return suspect
+        experiment = cache(partial(does_work, operation, wait.record))
+        is_proven = self._experiments.setdefault(id(wait.record), experiment)  # one for each lock
+        return suspect._replace(is_certain=False, is_proven=is_proven)
 
     def _waits_for_leader(self, task: Task) -> bool:
         """Return whether the holders of a lock stay by design in the block that a task wants to enter."""
         holders = [hold.task() for hold in self._graph.lock_waits[task].record.holds]
-        places = _places(task)
+        places = waiting_places(task)
         if not places or not holders or task in self._deadlocked:
             return False
         filename, line = places[0]
         endless = {(filename, number) for number in endless_lines(filename, line)}
-        return all(holder is not None and endless.intersection(_places(holder)) for holder in holders)
+        return all(holder is not None and endless.intersection(waiting_places(holder)) for holder in holders)
 
     def _lock_waits(self) -> Iterator[tuple[Task, bool]]:
         """Yield the tasks that may never get a lock, with whether that is a bug even without a cycle."""
@@ -154,7 +157,7 @@ class _Hangs:
         failure = self._failure(operation.task, f"the operation {name} never finishes", message)
         arguments = {key: repr(value) for key, value in operation.arguments.items()}
         call = Call(operation.started, name, operation.host, arguments)
-        return Suspect(failure, operation.has_ended, call, is_certain=not self._is_standby(operation))
+        return self._allow_for_standby(operation, Suspect(failure, operation.has_ended, call))
 
     def _suspect_task(self, task: Task, *, is_certain: bool) -> Suspect:
         loop = self._graph.tasks[task]
@@ -171,7 +174,9 @@ class _Hangs:
 
     def _failure(self, task: Task, title: str, message: str) -> Failure:
         host = self._graph.tasks[task].machine.name
-        if task in self._deadlocked:  # the title and the place identify saved failures, so they stay
+        if not waiting_places(task):  # the title and the place identify saved failures, so they stay
+            message = f"It is a task {describe_wait(task)}\n{message}"
+        if task in self._deadlocked:
             message = f"{self._describe_cycle(task)}\n{message}"
         return failure_at(
             self._world.now, host, title, f"{message}\n{self._overview()}", waiting_frames(task)
@@ -180,11 +185,6 @@ class _Hangs:
     def _describe_cycle(self, task: Task) -> str:
         members = filter(self._graph.is_in_cycle, self._graph.reachable([task]) & self._deadlocked)
         lines = {
-            f"  {self._graph.tasks[member].machine.name}: a task {describe_wait(member) or 'in asyncio'}"
-            for member in members
+            f"  {self._graph.tasks[item].machine.name}: a task {describe_wait(item)}" for item in members
         }
         return "\n".join(["This is a deadlock. In the cycle:", *sorted(lines)])
-
-
-def _places(task: Task) -> list[tuple[str, int]]:
-    return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]

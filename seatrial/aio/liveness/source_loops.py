@@ -1,17 +1,20 @@
 """Tell from its source whether a loop is meant to go on for as long as the program."""
 
 import ast
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 from linecache import getlines
 from typing import NamedTuple
 
 from seatrial.aio.kernel.current import Frames, program_frames
+from seatrial.aio.restoring.records import statements
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
 _LOOPS = (ast.While, ast.For, ast.AsyncFor)
 _ORDERINGS = (ast.Lt, ast.LtE, ast.Gt, ast.GtE)
 _ADVANCING = frozenset({"add", "append", "extend", "pop", "popleft", "time", "monotonic", "now"})
+_ENDLESS_WAIT = re.compile(r"await (asyncio\.)?(Event\(\)\.wait|Future)\(\)")
 
 
 class ServiceLoop(NamedTuple):
@@ -31,18 +34,38 @@ class ServiceLoop(NamedTuple):
 @lru_cache(maxsize=1024)
 def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
     """Return the outermost such loop around a line, within the line's function."""
-    try:
-        tree = ast.parse("".join(getlines(filename)))
-    except SyntaxError:  # the file has changed since it was imported
-        return None
     found = None
-    for node in ast.walk(tree):  # from the outside in
+    for node in _nodes(filename):
         if isinstance(node, _FUNCTIONS + _LOOPS) and _contains(node, line):
             if isinstance(node, _LOOPS):
                 found = found or _classify(node, line)
             elif not isinstance(node, ast.Lambda):
                 found = ServiceLoop(is_endless=True, sleeps=True) if _reschedules_itself(node) else None
     return found
+
+
+@lru_cache(maxsize=1024)
+def endless_lines(filename: str, line: int) -> range:
+    """Return the lines at which the ``async with`` statement at a line stays forever by design."""
+    for node in _nodes(filename):
+        if isinstance(node, ast.AsyncWith) and node.lineno == line:
+            last = node.body[-1]
+            loop = service_loop_at(filename, last.lineno)
+            is_inside = service_loop_at(filename, line) is None
+            is_periodic = is_inside and loop and loop.is_endless and loop.sleeps
+            if is_periodic or _ENDLESS_WAIT.fullmatch(ast.unparse(last)):
+                return range(last.lineno, (last.end_lineno or 0) + 1)
+    return range(0)
+
+
+def _nodes(filename: str) -> list[ast.AST]:
+    """Return the nodes of a file from the outside in, with each import's alias replaced by the real name."""
+    nodes = [node for statement in statements("".join(getlines(filename))) for node in ast.walk(statement)]
+    real_names = {node.asname: node.name for node in nodes if isinstance(node, ast.alias)}
+    for node in nodes:
+        if isinstance(node, ast.Name):
+            node.id = real_names.get(node.id, node.id)
+    return nodes
 
 
 def is_in_service_loop(frames: Frames) -> bool:

@@ -1,69 +1,50 @@
-"""Tell from its source whether a function takes a lock in order to keep it, as a leader does."""
+"""Tell a standby from the victim of a leak, by giving it the lock after the run."""
 
-import ast
-import re
-from functools import lru_cache
-from linecache import getlines
+import asyncio
+import gc
+import sys
+from collections import deque
 
-from seatrial.aio.liveness.source_loops import service_loop_at
-from seatrial.aio.restoring.records import statements
-
-_LOGGING = frozenset({"print", "debug", "info", "warning"})
-_IDENTITY = re.compile(
-    r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?|name|node_id"
-)
-_ENDLESS_WAITS = frozenset({"await asyncio.Event().wait()", "await asyncio.Future()"})
-
-
-@lru_cache(maxsize=1024)
-def only_waits(filename: str, line: int, *, handles_data: bool) -> bool:
-    """Return whether a function does no work after the wait at a line. One that does may leak a lock.
-
-    Storing or returning a name is work if the operation `handles_data`. Otherwise, it is the leader's name.
-    """
-    functions = [node for node in _nodes_around(filename, line) if isinstance(node, ast.AsyncFunctionDef)]
-    if not functions:
-        return False
-    match [node for node in functions[-1].body if (node.end_lineno or 0) >= line]:
-        case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            return all(_is_announcement(node) or (not handles_data and _names_leader(node)) for node in rest)
-    return False
+from seatrial.aio.checking.operations import Pending
+from seatrial.aio.checking.stacks import awaited_coroutines, waiting_frames, waiting_places
+from seatrial.aio.isolation.imports import imports
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.waits import LockRecord
+from seatrial.aio.liveness.overtime import CALL_SECONDS
+from seatrial.aio.liveness.wait_graph import WaitGraph
+from seatrial.aio.restoring.cells import Cell, CellFinder, package_of
+from seatrial.aio.restoring.module_state import are_equal
 
 
-@lru_cache(maxsize=1024)
-def endless_lines(filename: str, line: int) -> range:
-    """Return the lines at which the ``async with`` statement at a line stays forever by design."""
-    for node in _nodes_around(filename, line):
-        if isinstance(node, ast.AsyncWith) and node.lineno == line:
-            last = node.body[-1]
-            loop = service_loop_at(filename, last.lineno)
-            is_inside = service_loop_at(filename, line) is None
-            is_periodic = is_inside and loop and loop.is_endless and loop.sleeps
-            if is_periodic or ast.unparse(last) in _ENDLESS_WAITS:
-                return range(last.lineno, (last.end_lineno or 0) + 1)
-    return range(0)
+def does_work(operation: Pending, record: LockRecord) -> bool:
+    """Return whether a call that gets the lock waits again, raises, or changes the program's state."""
+    world = operation.loop.world
+    waiting = [task for task, wait in WaitGraph(world).lock_waits.items() if wait.record is record]
+    calls = [task for task in waiting if waiting_places(task) == waiting_places(operation.task)]
+    for task in {*waiting} - {*calls}:
+        task.cancel()
+    experiment = operation.loop.spawn(_hand_over(operation, record, min(len(calls), 2)))
+    world.run_until(world.now + CALL_SECONDS)
+    return experiment.done() and experiment.result()
 
 
-def _nodes_around(filename: str, line: int) -> list[ast.stmt]:
-    return [
-        node
-        for statement in statements("".join(getlines(filename)))
-        for node in ast.walk(statement)
-        if isinstance(node, ast.stmt) and node.lineno <= line <= (node.end_lineno or 0)
+async def _hand_over(operation: Pending, record: LockRecord, calls: int) -> bool:
+    """A new leader may record its name, so only a change by the last call counts as work."""
+    successes = operation.loop.world.waits.successes
+    names = {frame.f_globals["__name__"] for frame, _ in program_frames(waiting_frames(operation.task))}
+    modules = [
+        item for key, item in sys.modules.items() if key in names or package_of(key) in imports.private
     ]
+    variables = gc.get_referents(*(coroutine for coroutine, _ in awaited_coroutines(operation.task)))
+    roots = [Cell("", [operation.loop.process.app, *variables])]
+    expected = len(successes) + calls
+    for _ in range(calls):
+        cells = CellFinder(modules, lambda _path: False).cells(roots=roots)
+        record.lock.release()
+        await asyncio.sleep(0)  # the next call takes one step
+    return len(successes) < expected or any(map(_has_changed, cells))
 
 
-def _names_leader(statement: ast.stmt) -> bool:
-    match statement:
-        case ast.Return(value) | ast.Assign([ast.Name() | ast.Attribute()], value):
-            return value is not None and _IDENTITY.fullmatch(ast.unparse(value)) is not None
-    return False
-
-
-def _is_announcement(statement: ast.stmt) -> bool:
-    match statement:
-        case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
-            return True
-        case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name), arguments)):
-            return name in _LOGGING or (name == "set" and not arguments)
-    return False
+def _has_changed(cell: Cell) -> bool:
+    holds_waiters = type(cell.owner) is deque and any(map(asyncio.isfuture, cell.initial))
+    return not holds_waiters and not are_equal(cell.initial, cell.read())

@@ -205,7 +205,7 @@ def _accesses_in(node: ast.AST, written: str = "") -> Iterator[tuple[str, bool]]
         case ast.Expr(ast.Call(ast.Attribute(target, method))) if method in _ADDING_METHODS:
             written = variable_name(target)
         case ast.If(ast.Compare(ops=[ast.Gt() | ast.Lt()]), [ast.Assign([target], value)], []):
-            if ast.unparse(value) in ast.unparse(node.test):
+            if ast.unparse(value) in map(ast.unparse, ast.walk(node.test)):
                 written = variable_name(target)  # a maximum or a minimum
         case ast.Name(name) | ast.Attribute(attr=name):
             yield name, name == written

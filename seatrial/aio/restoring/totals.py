@@ -81,8 +81,9 @@ def overwritten_names(statements: Iterable[ast.AST]) -> set[str]:
         match node:
             case ast.AugAssign(target) | ast.Call(ast.Attribute(target, "append" | "add" | "extend")):
                 added.add(_name(target))
-            case ast.Assign([target], ast.BinOp() as value) if variable_name(target) in ast.unparse(value):
-                added.add(_name(target))
+            case ast.Assign([target], ast.BinOp() as value):
+                is_sum = variable_name(target) in map(variable_name, ast.walk(value))
+                (added if is_sum else assigned).add(_name(target))
             case ast.Assign(targets):
                 assigned.update(map(_name, targets))
     return assigned - added
