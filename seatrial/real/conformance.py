@@ -48,20 +48,13 @@ def check_conformance(command: Sequence[str]) -> Iterator[str]:
         circumstance = "when its state was first reached by another path, so the state id is incomplete"
         resend(DriverClient(command), responses, circumstance, shuffled_requests(responses, seed))
     yield f"State ids are consistent: {driver.states} states gave the same responses in every order tried."
+    yield from _panic_warning(responses)
 
 
 def _record_runs(driver: DriverClient) -> dict[str, Message]:
     """Perform random runs and return the responses, keyed by the JSON text of each request."""
     rng = Random(1)  # noqa: S311  # not cryptographic
     responses: dict[str, Message] = {}
-
-    def send(request: Message) -> Message:
-        line = json.dumps(request)
-        response = driver.request(request)
-        if responses.setdefault(line, response) != response:
-            raise _mismatch(line, responses[line], response, "when repeated")
-        return response
-
     for _ in range(WALKS):
         states = dict.fromkeys(NODES, "")
         in_flight: list[Message] = []
@@ -74,7 +67,10 @@ def _record_runs(driver: DriverClient) -> dict[str, Message]:
                 if rng.random() < 1 - DUPLICATE_PROBABILITY:
                     in_flight.remove(message)
                 node, event = message["to"], {"do": "receive", "message": message}
-            response = send({"state": states[node], "id": node, "peers": len(NODES), **event, "value": "v"})
+            request = {"state": states[node], "id": node, "peers": len(NODES), **event, "value": "v"}
+            response = driver.request(request)
+            line = json.dumps(request)
+            _check_same(line, responses.setdefault(line, response), response, "when repeated")
             if "panic" in response:
                 break
             states[node] = response.get("state", states[node])
@@ -84,14 +80,22 @@ def _record_runs(driver: DriverClient) -> dict[str, Message]:
 
 def _check_progress(responses: Mapping[str, Message]) -> str:
     views = [response["view"] for response in responses.values() if "view" in response]
-    commit = max(view["commit"] for view in views)
+    commit = max((view["commit"] for view in views), default=0)
     if not any(view["role"] == "leader" for view in views):
-        raise ConformanceError("No leader was ever elected.")
-    if not commit:
-        raise ConformanceError("Leaders were elected, but nothing was ever committed.")
-    panics = [response["panic"] for response in responses.values() if "panic" in response]
-    panicked = f" The code panicked {len(panics)} times, first with: {panics[0]}" if panics else ""
-    return f"Leaders are elected, and up to {commit} entries committed.{panicked}"
+        problem = "No leader was ever elected."
+    elif not commit:
+        problem = "Leaders were elected, but nothing was ever committed."
+    else:
+        return f"Leaders are elected, and up to {commit} entries committed."
+    raise ConformanceError(" ".join((problem, *_panic_warning(responses))))
+
+
+def _panic_warning(responses: Mapping[str, Message]) -> Iterator[str]:
+    panics = [(line, response["panic"]) for line, response in responses.items() if "panic" in response]
+    if panics:
+        request, panic = panics[0]
+        times = "once" if len(panics) == 1 else f"{len(panics)} times"
+        yield f"Warning: the code panicked {times}, first with {panic!r}; the request was {truncate(request)}"
 
 
 def shuffled_requests(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
@@ -112,13 +116,12 @@ def resend(
 ) -> None:
     """Resend requests in `order`, and raise ConformanceError if a response differs from the recording."""
     for line in order:
-        response = driver.request(json.loads(line))
-        if response != responses[line]:
-            raise _mismatch(line, responses[line], response, circumstance)
+        _check_same(line, responses[line], driver.request(json.loads(line)), circumstance)
 
 
-def _mismatch(line: str, before: Message, after: Message, circumstance: str) -> ConformanceError:
-    return ConformanceError(
-        f"A request got a different response {circumstance}: {first_difference(before, after)}; "
-        f"the request was {truncate(line)}"
-    )
+def _check_same(line: str, before: Message, after: Message, circumstance: str) -> None:
+    if before != after:
+        raise ConformanceError(
+            f"A request got a different response {circumstance}: {first_difference(before, after)}; "
+            f"the request was {truncate(line)}"
+        )

@@ -11,6 +11,7 @@ from attrs import evolve
 from seatrial.core import faults as environment
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import ENVIRONMENT, Spend
+from seatrial.core.guard import describe_exception
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, MessageAction, System
 from seatrial.model.raft.etcd_extensions import EtcdLeaseReads, EtcdReads, EtcdTransfer
@@ -21,9 +22,9 @@ from seatrial.model.raft.snapshots.rules import EtcdSnapshots
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.real.comparison import difference_from_model
+from seatrial.real.comparison import Transition, compare_with_model
 from seatrial.real.driver import DriverClient
-from seatrial.real.extensions.base import Extension, Transition, combine, difference_from_variants
+from seatrial.real.extensions.base import Extension, combine, difference_from_variants
 from seatrial.real.extensions.reads import ReadComparison, with_heartbeat_type
 from seatrial.real.extensions.snapshots import SnapshotComparison
 from seatrial.real.extensions.transfer import TransferComparison
@@ -47,7 +48,7 @@ from seatrial.real.server import (
     encode_request,
     number_of,
 )
-from seatrial.support.text import Text, say
+from seatrial.support.text import say
 
 CRASH_POINTS = ("before", "while", "after")
 
@@ -70,21 +71,16 @@ def real_group(
     rules = protocol(servers, bounds.batch)
     settings = _settings(rules, bounds, operations)
     model = _build_model(bounds, protocol)
+    extensions = () if isinstance(rules, Membership) else tuple(_extensions(rules, operations, read_rules))
 
     def send(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
         return driver.request(
             {"state": state, "id": number_of(server.id), "peers": len(servers), **settings, **request}
         )
 
-    compare = _comparison(rules, operations, read_rules, send)
-
-    def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        if process == ENVIRONMENT:
-            return environment.react(local, event) or number_read(local, event)
-        if isinstance(event, Read):
-            read = observe_commit(local, event)
-            return apply_event(local, read) if read.at == process else Outcome(local, passes=read)
-        return apply_event(local, event)
+    @cache
+    def ask(server: RealServer, event: str) -> Response:
+        return send(server, server.state_, {"do": event})
 
     def apply_event(local: RealServer, event: Event) -> Outcome | None:
         request = None if local.panic else _request(rules, local, event)
@@ -92,15 +88,15 @@ def real_group(
             return None
         response = send(local, local.state_, request)
         if "panic" in response:
-            return Outcome(evolve(local, panic=response["panic"]))
+            return Outcome(evolve(local, panic=response["panic"] or "no message"))
         if "not" in response:  # the event is disabled
             return None
         after = decode_server(local, response, event)
         if isinstance(event, Transfer | TransferTimeout) and after.state_ == local.state_:
             return None  # the transfer is already in progress, or there is none to abort
         sends = _decode_sends(response, after, forwarding="forwarding" in settings)
-        mismatch = compare(local, event, after, sends, response)
-        return Outcome(evolve(after, differs_=mismatch or ""), sends)
+        step = Transition(local, event, after, sends, response, ask)
+        return Outcome(_compare(rules, extensions, step), sends)
 
     kinds = _kinds(model, bounds, operations, check_quorum=settings["checkQuorum"] == 1)
     initial_servers = (
@@ -109,7 +105,7 @@ def real_group(
     )
     return evolve(
         model,
-        react=react,
+        react=partial(_react, apply_event),
         initial_locals=(*initial_servers, Requests()),
         kinds=kinds,
         bounds=(*model.bounds, *(environment.budget(name, operations.get(name, 0)) for name in BUDGETS)),
@@ -117,15 +113,46 @@ def real_group(
     )
 
 
+def _react(
+    apply_event: Callable[[RealServer, Event], Outcome | None], process: ProcessId, local: Local, event: Event
+) -> Outcome | None:
+    if process == ENVIRONMENT:
+        return environment.react(local, event) or number_read(local, event)
+    if isinstance(event, Read):
+        event = observe_commit(local, event)
+        if event.at != process:
+            return Outcome(local, passes=event)
+    try:
+        return apply_event(local, event)
+    except WrongUsage:
+        raise
+    except Exception as error:  # the node runs in the driver, so this is never its failure
+        raise WrongUsage(
+            f"seatrial cannot check {process} at {type(event).__name__}: {describe_exception(error)}. "
+            "The node did not fail; unless a rule of your mutant raised this, report it as a bug in seatrial"
+        ) from error
+
+
+def _compare(rules: Raft, extensions: Sequence[Extension[Any, Any]], step: Transition) -> RealServer:
+    # Not comparable: the model has no mid-step crashes, and applies configurations before they are committed.
+    if isinstance(step.event, Torn) or isinstance(rules, Membership):
+        return step.after
+    if not extensions:
+        return compare_with_model(rules, step)
+    return evolve(step.after, differs_=difference_from_variants(extensions, step) or "")
+
+
 def _kinds(
     model: System, bounds: RaftBounds, operations: Mapping[str, int], *, check_quorum: bool
 ) -> tuple[ActionKind, ...]:
     """Adapt the model's action kinds to real nodes, and add those of the operations."""
     servers = servers_of(bounds)
+    beats = tuple(
+        Action("heartbeat", ((server, Beat()),), description=say("{} sends heartbeats", server))
+        for server in servers
+    )
     kinds = [
-        ActionKind("heartbeat", "a leader sends heartbeats to all", tuple(map(_heartbeat, servers)))
-        if kind.name == "send"
-        else kind
+        ActionKind("heartbeat", "a leader sends heartbeats to all", beats) if kind.name == "send" else kind
         for kind in model.kinds
         if kind.name != "leave"  # the library leaves a joint phase by itself
     ]
@@ -144,31 +171,6 @@ def with_first_leader(system: System) -> System:
     return evolve(system, initial_locals=state.locals)
 
 
-def _comparison(
-    rules: Raft,
-    operations: Mapping[str, int],
-    read_rules: type[EtcdReads],
-    send: Callable[[Server, str, Response], Response],
-) -> Callable[[RealServer, Event, RealServer, tuple[Message, ...], Response], Text | None]:
-    """Return a function that describes how a transition differs from the model and its enabled variants."""
-    extensions = () if isinstance(rules, Membership) else tuple(_extensions(rules, operations, read_rules))
-
-    @cache
-    def view_of(server: RealServer) -> Response:
-        view: Response = send(server, server.state_, {"do": "look"})["view"]
-        return view
-
-    def compare(
-        before: RealServer, event: Event, after: RealServer, sends: tuple[Message, ...], response: Response
-    ) -> Text | None:
-        if not extensions:
-            return difference_from_model(rules, before, event, after, sends)
-        step = Transition(before, event, after, sends, view_of(before), response)
-        return difference_from_variants(extensions, step)
-
-    return compare
-
-
 def _extensions(
     rules: Raft, operations: Mapping[str, int], read_rules: type[EtcdReads]
 ) -> Iterator[Extension[Any, Any]]:
@@ -185,7 +187,7 @@ def _extensions(
 
 def _decode_sends(response: Response, sender: Server, *, forwarding: bool) -> tuple[Message, ...]:
     """Decode the messages. Without `forwarding`, heartbeats keep the payloads that stored traces record."""
-    sends = (decode_message(wire, sender.durable.log) for wire in response.get("sends", ()))
+    sends = (decode_message(wire, sender.durable.log) for wire in response.get("sends") or ())
     return tuple(map(with_heartbeat_type, sends, response.get("contexts", ())) if forwarding else sends)
 
 
@@ -226,10 +228,6 @@ def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any]
         may_change = rules.is_outside_joint(members) and rules.is_valid_change(members, event.target)
         return encode_request(event, members) if may_change else None
     return encode_request(event, members)
-
-
-def _heartbeat(server: ServerId) -> Action:
-    return Action("heartbeat", ((server, Beat()),), description=say("{} sends heartbeats", server))
 
 
 def _mid_step_crashes(kinds: Sequence[ActionKind]) -> Iterator[ActionKind]:

@@ -7,7 +7,7 @@ from typing import Any
 
 Response = Mapping[str, Any]
 
-# Schemas map each required key to its type, or to a tuple of allowed values.
+# Schemas map each key to its type, or to a tuple of allowed values.
 VIEW = {
     **dict.fromkeys(("term", "vote", "lead", "commit"), int),
     **dict.fromkeys(("log", "peers"), list),
@@ -23,7 +23,10 @@ MESSAGE_TYPES = (
     "MsgTimeoutNow",
     "MsgSnap",
 )
-MESSAGE = {"type": MESSAGE_TYPES, **dict.fromkeys(("from", "to", "term"), int)}
+MESSAGE = {**dict.fromkeys(("from", "to", "term", "index", "logTerm", "commit"), int), "entries": list}
+
+OPTIONAL_IN_MESSAGE = ("index", "logTerm", "commit", "entries")
+OPTIONAL = {"view": ("lead", "votes", "peers"), "peer": ("next",), "message": OPTIONAL_IN_MESSAGE}
 
 READ_TYPES = ("MsgReadIndex", "MsgReadIndexResp")
 """Message types that are valid only in response to a request with the key ``forwarding``."""
@@ -54,14 +57,21 @@ def protocol_error(response: Response, peers: int, *, forwarding: bool = False) 
     return next(_find_errors(view, response.get("sends") or [], peers, forwarding=forwarding), None)
 
 
-def _find_errors(view: Response, sends: Iterable[Any], peers: int, *, forwarding: bool) -> Iterator[str]:
+def _find_errors(view: Response, sends: Any, peers: int, *, forwarding: bool) -> Iterator[str]:
     yield from _check_schema("view", [view], VIEW)
-    yield from _check_schema("peer", view["peers"], PEER)
+    if view["up"] and not view["role"]:
+        yield "a view without a 'role', which a node must have while it is up"
+    if view["commit"] < 0:
+        yield "a view with a negative 'commit', but indexes start at 1, and 0 means none"
+    yield from _check_schema("response", [{"sends": sends}], {"sends": list})
+    yield from _check_schema("peer", view.get("peers") or (), PEER)
     types = (*MESSAGE_TYPES, *READ_TYPES) if forwarding else MESSAGE_TYPES
-    yield from _check_schema("message", sends, {**MESSAGE, "type": types})
+    yield from _check_schema("message", sends, {"type": types, **MESSAGE})
     for node in (message[key] for message in sends for key in ("from", "to")):
         if not 0 < node <= peers:
             yield f"a message with node id {node}, but ids must be 1 to {peers}"
+    if any(message["type"] == "MsgSnap" and not message.get("snapshot") for message in sends):
+        yield "a MsgSnap without a 'snapshot', which must list the entries that it covers"
     logs = (message.get("entries") or [] for message in sends)
     yield from _check_schema("log entry", chain(view["log"], *logs), ENTRY)
 
@@ -73,6 +83,8 @@ def _check_schema(label: str, items: Iterable[Any], schema: Mapping[str, Any]) -
             continue
         for name, kind in schema.items():
             value = item.get(name)
+            if value is None and name in OPTIONAL.get(label, ()):
+                continue
             if value not in kind if isinstance(kind, tuple) else type(value) is not kind:
                 problem = f"has {truncate(json.dumps(value))} for" if name in item else "lacks"
                 choices = isinstance(kind, tuple) and f"one of {', '.join(filter(None, kind))}"

@@ -111,16 +111,17 @@ class RealScenario(Scenario):
         untried = ", ".join(
             over_capacity + [name for name in COVERAGE_PARAMETERS if parameters.get(name) == 0]
         )
-        uncompared = "next indices, when entries are sent" if self.independent_properties else ""
-        if uncompared:
-            uncompared += ", heartbeats without a read" if parameters.get("reads") else ", heartbeats"
-        if uncompared and parameters.get("torn") and parameters["crashes"]:
+        heartbeats = "heartbeats without a read" if parameters.get("reads") else "heartbeats"
+        uncompared = f"next indices, when entries are sent, {heartbeats}"
+        if parameters.get("torn") and parameters["crashes"]:
             uncompared += ", steps in which a server crashes"
+        if self.protocol is not None and not issubclass(self.protocol, Etcd):
+            uncompared += ", omitted fields"
         driver = self.driver()
         states, requests = f"{driver.states:,} node states", f"{driver.requests:,} requests"
         return (
             *([f"not tried: {untried}"] if untried else []),
-            *([f"not compared: {uncompared}"] if uncompared else []),
+            *([f"not compared: {uncompared}"] if self.independent_properties else []),
             f"real code: {driver.about()}; {states}, {requests}",
         )
 

@@ -143,9 +143,14 @@ def number_of(server: str) -> int:
     return int(server[1:])
 
 
-def name_of(number: int) -> ServerId | None:
-    """Convert the driver's numeric id to a server name. Id 0 means no server."""
-    return ServerId(f"n{number}") if number else None
+def server_id(number: int | str) -> ServerId:
+    """Convert the driver's numeric id to a server name."""
+    return ServerId(f"n{number}")
+
+
+def name_of(number: int | None) -> ServerId | None:
+    """Convert an optional id to a server name. Id 0 means no server."""
+    return server_id(number) if number else None
 
 
 SIMPLE_EVENTS: Mapping[type, str] = {
@@ -190,16 +195,13 @@ def encode_request(event: Event, members: Configuration) -> Response | None:  # 
 
 def decode_message(wire: Response, log: Log) -> Message:
     """Decode a message. `log` is the sender's log."""
-    source, destination = name_of(wire["from"]), name_of(wire["to"])
-    assert source is not None
-    assert destination is not None
     text = json.dumps(wire, sort_keys=True, separators=(",", ":"))
-    return RealMessage(source, destination, _decode_payload(wire, log), text)
+    return RealMessage(server_id(wire["from"]), server_id(wire["to"]), _decode_payload(wire, log), text)
 
 
 def _decode_payload(wire: Response, log: Log) -> Hashable:  # noqa: C901, PLR0911  # one return per message type
-    term, index, log_term = wire["term"], wire.get("index", 0), wire.get("logTerm", 0)
-    granted, commit = not wire.get("reject", False), wire.get("commit", 0)
+    term, index, log_term = wire["term"], wire.get("index") or 0, wire.get("logTerm") or 0
+    granted, commit = not wire.get("reject", False), wire.get("commit") or 0
     match wire["type"]:
         case "MsgVote":
             return RequestVote(term, index, log_term)
@@ -210,11 +212,11 @@ def _decode_payload(wire: Response, log: Log) -> Hashable:  # noqa: C901, PLR091
         case "MsgPreVoteResp":
             return PreVoteResponse(term, granted)
         case "MsgApp":
-            return AppendEntries(term, index, log_term, decode_log(wire.get("entries", ())), commit)
+            return AppendEntries(term, index, log_term, decode_log(wire.get("entries") or ()), commit)
         case "MsgAppResp":
             return AppendEntriesResponse(term, granted, index if granted else 0)
         case "MsgHeartbeat":  # its commit index is capped at the follower's match index
-            return AppendEntries(term, commit, term_at(log, commit) or 0, (), commit)
+            return AppendEntries(term, commit, term_at(log, max(commit, 0)) or 0, (), commit)
         case "MsgHeartbeatResp":
             return AppendEntriesResponse(term, success=True, match_index=0)
         case "MsgTimeoutNow":
@@ -231,6 +233,12 @@ def _decode_payload(wire: Response, log: Log) -> Hashable:  # noqa: C901, PLR091
 def is_heartbeat(message: Message) -> bool:
     """Return whether this is an etcd heartbeat or heartbeat response, which basic Raft lacks."""
     return isinstance(message, RealMessage) and '"type":"MsgHeartbeat' in message.wire_
+
+
+def omits_index(message: Message) -> bool:
+    """Return whether this response to AppendEntries lacks an index, as it does in Figure 2."""
+    wire = json.loads(message.wire_) if isinstance(message, RealMessage) else {}
+    return wire.get("type") == "MsgAppResp" and wire.get("index") is None
 
 
 def is_forced(message: Message) -> bool:
@@ -287,9 +295,7 @@ def decode_server(before: Server, response: Response, event: Event = None) -> Re
 
 def _decode_members(members: Response) -> Configuration:
     names = ("voters", "outgoing", "learners")
-    return Configuration(
-        *(frozenset(ServerId(f"n{node}") for node in members.get(name) or ()) for name in names)
-    )
+    return Configuration(*(frozenset(map(server_id, members.get(name) or ())) for name in names))
 
 
 def _decode_read(read: Response, applied: int) -> Answered:
@@ -306,12 +312,11 @@ def _new_commits(history: History, term: int, entries: Iterable[tuple[int, Entry
 
 def _decode_volatile(view: Response) -> Volatile:
     role = ROLES[view["role"]]
-    votes = view["votes"] if role in {Role.CANDIDATE, Role.PRE_CANDIDATE} else {}
-    granted, refused = (
-        frozenset(ServerId(f"n{peer}") for peer, vote in votes.items() if vote is outcome)
-        for outcome in (True, False)
-    )
-    progress = (Progress(ServerId(f"n{peer['id']}"), peer["next"], peer["match"]) for peer in view["peers"])
-    leader = name_of(view["lead"]) if role is Role.FOLLOWER else None
+    votes = (view.get("votes") or {}) if role in {Role.CANDIDATE, Role.PRE_CANDIDATE} else {}
+    granted = frozenset(server_id(peer) for peer, vote in votes.items() if vote is True)
+    refused = frozenset(server_id(peer) for peer, vote in votes.items() if vote is False)
+    peers = view.get("peers") or ()
+    progress = (Progress(server_id(peer["id"]), peer.get("next") or 0, peer["match"]) for peer in peers)
+    leader = name_of(view.get("lead")) if role is Role.FOLLOWER else None
     active, expired = (leader, None) if view.get("lease", True) else (None, leader)
     return Volatile(role, view["commit"], granted, refused, frozenset(progress), active, expired)

@@ -111,7 +111,7 @@ def test_nondeterministic_driver() -> None:
         program.request(LOOK)
 
 
-VIEW = {"up": True, "role": "", "log": [], "peers": [], "votes": {}}
+VIEW = {"up": True, "role": "follower", "log": [], "peers": [], "votes": {}}
 VIEW |= dict.fromkeys(("term", "vote", "lead", "commit"), 0)
 
 

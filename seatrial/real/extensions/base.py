@@ -4,31 +4,17 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Sequence
 from typing import Generic, TypeVar
 
-from attrs import frozen
-
-from seatrial.core.process import Event, Message, Outcome
+from seatrial.core.process import Event, Outcome
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
-from seatrial.real.comparison import Observation, comparable_state, describe_difference, not_possible
+from seatrial.real.comparison import Observation, Transition, describe_difference, not_possible
 from seatrial.real.response import Response
-from seatrial.real.server import RealServer, Torn
+from seatrial.real.server import RealServer
 from seatrial.support.text import Text
 
 Rules = TypeVar("Rules", bound=Raft)
 Local = TypeVar("Local", bound=Server)
-
-
-@frozen
-class Transition:
-    """A step of a real node, with the driver's `view_before` it and its `response` to it."""
-
-    before: RealServer
-    event: Event
-    after: RealServer
-    sends: tuple[Message, ...]
-    view_before: Response
-    response: Response
 
 
 class Extension(ABC, Generic[Rules, Local]):
@@ -55,19 +41,15 @@ class Extension(ABC, Generic[Rules, Local]):
 
     def difference(self, step: Transition) -> Text | None:
         """Describe how the step differs from the variant's, or return None."""
-        expected = self.predict(self.project(step.before, step.view_before), step)
+        expected = self.predict(self.project(step.before, step.ask(step.before, "look")["view"]), step)
         if expected is None:
             return not_possible(step.event)
-        real, model = self.observe(step, self.project(step.after, step.response["view"]), expected)
-        return describe_difference(
-            comparable_state(step.after) | real, comparable_state(expected.local) | model
-        )
+        details = self.observe(step, self.project(step.after, step.response["view"]), expected)
+        return describe_difference(step.after, expected.local, details)
 
 
 def difference_from_variants(extensions: Sequence[Extension[Raft, Server]], step: Transition) -> Text | None:
     """Describe the first difference between a step and the variants that apply to it, or return None."""
-    if isinstance(step.event, Torn):  # the model has no mid-step crashes
-        return None
     owners: Iterable[Extension[Raft, Server]] = [each for each in extensions if each.owns(step.event)]
     return next(filter(None, (extension.difference(step) for extension in owners or extensions)), None)
 

@@ -20,11 +20,11 @@ from seatrial.model.raft.service.reads import advance_reads
 from seatrial.model.raft.service.state import ConfirmedRead, PendingRead, Replica
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
-from seatrial.real.comparison import Observation, as_text, comparable_messages
-from seatrial.real.extensions.base import Extension, Transition
+from seatrial.real.comparison import Observation, Transition, as_text, comparable_messages
+from seatrial.real.extensions.base import Extension
 from seatrial.real.operations import Attempt, Read, command_of, context_of
 from seatrial.real.response import Response
-from seatrial.real.server import Beat, RealMessage, RealServer, is_heartbeat
+from seatrial.real.server import Beat, RealMessage, RealServer, is_heartbeat, server_id
 
 
 class ReadComparison(Extension[EtcdReads, Replica]):
@@ -42,15 +42,15 @@ class ReadComparison(Extension[EtcdReads, Replica]):
         queued = (
             PendingRead(
                 command_of(read["value"]),
-                _server(read["from"]),
+                server_id(read["from"]),
                 read["index"],
                 _label(read["context"]),
-                frozenset(map(_server, read.get("acks", ()))),
+                frozenset(map(server_id, read.get("acks", ()))),
             )
             for read in queue
         )
         postponed = (
-            PendingRead(command_of(read["value"]), _server(read["from"]))
+            PendingRead(command_of(read["value"]), server_id(read["from"]))
             for read in reading.get("postponed", ())
         )
         return Replica(
@@ -149,9 +149,7 @@ class ReadComparison(Extension[EtcdReads, Replica]):
             ),
         }
         model: Observation = {
-            "answer": comparable_messages(
-                Message(message.source, message.destination, message.payload) for message in expected.sends
-            ),
+            "answer": comparable_messages(expected.sends),
             "heartbeats": as_text(heartbeats),
             "unconfirmed reads": _with_contexts(after.pending),
             "confirmed reads": after.confirmed,
@@ -162,7 +160,7 @@ class ReadComparison(Extension[EtcdReads, Replica]):
 
     def _heartbeats(self, step: Transition, after: Replica) -> Iterator[Message]:
         """Yield the model's heartbeats, if its queue has a new read or the heartbeat timer has fired."""
-        queued = step.view_before.get("reading", {}).get("queue", ())
+        queued = step.ask(step.before, "look")["view"].get("reading", {}).get("queue", ())
         if isinstance(step.event, Beat) or len(after.pending) > len(queued):
             for peer in self.rules.replication_targets(after.id):
                 outcome = handlers.react(self.rules, after, Confirm(peer))
@@ -182,7 +180,7 @@ def with_heartbeat_type(message: Message, context: str) -> Message:
 def _in_model(message: Message, context: str) -> Message:
     """Convert a message. The source of a forwarded read is the server that the client asked."""
     if isinstance(message, RealMessage) and isinstance(message.payload, ReadIndexRequest):
-        return evolve(message, source=_server(json.loads(message.wire_)["from"]))
+        return evolve(message, source=server_id(json.loads(message.wire_)["from"]))
     return with_heartbeat_type(message, context)
 
 
@@ -197,7 +195,3 @@ def _label(context: str) -> str:
 def _with_contexts(reads: tuple[PendingRead, ...]) -> tuple[object, ...]:
     """Pair each read with the fields that its text omits, so that a difference in them is visible."""
     return tuple((read, read.origin, read.context) for read in reads)
-
-
-def _server(number: int) -> ServerId:
-    return ServerId(f"n{number}")

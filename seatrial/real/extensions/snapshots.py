@@ -12,8 +12,8 @@ from seatrial.model.raft.snapshots import state as model
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import Snapshot, SnapshotServer
 from seatrial.model.raft.state import Log, Progress, ServerId
-from seatrial.real.comparison import Observation, as_text, comparable_answers
-from seatrial.real.extensions.base import Extension, Transition
+from seatrial.real.comparison import Observation, Transition, as_text, comparable_answers
+from seatrial.real.extensions.base import Extension
 from seatrial.real.operations import Compact, SnapshotLost
 from seatrial.real.response import Response
 from seatrial.real.server import Beat, InstallSnapshot, RealServer, is_heartbeat

@@ -9,8 +9,8 @@ from seatrial.model.raft.messages import RequestVote
 from seatrial.model.raft.transfer import handlers
 from seatrial.model.raft.transfer import state as model
 from seatrial.model.raft.transfer.state import TransferServer
-from seatrial.real.comparison import Observation, comparable_answers
-from seatrial.real.extensions.base import Extension, Transition
+from seatrial.real.comparison import Observation, Transition, comparable_answers
+from seatrial.real.extensions.base import Extension
 from seatrial.real.operations import Transfer, TransferTimeout
 from seatrial.real.response import Response
 from seatrial.real.server import Beat, RealServer, TimeoutNow, is_forced, name_of
