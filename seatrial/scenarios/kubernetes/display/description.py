@@ -23,7 +23,12 @@ from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.view import KubernetesView, committed, taints_of
 from seatrial.scenarios.kubernetes.display.disabled import describe_request, disabled_reason
-from seatrial.scenarios.kubernetes.display.explanation import explain_duplicate, explain_stall, faults_in
+from seatrial.scenarios.kubernetes.display.explanation import (
+    explain_duplicate,
+    explain_orphan,
+    explain_stall,
+    faults_in,
+)
 from seatrial.scenarios.kubernetes.display.figures import hosted
 from seatrial.scenarios.kubernetes.display.headlines import headlines
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
@@ -142,6 +147,8 @@ class KubernetesDescription(Description):
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
     ) -> str | None:
+        if prop == "no-orphaned-pods":
+            return explain_orphan(run)
         return explain_duplicate(run) if prop == "at-most-one" else None
 
     def explain_stall(self, prop: str, local_states: tuple[Any, ...]) -> str | None:

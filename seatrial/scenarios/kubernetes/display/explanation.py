@@ -160,6 +160,13 @@ def explain_duplicate(run: Sequence[Locals]) -> str | None:
     return None
 
 
+def explain_orphan(run: Sequence[Locals]) -> str | None:
+    """Explain why the kubelet did not stop a pod that is no longer stored at the end of a run."""
+    nodes = [node for node, sandbox in _sandboxes(run[-1]) if not _is_stored(sandbox, run[-1])]
+    reasons = (_explain_unreachability(node, run, run[-1]) for node in nodes)
+    return next(filter(None, reasons), None)
+
+
 def _explain_unreachability(node: str, until_removal: Sequence[Locals], last: Locals) -> str | None:
     """Return why the control plane lost touch with a node, if it ever tainted it."""
     hosts = [host for states in (*until_removal, last) for host in view_of(states).hosts if host.name == node]
