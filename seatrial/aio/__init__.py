@@ -10,6 +10,7 @@ seeds, each of which gives a `plan` of faults and operations. `replay` runs a sa
   would leave the simulation.
 - `execution` draws a plan and runs it.
 - `checking` decides whether a run has failed, and `liveness` whether something in it is stuck.
+- `raft` checks Raft's safety properties, if the test has a ``raft_view``.
 - `restoring` undoes a run's changes to global variables, and `sharing` notices when hosts or runs share one.
 - `reporting` shrinks, saves and shows a failure, and says what the runs have covered.
 """

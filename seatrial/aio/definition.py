@@ -12,6 +12,7 @@ from inspect import (
     getattr_static,
     isasyncgenfunction,
     iscoroutinefunction,
+    isfunction,
     isgeneratorfunction,
     signature,
     unwrap,
@@ -30,6 +31,7 @@ from hypothesis.strategies import SearchStrategy
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
 from seatrial.aio.kernel.machine import JOB_SECONDS
 from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, Values
+from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.testing.attributes import is_read, own_attributes
@@ -141,7 +143,13 @@ class Definition:
         if chosen and not self.faults and all(map(self.weight, chosen)):
             raise WrongUsage(f"one host cannot have a {chosen[0]}; add hosts, or choose other faults")
         checks = [check.name for check in self.invariants]
-        self.never = self._names("never", "operation or invariant", [*self.operations, *checks, MESSAGE])
+        self.has_raft_view = hasattr(test, "raft_view")
+        witnesses = [witness.name for witness in WITNESSES] if self.has_raft_view else []
+        self.never = self._names(
+            "never", "operation or invariant", [*self.operations, *checks, *witnesses, MESSAGE]
+        )
+        self.raft_unchecked = self._names("raft_unchecked", "property", [prop.name for prop in SAFETY])
+        self._check_raft_view()
         self.may_hang = self._names("may_hang", "operation", [*self.operations])
         self.shared_globals = self._read_shared_globals(test.shared_globals)
         self.tolerates = self._read_tolerated(test.tolerates)
@@ -231,6 +239,16 @@ class Definition:
             raise self._invalid("log_level", "use a level of the logging module, such as 'DEBUG'")
         return number
 
+    def _check_raft_view(self) -> None:
+        view = getattr_static(type(self.test), "raft_view", None)
+        if not self.has_raft_view:
+            if self.raft_unchecked:
+                raise WrongUsage(f"{self.name}.raft_unchecked has no effect; define raft_view(self, host)")
+        elif iscoroutinefunction(view) or not isfunction(view):
+            raise WrongUsage(f"write {self.name}.raft_view as a plain method: def raft_view(self, host)")
+        else:
+            self._require_parameters("raft_view", view, ["host"])
+
     def _check_specification(self) -> None:
         if self.specification is None:
             if self.history_key is not None:
@@ -254,7 +272,7 @@ class Definition:
         if not iscoroutinefunction(getattr(test, "boot", None)):
             raise WrongUsage(f"{self.name} must say how a host starts; define async def boot(self, host)")
         self._require_parameters("boot", type(test).boot, ["host"])
-        used = ["boot", "before_run", "history_key", "describe_message"]
+        used = ["boot", "before_run", "history_key", "describe_message", "raft_view"]
         if iscoroutinefunction(test.before_run):
             raise WrongUsage(f"{self.name}.before_run runs before there is an event loop; remove async")
         for name, member in _members(test):
@@ -301,7 +319,9 @@ class Definition:
             similar = (
                 [_SYNONYMS[name]]
                 if name in _SYNONYMS
-                else get_close_matches(name, [*settings, "before_run", "describe_message"], 1, 0.8)
+                else get_close_matches(
+                    name, [*settings, "before_run", "describe_message", "raft_view"], 1, 0.8
+                )
             )
             if not similar or name in settings or self._is_used(name, used):
                 continue

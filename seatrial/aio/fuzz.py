@@ -58,6 +58,10 @@ class FuzzAsyncio(FuzzTest):
     the program on a `Host`, also after each crash. Add methods with `operation` or `client_operation`, with
     Hypothesis's ``@invariant()``, and with `after_recovery`. Each run has its own copy of the test object.
 
+    If the program is a Raft server, also define ``raft_view(self, host)`` to check Raft's safety properties.
+    It returns a dict with the server's ``term``, ``role``, ``log`` and ``commit_index``, and optionally its
+    ``vote`` and the ``first_index`` of a compacted log.
+
     Attributes:
         hosts: The number of hosts, which are named ``n1``, ``n2`` and so on, or a list of names.
         seconds: The simulated time in which faults and operations start.
@@ -77,6 +81,7 @@ class FuzzAsyncio(FuzzTest):
             ``"message"`` if the hosts need not communicate.
         may_hang: The operations that may wait forever.
         shared_globals: The modules, or variables as in ``"fakes.DB"``, that the hosts share on purpose.
+        raft_unchecked: The properties of Raft that ``raft_view`` does not turn on.
         log_level: The lowest level of the log lines in a timeline.
         stall_seconds: The CPU time after which a callback is taken to be an endless loop.
         traces: The directory in which failures are saved.
@@ -116,6 +121,7 @@ class FuzzAsyncio(FuzzTest):
     never: ClassVar[Collection[str]] = ()
     may_hang: ClassVar[Collection[str]] = ()
     shared_globals: ClassVar[Collection[str]] = ()
+    raft_unchecked: ClassVar[Collection[str]] = ()
     log_level: ClassVar[int | str] = "INFO"
     stall_seconds: ClassVar[float] = 5
     traces: ClassVar[Path | str] = TRACES

@@ -33,6 +33,9 @@ ALL_FAULTS = (*FAULTS, *OPTIONAL_FAULTS)
 CRASHES = frozenset({"crash", "reboot", "power"})
 """The faults that kill a program."""
 
+TRIGGERS = ("leader", "election", "vote", "append", "commit")
+"""What a fault can be aimed at: the present leader of Raft, or the next server that takes such a step."""
+
 SLOW_JOB_SECONDS = (0.01, 0.02)
 """The longest waits for a job of an executor, on the slow disks below ``max_job_seconds``."""
 
@@ -52,6 +55,8 @@ class Fault:
         amount: A probability, the longest delay, a clock's rate, or its error in seconds.
         before_write: If positive, a crash waits for the host's file operation or socket write with this
             number, and strikes just before it. It waits for at most half of `seconds`.
+        trigger: If set, one of `TRIGGERS`. The fault waits for that for at most `patience` seconds. The host
+            that triggers it then changes places with the first of `hosts`.
     """
 
     at: float
@@ -60,6 +65,8 @@ class Fault:
     seconds: float = 0.0
     amount: float = 0.0
     before_write: int = 0
+    trigger: str = ""
+    patience: float = 0.0
 
 
 @frozen
@@ -99,9 +106,8 @@ class Plan:
     @property
     def end(self) -> float:
         """The time of the last repair or call."""
-        return max(
-            (0.0, *(fault.at + fault.seconds for fault in self.faults), *(call.at for call in self.calls))
-        )
+        repairs = (fault.at + fault.patience + fault.seconds for fault in self.faults)
+        return max((0.0, *repairs, *(call.at for call in self.calls)))
 
     def with_steps(self, steps: Sequence[Fault | Call]) -> Self:
         """Return a plan with the same seed and other steps."""

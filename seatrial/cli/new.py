@@ -16,8 +16,11 @@ from seatrial.cli.screen import print_result
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import examples
 
-ASYNCIO, SERVICE = "asyncio", "seatrial.examples.replicated_store"
-"""The example that is a program with a `FuzzAsyncio` test rather than a model, and its package."""
+PROGRAMS = {
+    "asyncio": "seatrial.examples.replicated_store.store",
+    "asyncio-raft": "seatrial.examples.asyncio_raft.raft",
+}
+"""The examples that are programs with a `FuzzAsyncio` test rather than models, and their modules."""
 
 TEST_TEMPLATE = '''"""Check that {name} is correct, and that each mutant violates its target property."""
 
@@ -46,9 +49,8 @@ class _Command(click.Command):
 
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # click's own signature
         with formatter.section("Available examples"):
-            modules = {name: _module(name) for name in examples()} | {
-                ASYNCIO: import_module(f"{SERVICE}.store")
-            }
+            modules = {name: _module(name) for name in examples()}
+            modules |= {name: import_module(module) for name, module in PROGRAMS.items()}
             formatter.write_dl(
                 [(name, str(module.__doc__).splitlines()[0]) for name, module in modules.items()]
             )
@@ -63,17 +65,17 @@ def new(name: str, like: str | None) -> int:
     """Create a model or an asyncio service in NAME.py, and its tests in test_NAME.py."""
     if like is None:
         like = name.replace("_", "-") if name.replace("_", "-") in examples() else "lease-lock"
-    if like not in {*examples(), ASYNCIO}:
-        raise unknown_name("example", like, [*examples(), ASYNCIO], "seatrial new --help")
+    if like not in {*examples(), *PROGRAMS}:
+        raise unknown_name("example", like, [*examples(), *PROGRAMS], "seatrial new --help")
     name = name.replace("-", "_")
-    texts = _service(name) if like == ASYNCIO else _model(name, like)
+    texts = _program(name, PROGRAMS[like]) if like in PROGRAMS else _model(name, like)
     created = dict(zip((Path(f"{name}.py"), Path(f"test_{name}.py")), texts, strict=True))
     for file in created:
         if file.exists() or file.is_symlink():
             raise WrongUsage(f"{file} already exists, so nothing was written; choose another name")
     for file, text in created.items():
         write_text(file, text)
-    check = "" if like == ASYNCIO else f"  seatrial check {name}:{name}\n"
+    check = "" if like in PROGRAMS else f"  seatrial check {name}:{name}\n"
     print_result(f"Created {' and '.join(map(str, created))}. Next, run:\n{check}  pytest test_{name}.py")
     return 0
 
@@ -86,13 +88,13 @@ def _model(name: str, like: str) -> tuple[str, str]:
     return source, TEST_TEMPLATE.format(name=name)
 
 
-def _service(name: str) -> tuple[str, str]:
-    """Return the source of the asyncio service, and of a test that imports it under `name`."""
+def _program(name: str, module: str) -> tuple[str, str]:
+    """Return the source of an asyncio program, and of a test that imports it under `name`."""
     _check_name(name, set())
-    source, test = (
-        files(SERVICE).joinpath(file).read_text(encoding="utf-8") for file in ("store.py", "test_store.py")
-    )
-    return source, test.replace(f"{SERVICE}.store", name)
+    package, _, stem = module.rpartition(".")
+    source = files(package).joinpath(f"{stem}.py").read_text(encoding="utf-8")
+    test = files(package).joinpath(f"test_{stem}.py").read_text(encoding="utf-8")
+    return source, test.replace(module, name)
 
 
 def _module(example: str) -> ModuleType:

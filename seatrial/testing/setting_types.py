@@ -31,7 +31,7 @@ def fits_setting(name: str, value: object) -> bool:
     match name:
         case "scenario":
             return isinstance(value, str) or isinstance(scenario_of(value), Scenario)
-        case "never" | "reaches" | "faults" | "may_hang" | "shared_globals":
+        case "never" | "reaches" | "faults" | "may_hang" | "shared_globals" | "raft_unchecked":
             return _are_names(value)
         case "hosts":
             return isinstance(value, int) or _are_names(value)

@@ -221,7 +221,7 @@ def with_own_id(content):
 
 DAMAGE = {
     "hash to": lambda content: content["plan"].update(seed=5),
-    "upgrade seatrial": lambda content: content.update(format_version=4),
+    "upgrade seatrial": lambda content: content.update(format_version=5),
     "format_version must be 2": lambda content: content["plan"].update(job_seconds=0.02),
     "job_seconds is out of range": lambda content: (
         content.update(format_version=2),

@@ -1,4 +1,4 @@
-"""Bugs to plant in the service of ``seatrial new NAME --like asyncio``. Its test stays as it is."""
+"""Bugs to plant in the asyncio programs of ``seatrial new``. Their tests stay as they are."""
 
 import atexit
 import sys
@@ -11,7 +11,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from zlib import crc32
 
-from seatrial.cli.new import SERVICE
+from seatrial.cli.new import PROGRAMS
 
 BUGS = {
     "a read does not write back": [('await self.ask_majority({"key": key, "store": entry})', "pass")],
@@ -41,18 +41,46 @@ BUGS = {
 """Each bug is a list of texts in the source, and their replacements."""
 
 
-def sources(bug=None):
-    """Return the service with a bug, or without one, and a test that imports it as ``planted_store``."""
-    store, test = (files(SERVICE).joinpath(name).read_text("utf-8") for name in ("store.py", "test_store.py"))
-    for old, new in BUGS[bug] if bug else ():
-        assert store.count(old) == 1, old
-        store = store.replace(old, new)
-    return store, test.replace(f"{SERVICE}.store", "planted_store")
+RAFT_BUGS = {
+    "a server votes twice": [(" and self.voted_for in {None, candidate}", "")],
+    "the vote is not persisted": [("[self.term, self.voted_for, self.log]", "[self.term, None, self.log]")],
+    "half of the servers elect a leader": [(">= self.majority", ">= self.majority - 1")],
+    "a vote of an earlier term is counted": [("if term < self.term:", 'if term < self.term and kind != "vote":')],
+    "a vote ignores the log": [("is_up_to_date and ", "")],
+    "a vote compares only the logs' lengths": [
+        ("(last_term, last_index) >= (self.log[-1][0], len(self.log) - 1)", "last_index >= len(self.log) - 1")
+    ],
+    "a vote compares only the last terms": [
+        ("(last_term, last_index) >= (self.log[-1][0], len(self.log) - 1)", "last_term >= self.log[-1][0]")
+    ],
+    "the previous term is not checked": [(" or self.log[previous_index][0] != previous_term", "")],
+    "a follower truncates without a conflict": [
+        ("        for index, entry in", "        del self.log[previous_index + 1 :]\n        for index, entry in")
+    ],
+    "a follower acknowledges before it saves": [
+        ("if entries:\n            self.save()", "if entries:\n            asyncio.get_running_loop().call_later(0.02, self.save)")
+    ],
+    "a follower reports its whole log as matched": [("index=last_new_index", "index=len(self.log) - 1")],
+    "an earlier term's entry is committed by counting (Figure 8)": [(" and self.log[index][0] == self.term", "")],
+}  # fmt: skip
+"""Classic mistakes, for ``--like asyncio-raft``."""
 
 
-def planted_test(bug=None):
-    """Return the template's test class, for a service with a bug."""
-    store, source = sources(bug)
+def sources(bug=None, like="asyncio"):
+    """Return a program with a bug, or without one, and a test that imports it as ``planted_store``."""
+    package, _, stem = PROGRAMS[like].rpartition(".")
+    program, test = (
+        files(package).joinpath(name).read_text("utf-8") for name in (f"{stem}.py", f"test_{stem}.py")
+    )
+    for old, new in {**BUGS, **RAFT_BUGS}[bug] if bug else ():
+        assert program.count(old) == 1, old
+        program = program.replace(old, new)
+    return program, test.replace(PROGRAMS[like], "planted_store")
+
+
+def planted_test(bug=None, like="asyncio"):
+    """Return the template's test class, for a program with a bug."""
+    store, source = sources(bug, like)
     name = f"planted_store_{crc32(store.encode())}"
     Path(_directory().name, f"{name}.py").write_text(store, encoding="utf-8")
     if _directory().name not in sys.path:
@@ -60,7 +88,7 @@ def planted_test(bug=None):
     invalidate_caches()
     test = _empty_module("test_planted_store")
     exec(compile(source.replace("planted_store", name), "test_planted_store.py", "exec"), vars(test))  # noqa: S102
-    return test.TestStore
+    return test.TestStore if like == "asyncio" else test.TestRaft
 
 
 @cache

@@ -13,12 +13,33 @@ MAX_FRAMES = 12
 
 
 @frozen
+class LogRow:
+    """A Raft server. For each entry of its log, it has a term, a command and whether it is committed."""
+
+    host: str
+    role: str
+    term: int
+    terms: tuple[int, ...]
+    commands: tuple[str, ...]
+    committed: tuple[bool, ...]
+
+
+@frozen
+class Moment:
+    """All Raft servers at one time."""
+
+    caption: str
+    rows: tuple[LogRow, ...]
+
+
+@frozen
 class Failure:
     """The first thing that went wrong in a run. It is only text, so that it keeps nothing of the run alive.
 
     Attributes:
         title: The kind of failure, which stays the same while a plan is shrunk.
         place: The innermost line of the program, which also stays the same.
+        moments: For a property of Raft, the logs at the last elections and at the end.
     """
 
     time: float
@@ -27,6 +48,7 @@ class Failure:
     message: str = ""
     place: str = ""
     traceback: str = ""
+    moments: tuple[Moment, ...] = ()
 
     def is_like(self, other: "Failure | None") -> bool:
         """Return whether another run failed in the same way."""

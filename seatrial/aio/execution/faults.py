@@ -37,6 +37,7 @@ class FaultInjector:
         self._waiting: dict[
             Machine[HostLoop], dict[Fault, int]
         ] = {}  # crashes, with the writes until each strikes
+        network.cuts_in_flight = any(fault.trigger for fault in plan.faults)  # such as a step's own messages
         powerless = {fault.hosts[0] for fault in plan.faults if fault.kind == "power"}
         storage = Storage()
         storage.records_writes = bool(powerless)

@@ -12,10 +12,13 @@ from attrs import evolve
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.kernel.machine import JOB_SECONDS
-from seatrial.aio.plan import CRASHES, SLOW_JOB_SECONDS, Call, Fault, Plan, Values
+from seatrial.aio.plan import CRASHES, SLOW_JOB_SECONDS, TRIGGERS, Call, Fault, Plan, Values
 
 CRASH_THEN_POWER_PERIOD = 8
 """One plan in this many alternates crashes and power failures, if a test has both."""
+
+CHURN_PERIOD = 3
+"""One plan in this many only isolates Raft's leaders, one after the other."""
 
 
 def draw_plan(definition: Definition, seed: int, values: Values) -> Plan:
@@ -30,6 +33,9 @@ def draw_plan(definition: Definition, seed: int, values: Values) -> Plan:
         faults, calls = planner.crash_then_power(calls)
     elif faults and calls:
         faults += planner.last_crash(calls)
+    if definition.has_raft_view:
+        is_churn = faults and "partition" in definition.faults and seed % CHURN_PERIOD == 0
+        faults = planner.churn() if is_churn else planner.aim_at_raft(faults)
     faults.sort(key=lambda fault: fault.at)
     return Plan(
         abs(seed),
@@ -108,6 +114,33 @@ class _Planner:
             at = max((call.at for call in calls if call.at <= at), default=at)
         return evolve(fault, at=at, before_write=random.randint(1, random.choice((3, 6, 6, 12, 36))))
 
+    def aim_at_raft(self, faults: Sequence[Fault]) -> list[Fault]:
+        """Make some faults wait for a step of Raft. Each plan has its own share, and its own triggers."""
+        random = self._random
+        share = random.choice((0, 0.5, 1))
+        triggers = random.choices(TRIGGERS, k=random.choice((1, 2, 4)))
+        patience = float(self._definition.max_fault_seconds)  # a file's id depends on the type
+        return [
+            evolve(fault, trigger=random.choice(triggers), patience=patience, before_write=0)
+            if random.random() < share
+            else fault
+            for fault in faults
+        ]
+
+    def churn(self) -> list[Fault]:
+        """Isolate many leaders as they are elected, append or commit, which makes the logs differ."""
+        definition = self._definition
+        random = self._random
+        longest = definition.max_fault_seconds / random.choice((2, 4, 8))
+        faults = []
+        for _ in range(round(definition.seconds / longest * random.uniform(1, 3)) + 1):
+            at = round(random.uniform(0, definition.seconds), 4)
+            seconds = round(longest * random.uniform(0.2, 1), 4)
+            trigger = random.choice(("election", "append", "append", "commit"))
+            fault = next(self._fault("partition", at, random.choice(definition.hosts), seconds))
+            faults.append(evolve(fault, trigger=trigger, patience=longest))
+        return faults
+
     def last_crash(self, calls: Sequence[Call]) -> Iterator[Fault]:
         """Sometimes crash in the last call of an operation, where no later one overwrites the damage."""
         definition = self._definition
@@ -146,7 +179,7 @@ class _Planner:
         return faults, tuple(calls)
 
     def job_seconds(self) -> float:
-        longest = self._definition.max_job_seconds
+        longest = float(self._definition.max_job_seconds)
         if self._random.random() >= 0.5:
             return JOB_SECONDS
         return min(self._random.choice((*SLOW_JOB_SECONDS, longest)), longest)

@@ -7,6 +7,7 @@ from collections import Counter, deque
 from contextlib import ExitStack
 from contextvars import copy_context
 from copy import copy, deepcopy
+from decimal import getcontext, setcontext
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Protocol
@@ -18,8 +19,11 @@ from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.logged import LoggedExceptions
 from seatrial.aio.checking.operations import Operations
 from seatrial.aio.checking.outcome import CAUGHT, Outcome, Result
+from seatrial.aio.checking.raft_monitor import RaftMonitor
+from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
 from seatrial.aio.definition import Definition
+from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
 from seatrial.aio.execution.messages import decoded_text
 from seatrial.aio.isolation.environment import environment
@@ -38,7 +42,7 @@ from seatrial.aio.liveness.background import BackgroundTasks
 from seatrial.aio.liveness.hangs import hanging
 from seatrial.aio.liveness.overtime import Overtime, Suspect
 from seatrial.aio.liveness.watchdog import Watchdog
-from seatrial.aio.plan import CLIENT, Call, Plan
+from seatrial.aio.plan import CLIENT, Call, Fault, Plan
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
@@ -85,9 +89,10 @@ def run_plan(
             state.restore()  # releases the run's objects while their finalizers are still isolated
             return outcome
 
-    result, refusal = execute()
+    separated = partial(module_state(definition).registries.separate, execute)
+    result, refusal = separated()
     if refusal is not None:
-        raise WrongUsage(with_user_line(refusal, lambda: execute()[1], definition.test.boot))
+        raise WrongUsage(with_user_line(refusal, lambda: separated()[1], definition.test.boot))
     return result
 
 
@@ -126,8 +131,19 @@ class _Run:
         world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
         self._context = copy_context()  # of before_run and the invariants
-        if definition.invariants:
-            world.after_iteration = partial(self._context.run, self._checks.check_invariants)
+        self._aimed = AimedFaults(world, self._faults.inject)
+        self._raft: RaftMonitor | None = None
+        if definition.has_raft_view:
+            self._raft = RaftMonitor(
+                definition,
+                self._test.raft_view,
+                self._hosts,
+                self._observer,
+                self._outcome,
+                on_event=self._aimed.on_event,
+            )
+        if definition.invariants or definition.has_raft_view:
+            world.after_iteration = partial(self._context.run, self._check_iteration)
         self._boot_errors: dict[str, str] = {}
         self._watchdog = Watchdog(world, definition.stall_seconds, self._outcome)
 
@@ -161,6 +177,7 @@ class _Run:
         world, random = self._world, self._world.random("boot")
         randomness = self._randomness()
         self._context.run(self._observer.call_as_host, self._test.before_run)
+        self._observer.process.context = self._context.copy()
         self._context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
         module_state(self._definition).keep_setup(
             lambda: len([*vars(self._test), *self._directory.rglob("*")]),
@@ -174,12 +191,13 @@ class _Run:
         for name in self._hosts:
             self._boot(self._network.machines[name], delay=BOOT_SPREAD * random.random())
         for step in self._plan.steps:
-            world.at(step.at, self._start_call if isinstance(step, Call) else self._faults.inject, step)
+            world.at(step.at, self._start_call if isinstance(step, Call) else self._start_fault, step)
         world.run_until(self._plan.end + self._definition.recovery_seconds)
         self._report_hidden_exceptions()
         for host in self._hosts.values():
             if not host.is_up:
-                reason = self._boot_errors.get(host.name, "boot has neither returned nor set host.app")
+                waiting = f"boot has neither returned nor set host.app\n{describe_tasks(world.loops)}"
+                reason = self._boot_errors.get(host.name, waiting)
                 self._outcome.fail(
                     Failure(round(world.now, 6), host.name, "a host is not up after recovery", reason)
                 )
@@ -204,7 +222,15 @@ class _Run:
         loop = HostLoop(self._network, machine.name)
         host = self._hosts[machine.name]
         loop.pause_until(self._world.now + delay)
-        loop.process.main = loop.spawn(boot())
+        loop.process.context = self._observer.process.context.copy()
+        loop.process.context.run(setcontext, loop.process.context.run(getcontext).copy())  # it is mutable
+        loop.process.main = loop.spawn(boot(), loop.process.context)
+
+    def _start_fault(self, fault: Fault) -> None:
+        if not fault.trigger:
+            self._faults.inject(fault)
+        elif self._raft is not None:
+            self._aimed.add(fault, self._raft.leader())
 
     def _start_call(self, call: Call) -> None:
         arguments = {
@@ -214,6 +240,11 @@ class _Run:
         self._operations.start(self._definition.operations[call.operation], self._hosts[call.host], arguments)
 
     # Checks
+
+    def _check_iteration(self) -> None:
+        if self._raft is not None:
+            self._raft.observe()
+        self._checks.check_invariants()
 
     def _check_history(self) -> None:
         report = self._operations.check_history()

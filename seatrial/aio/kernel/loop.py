@@ -323,10 +323,15 @@ class HostLoop(BaseSelectorEventLoop):
         self.world.on_task(self, task)
         return task
 
-    def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
-        """Start a task from outside. It bypasses the program's task factory, which may run it at once."""
+    def spawn(self, coroutine: Coroutine[Any, Any, T], context: Context | None = None) -> "asyncio.Task[T]":
+        """Start a task from outside. It bypasses the program's task factory, which may run it at once.
+
+        By default, it inherits the context variables of the task that boots the program.
+        """
         self.wake()
-        return self._new_task(coroutine, {"context": Context()})
+        return self._new_task(
+            coroutine, {"context": self.process.context.copy() if context is None else context}
+        )
 
     def _new_task(self, coro: Any, options: dict[str, Any]) -> "asyncio.Task[Any]":
         task = Task.__new__(Task)

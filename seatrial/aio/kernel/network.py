@@ -64,11 +64,13 @@ class Network(Generic[Loop]):
         messages: How many messages have passed from one machine to another.
         root: The beginning of the path of every file on a disk.
         describe: Returns the text of a message for the timeline.
+        cuts_in_flight: Whether a datagram is lost if its link is cut while it is on its way.
     """
 
     def __init__(self, world: World[Loop], names: list[str], directory: Path) -> None:
         self.world, self.messages, self.root = world, 0, f"{directory}{os.sep}"
         self.describe: Callable[[bytes], str] = preview
+        self.cuts_in_flight = False
         self.machines = {
             name: Machine(world, name, f"{SUBNET}{number}", directory / name)
             for number, name in enumerate(names, start=1)

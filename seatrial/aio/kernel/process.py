@@ -2,6 +2,7 @@
 
 from asyncio import Handle, Task
 from collections import deque
+from contextvars import Context
 from socket import SocketKind
 from typing import Any, ClassVar, Protocol
 
@@ -53,6 +54,7 @@ class Process:
         last_reading: The last time that the program read from a clock.
         iteration_seconds: How long its last iteration took, or 0 if it is idle.
         main: The task that boots the program, and may go on to run it.
+        context: The context variables of that task.
         app: What the test has stored in ``host.app``.
         is_interrupted: Whether it has crashed inside a callback or job.
         has_waited_for_disk: Whether the timeline already says that its disk is slow.
@@ -73,6 +75,7 @@ class Process:
         self.last_reading = self.paused_until = 0.0
         self.iteration_seconds = 0.0
         self.main: Task[None] | None = None
+        self.context = Context()
         self.app: Any = None
         self.is_booted = False
         self.is_interrupted = False

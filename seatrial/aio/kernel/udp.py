@@ -83,15 +83,19 @@ class UdpSocket(Socket):
         for target in targets:
             link = network.links[self.machine, target]
             if link.drops():
-                world.last_silent_loss = world.now
-                if world.timeline is not None:
-                    world.note("lost", target.name, network.describe(payload), self.machine.name, world.now)
+                self._lose(target, payload, world.now)
                 continue
             for _ in range(2 if link.duplicate and link.random.random() < link.duplicate else 1):
                 world.at(
                     world.now + link.latency(), self._arrive, link, payload, source, (host, port), world.now
                 )
         return len(payload)
+
+    def _lose(self, target: Machine[HostLoop], data: bytes, sent: float) -> None:
+        world = target.world
+        world.last_silent_loss = world.now
+        if world.timeline is not None:
+            world.note("lost", target.name, self.loop.network.describe(data), self.machine.name, sent)
 
     def sendmsg(
         self, buffers: Iterable[Any], _ancillary: object = (), _flags: int = 0, address: Any = None
@@ -140,6 +144,9 @@ class UdpSocket(Socket):
     ) -> None:
         host, port = destination
         machine = link.destination
+        if link.is_cut and self.loop.network.cuts_in_flight:
+            self._lose(machine, data, sent)
+            return
         bound: list[Any] = machine.ports.get((self.type, port), [])
         receivers = [sock for sock in bound if sock.accepts(host, source)]
         is_unicast = self.machine_at(host) is not None

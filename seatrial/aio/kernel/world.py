@@ -13,7 +13,18 @@ from seatrial.aio.kernel.waits import Waits
 Loop = TypeVar("Loop")
 
 EventKind = Literal[
-    "fault", "repair", "down", "up", "call", "outcome", "message", "lost", "log", "check", "failure"
+    "fault",
+    "repair",
+    "down",
+    "up",
+    "call",
+    "outcome",
+    "message",
+    "lost",
+    "log",
+    "check",
+    "failure",
+    "election",
 ]
 
 

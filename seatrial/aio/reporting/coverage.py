@@ -2,11 +2,13 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from itertools import chain
 from warnings import warn
 
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import MESSAGE, Definition
-from seatrial.aio.plan import OPTIONAL_FAULTS, Plan
+from seatrial.aio.plan import CRASHES, OPTIONAL_FAULTS, Plan
+from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.core.errors import CheckFailed, ModelWarning
 from seatrial.support.text import plural
 
@@ -72,12 +74,14 @@ class Coverage:
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the runs may have passed only because nothing happened."""
         __tracebackhide__ = True
-        if problem := next(self._problems(), None):
+        if problem := next(chain(self._problems(), self._raft_problems()), None):
             raise CheckFailed(f"vacuous: {problem}")
 
     def _problems(self) -> Iterator[str]:
         definition, counts = self._definition, self._counts
-        is_checked = any(counts[check.name, "evaluated"] for check in definition.invariants)
+        is_checked = definition.has_raft_view or any(
+            counts[check.name, "evaluated"] for check in definition.invariants
+        )
         if not definition.operations and not definition.recovery_checks and not is_checked:
             yield (
                 "no operation succeeded, because there is none, and no check was evaluated; add a method "
@@ -107,6 +111,40 @@ class Coverage:
                 f"{counts['history', 'incomplete']} of {self.runs} histories were too hard to check; set "
                 "history_key, or lower seconds or operations_per_second"
             )
+
+    def _raft_problems(self) -> Iterator[str]:
+        definition = self._definition
+        if not definition.has_raft_view:
+            return
+        required = {
+            "leader-elected": "no server ever became the leader. Check the role that raft_view returns",
+            "entry-committed": (
+                "no entry was ever committed. Add an operation that submits a command, and check the "
+                "commit_index that raft_view returns"
+            ),
+        }
+        if len(definition.hosts) > 1 and {*definition.faults} & {*CRASHES, "pause", "partition"}:
+            required["leader-replaced"] = (
+                "no leader was ever replaced. Do more runs, and set max_fault_seconds to several election "
+                "timeouts"
+            )
+        for name, problem in required.items():
+            if not self._counts[name, "reached"] and name not in definition.never:
+                yield f"{problem}. If that is intended, {self._exemption(name)}"
+        behind = [host for host in definition.hosts if not self._counts[host, "committed its log"]]
+        if behind and "entry-committed" not in definition.never:
+            yield (
+                f"the commit index of {behind[0]} never reached the end of its log. raft_view must return "
+                "the index of the last committed entry. If indexes start at 0, that is -1 while there is none"
+            )
+
+    def _raft_summary(self) -> Iterator[str]:
+        unchecked = self._definition.raft_unchecked
+        yield f"Raft properties checked: {len(SAFETY) - len({*unchecked})}"
+        if unchecked:
+            yield f"NOT checked: {', '.join(unchecked)}"
+        if unreached := [prop.name for prop in WITNESSES if not self._counts[prop.name, "reached"]]:
+            yield f"not reached: {', '.join(unreached)}"
 
     def _exemption(self, name: str) -> str:
         return f"set never = {sorted({*self._definition.never, name})}"
@@ -139,6 +177,8 @@ class Coverage:
             else "",
             self.shared,
         ]
+        if definition.has_raft_view:
+            parts += self._raft_summary()
         if definition.specification is not None:
             undecided = counts["history", "incomplete"]
             note = f" ({undecided:,} more undecided)" if undecided else ""

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from seatrial.aio.kernel.world import Event
 from seatrial.aio.plan import CLIENT
+from seatrial.aio.reporting.log_figure import logs_svg
 from seatrial.aio.reporting.saved import SavedFailure
 from seatrial.aio.reporting.timeline import Rows, caption, describe_gap, event_text, headline, select_events
 from seatrial.render.language import ENGLISH
@@ -45,11 +46,16 @@ _MARKS = {
     "fault": "ring",
     "call": "changes",
     "outcome": "changes",
-} | dict.fromkeys(("log", "check", "repair"), "acts")
+} | dict.fromkeys(("log", "check", "repair", "election"), "acts")
 
 
 def failure_svg(saved: SavedFailure, span: tuple[int, int | None] | None = None) -> str:
-    """Return an SVG file with a range of the events, or with those of the abridged timeline."""
+    """Return an SVG file with a range of the events, or with those of the abridged timeline.
+
+    Without a range, the failure of a property of Raft shows the logs instead.
+    """
+    if saved.failure.moments and span is None:
+        return logs_svg(saved)
     rows = select_events(saved.events, span)
     body, diagram = _Figure(saved, rows, has_gaps=span is None).draw()
     width = max(body.width, TEXT_WIDTH)

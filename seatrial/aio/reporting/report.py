@@ -107,6 +107,8 @@ def _save(saved: SavedFailure, directory: Path, cls: type) -> str:
     except OSError as error:
         return f"It could not be saved in {directory}: {error.strerror}; set traces to a writable directory."
     lines = [f"To see every event: seatrial show {quote(path.as_posix())} --verbose"]
+    if saved.failure.moments:
+        lines.append(f"To draw the logs: seatrial show {quote(path.as_posix())} -o logs.svg")
     file = getattr(sys.modules.get(cls.__module__), "__file__", None)
     if file and saved.hash_seed is not None:
         module = Path(relpath(file) if Path(file).is_relative_to(Path.cwd()) else file).as_posix()

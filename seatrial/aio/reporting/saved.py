@@ -14,7 +14,7 @@ from attrs import Attribute, asdict, evolve, frozen
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.kernel.machine import JOB_SECONDS
 from seatrial.aio.kernel.world import Event, EventKind
-from seatrial.aio.plan import ALL_FAULTS, CLIENT, CRASHES, Plan
+from seatrial.aio.plan import ALL_FAULTS, CLIENT, CRASHES, TRIGGERS, Plan
 from seatrial.checker.trace.file import ASYNCIO_FORMAT, strict_converter, trace_id
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -23,15 +23,18 @@ from seatrial.support.printable import printable_json
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 3
+FORMAT_VERSION = 4
 
 _LATER_FIELDS = {
     "before_write": 0,
     "job_seconds": JOB_SECONDS,
     "has_exact_timers": False,
     "keeps_page_cache": False,
+    "trigger": "",
+    "patience": 0.0,
+    "moments": (),
 }
-"""Fields of a plan that files and ids leave out while they have these values."""
+"""Fields that files and ids leave out while they have these values."""
 
 MAX_EVENTS = 20_000
 """A file has this many of the last events. Of earlier ones, it leaves out the messages and log lines."""
@@ -67,7 +70,10 @@ class SavedFailure:
 
     @property
     def format_version(self) -> int:
-        """The oldest format that can hold the plan."""
+        """The oldest format that can hold it."""
+        is_aimed = any(fault.trigger or fault.patience for fault in self.plan.faults)
+        if is_aimed or self.failure.moments or any(event.kind == "election" for event in self.events):
+            return 4
         if self.plan.keeps_page_cache:
             return 3
         has_new_fault = any(fault.before_write or fault.kind == "power" for fault in self.plan.faults)
@@ -164,12 +170,16 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
         is_valid = (
             fault.kind in ALL_FAULTS
             and (fault.before_write >= 0 if fault.kind in CRASHES else fault.before_write == 0)
+            and fault.trigger in {"", *TRIGGERS}
             and fault.hosts
             and ends >= {*fault.hosts}
             and (fault.amount or fault.kind != "drift")
         )
         if not is_valid or not _are_times(
-            fault.at, fault.seconds, abs(fault.amount) if fault.kind == "skew" else fault.amount
+            fault.at,
+            fault.patience,
+            fault.seconds,
+            abs(fault.amount) if fault.kind == "skew" else fault.amount,
         ):
             yield f"the fault {json.dumps(asdict(fault, filter=_is_stored))} is invalid"
     for call in plan.calls:
@@ -183,6 +193,10 @@ def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
 
 def _event_problems(saved: SavedFailure) -> Iterator[str]:
     machines = {*saved.hosts, CLIENT}
+    for moment in saved.failure.moments:
+        is_even = all(len(row.terms) == len(row.commands) == len(row.committed) for row in moment.rows)
+        if not is_even or tuple(row.host for row in moment.rows) != saved.hosts:
+            yield "its logs do not fit its hosts"
     for number, event in enumerate(saved.events, start=1):
         if event.kind not in get_args(EventKind):
             yield f"event {number} has the unknown kind {event.kind!r}"

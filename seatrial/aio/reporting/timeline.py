@@ -7,6 +7,7 @@ from itertools import zip_longest
 from textwrap import indent
 
 from seatrial.aio.kernel.world import Event
+from seatrial.aio.reporting.log_grid import grid_lines
 from seatrial.aio.reporting.saved import TRAFFIC, SavedFailure
 from seatrial.core.errors import WrongUsage
 from seatrial.support.printable import printable
@@ -123,6 +124,7 @@ def render_timeline(
         "\n".join(
             filter(None, [f"{headline(saved)}.", indent(failure.message, "  "), failure.traceback.rstrip()])
         ),
+        "\n".join(grid_lines(failure.moments)) if failure.moments else "",
         caption(saved),
         "\n".join(
             _lines(saved, select_events(saved.events, span, is_complete=verbose), is_abridged=is_abridged)

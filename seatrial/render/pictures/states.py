@@ -71,9 +71,9 @@ class LogGrid:
         widths = (max(draw_box(box, style=style).width for box in set(column) if box) for column in columns)
         return cls(tuple(widths), language, style)
 
-    def indices(self) -> Block:
+    def indices(self, first: int = 1) -> Block:
         """Draw the index row."""
-        columns = enumerate(self.widths, 1)
+        columns = enumerate(self.widths, first)
         numbers = (text(str(index), width, SMALL, "quiet", centred=True) for index, width in columns)
         return beside(numbers, 3).grouped("indices")
 

@@ -36,7 +36,11 @@ class Election:
 
 def explain_violation(property_name: str, run: Run, actions: Sequence[Any]) -> str | None:
     """Explain the violation at the end of `run`, or return None if no explanation is available."""
-    elections = list(elections_in(run, actions))
+    return explain_elections(property_name, list(elections_in(run, actions)), run)
+
+
+def explain_elections(property_name: str, elections: Sequence[Election], run: Run) -> str | None:
+    """Like `explain_violation`, for a run whose elections are known."""
     if property_name == election_safety.name:
         return _explain_two_leaders(elections, run)
     if property_name == leader_completeness.name:

@@ -1,0 +1,83 @@
+"""Copy the entries of a program's log, so that they can be compared across hosts and over time."""
+
+import sys
+from collections.abc import Mapping, Sequence
+from dataclasses import is_dataclass
+from enum import Enum
+from types import SimpleNamespace
+from typing import Any
+
+from seatrial.core.errors import WrongUsage
+
+_ATOMS = (str, bytes, int, float, type(None))
+
+
+def plain(value: Any) -> Any:
+    """Return a deep copy that has only built-in types. Each host has its own classes, which are not equal."""
+    if isinstance(value, _ATOMS) and not isinstance(value, Enum):
+        return value
+    if isinstance(value, Mapping):
+        return {key: plain(item) for key, item in value.items()}
+    if isinstance(value, set | frozenset):
+        return sorted(map(plain, value), key=as_text)
+    if type(value) is tuple:
+        return tuple(map(plain, value))
+    if type(value) is list:
+        return list(map(plain, value))
+    return plain(_content(value))
+
+
+def _content(value: Any) -> object:
+    """Return the data of an object as a built-in type."""
+    if isinstance(value, Enum):
+        return value.value
+    if isinstance(value, bytearray | memoryview):
+        return bytes(value)
+    if isinstance(value, Sequence):
+        return value._asdict() if hasattr(value, "_asdict") else list(value)
+    if fields := _fields(value):
+        return fields
+    text = repr(value)
+    return type(value).__name__ if text == object.__repr__(value) else text  # a marker, such as NoOp()
+
+
+def _fields(value: object) -> dict[str, object]:
+    """Return the attributes of an object of the program or a library."""
+    is_standard = type(value).__module__.partition(".")[0] in sys.stdlib_module_names
+    if is_standard and not (isinstance(value, SimpleNamespace) or is_dataclass(value)):
+        return {}
+    state: Any = object.__getstate__(value)
+    variables, slots = state if isinstance(state, tuple) else (state, None)
+    fields = {**(variables or {}), **(slots or {})}
+    own = {name: item for name, item in fields.items() if not name.startswith("__")}
+    return {**own, "": type(value).__name__} if own else {}
+
+
+def as_text(value: object) -> str:
+    """Format a `plain` value. The text stays the same if the value passes through JSON."""
+    if isinstance(value, dict):
+        items = sorted(f"{key}: {as_text(item)}" if key != "" else str(item) for key, item in value.items())
+        return f"{{{', '.join(items)}}}"
+    if isinstance(value, list | tuple):
+        return f"[{', '.join(map(as_text, value))}]"
+    return repr(value)
+
+
+def split_entry(entry: object, index: int) -> tuple[Any, dict[object, object]]:
+    """Return the term of a `plain` entry and its other fields, except empty ones and its own index."""
+    if entry is None:
+        return None, {}
+    if isinstance(entry, dict) and "term" in entry:
+        term = entry["term"]
+        fields = {name: item for name, item in entry.items() if name not in {"term", ""}}
+    elif isinstance(entry, list | tuple) and entry:
+        term = entry[0]
+        fields = dict(enumerate(entry[1:]))
+    else:
+        raise WrongUsage(f"its log has the entry {as_text(entry)}, which has no term. {ENTRY_FORM}")
+    if fields.get("index") == index:
+        del fields["index"]
+    return term, {name: item for name, item in fields.items() if item is not None}
+
+
+ENTRY_FORM = "Return each entry as (term, command), or as a dict or object with the field term"

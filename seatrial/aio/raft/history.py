@@ -1,0 +1,104 @@
+"""Turn the views of one run into the model's servers, whose history variables survive crashes."""
+
+from collections.abc import Sequence
+
+from attrs import evolve
+
+from seatrial.aio.raft.view import View
+from seatrial.core.errors import WrongUsage
+from seatrial.model.raft.state import Committed, Durable, History, Log, Role, Server, ServerId, Volatile
+from seatrial.scenarios.raft.display.explanation import Election
+
+
+class RaftHistory:
+    """The servers of a run.
+
+    Attributes:
+        servers: The last known state of each. It has no volatile part while it is down or gives no view.
+        states: The servers at the start, and after each change.
+        elections: Who was elected, by whom, and where in `states`.
+    """
+
+    def __init__(self, names: Sequence[str]) -> None:
+        self.servers = {name: Server(ServerId(name), volatile=None) for name in names}
+        self.states = [tuple(self.servers.values())]
+        self.elections: list[Election] = []
+        self._committed: Log = ()
+        self._leading: dict[str, int] = {}
+        self._candidates: dict[str, ServerId] = {}
+
+    def lose_sight_of(self, name: str) -> None:
+        """Record that the present state of a server is unknown."""
+        if self.servers[name].volatile is not None:
+            self._store(evolve(self.servers[name], volatile=None))
+
+    def update(self, name: str, view: View) -> Server:
+        """Record the new view of a server, and return its state."""
+        before = self.servers[name]
+        log = self._whole_log(before, view)
+        commit_index = max(view.commit_index, view.compacted)
+        committed = log[:commit_index]
+        history = _with_commits(before.history, committed, view.term)
+        if len(committed) > len(self._committed):
+            self._committed = committed
+        is_elected = view.role is Role.LEADER and self._leading.get(name) != view.term
+        if view.role is Role.LEADER:
+            self._leading[name] = view.term
+        else:
+            self._leading.pop(name, None)
+        if is_elected:
+            history = evolve(history, elected=(*history.elected, view.term))
+        durable = Durable(view.term, self._candidate(name, view), log)
+        server = Server(before.id, durable, Volatile(view.role, commit_index), history)
+        self._store(server)
+        if is_elected:
+            self.elections.append(Election(view.term, server.id, self._voters(server), len(self.states) - 1))
+        return server
+
+    def _store(self, server: Server) -> None:
+        self.servers[server.id] = server
+        self.states.append(tuple(self.servers.values()))
+
+    def _whole_log(self, before: Server, view: View) -> Log:
+        """Put back the entries of a snapshot. It may come from another server, but it is committed."""
+        known = self._committed + before.durable.log[len(self._committed) :]
+        if view.compacted > len(known):
+            raise WrongUsage(
+                f"its log has dropped {view.compacted} entries, but the views have shown only {len(known)}. "
+                "Return the index of the first item of the log as first_index"
+            )
+        last = known[view.compacted : min(view.compacted + 1, view.commit_index)]
+        if view.has_placeholder and last and last[0].term == view.log[0].term:
+            return known[: view.compacted + 1] + view.log[1:]
+        return known[: view.compacted] + view.log
+
+    def _candidate(self, name: str, view: View) -> ServerId | None:
+        """Return the host that a server has voted for. A candidate's own vote shows which id it has."""
+        if view.vote is None:
+            return None
+        is_own = view.role in {Role.CANDIDATE, Role.LEADER} and name not in self._candidates.values()
+        return self._candidates.setdefault(view.vote, ServerId(name if is_own else view.vote))
+
+    def _voters(self, leader: Server) -> tuple[ServerId, ...]:
+        """Return the servers that have voted for a leader in its term, if the views have votes."""
+        ballot = leader.durable.current_term, leader.durable.voted_for
+        voters = {
+            server.id
+            for servers in self.states
+            for server in servers
+            if (server.durable.current_term, server.durable.voted_for) == ballot
+        }
+        return () if leader.durable.voted_for is None else tuple(sorted(voters))
+
+
+def _with_commits(history: History, committed: Log, term: int) -> History:
+    """Add the entries that a server has not considered committed before."""
+    if (history.committed_log or ())[: len(committed)] == committed:
+        return history
+    known = {(item.index, item.entry) for item in history.committed}
+    new = [
+        Committed(index, entry, term)
+        for index, entry in enumerate(committed, 1)
+        if (index, entry) not in known
+    ]
+    return evolve(history, committed=(*history.committed, *new))

@@ -1,0 +1,1 @@
+"""A Raft server and its test, which ``seatrial new NAME --like asyncio-raft`` copies."""

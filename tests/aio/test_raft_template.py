@@ -1,0 +1,115 @@
+"""The server of ``seatrial new NAME --like asyncio-raft`` is correct, and its test finds planted bugs."""
+
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from console import run_in_process, start_subprocess, wait_for_exit
+from hypothesis import settings
+from planted_bugs import RAFT_BUGS, planted_test, sources
+
+from seatrial import CheckFailed
+from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
+from seatrial.aio.fuzz import define
+from seatrial.aio.isolation.sandbox import sandbox
+from seatrial.aio.plan import TRIGGERS, Call, Fault, Plan
+from seatrial.aio.reporting.saved import structure_failure
+from seatrial.testing.time_budget import TIME_BUDGET
+
+LIKE = "asyncio-raft"
+
+RARE = "a vote of an earlier term is counted"
+
+
+@pytest.fixture(autouse=True)
+def _working_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def test_new_writes_the_server_and_its_test(capsys):
+    assert 0 == run_in_process(capsys, "new", "planted-store", "--like", LIKE).code
+    written = tuple(Path(name).read_text("utf-8") for name in ("planted_store.py", "test_planted_store.py"))
+    assert sources(like=LIKE) == written
+
+
+@pytest.mark.parametrize(
+    ("hosts", "runs"),
+    [(1, 2), pytest.param(3, 25, marks=pytest.mark.slow), pytest.param(4, 8, marks=pytest.mark.slow)],
+)
+def test_the_correct_server_passes(hosts, runs):
+    test = planted_test(like=LIKE)
+    test.hosts = hosts
+    test.faults = test.faults if hosts > 1 else ["crash"]
+    test.settings = settings(max_examples=runs, derandomize=True, database=None)
+    test().test_keeps_its_properties()
+    assert "Raft properties checked: 11" in test.fuzzed
+
+
+@pytest.mark.deep
+def test_the_correct_server_survives_ten_minutes():
+    test = planted_test(like=LIKE)
+    token = TIME_BUDGET.set(600)
+    try:
+        test().test_keeps_its_properties()
+    except CheckFailed as failure:
+        pytest.fail(str(failure), pytrace=False)
+    finally:
+        TIME_BUDGET.reset(token)
+    assert "not reached" not in test.fuzzed
+
+
+@pytest.mark.parametrize(
+    "bug",
+    [pytest.param(bug, marks=pytest.mark.deep if bug == RARE else pytest.mark.slow) for bug in RAFT_BUGS],
+)
+def test_a_planted_bug_violates_a_property(bug):
+    definition = define(planted_test(bug, LIKE)())
+    with sandbox() as directory:
+        plans = (
+            draw_plan(definition, seed, definition.values) for seed in range(2000 if bug == RARE else 100)
+        )
+        failures = (run_plan(directory, definition, plan).failure for plan in plans)
+        assert any(failure and failure.moments for failure in failures)
+
+
+@pytest.mark.parametrize("trigger", TRIGGERS)
+def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
+    definition = define(planted_test(like=LIKE)())
+    calls = tuple(Call(0.6, "submit", host, {"command": "1"}) for host in definition.hosts)
+    words = {"vote": "votes for", "append": "now ends with", "commit": "commits"}.get(
+        trigger, "becomes the leader"
+    )
+    for host in ("n1", "n2"):
+        fault = Fault(0.5 if trigger == "leader" else 0, "crash", (host,), 0.1, trigger=trigger, patience=1)
+        with sandbox() as directory:
+            events = run_plan(directory, definition, Plan(1, (fault,), calls), is_recorded=True).events
+        step = next(event for event in events if words in event.text)
+        (crash,) = (event for event in events if event.kind == "down")
+        assert step.host == crash.host
+        assert 0 <= crash.time - max(step.time, fault.at) < 0.006
+
+
+@pytest.mark.slow
+def test_a_failure_shows_the_logs_and_replays(capsys):
+    program, test = sources("a vote ignores the log", LIKE)
+    Path("planted_store.py").write_text(program, encoding="utf-8")
+    Path("test_planted_store.py").write_text(test, encoding="utf-8")
+    command = [sys.executable, "-m", "pytest", "--hypothesis-seed=1", "test_planted_store.py"]
+    output = subprocess.run(command, capture_output=True, encoding="utf-8", check=False).stdout
+    assert "The property leader-completeness is violated." in output
+    assert re.search(r"n\d is elected in term \d+:\n +index +1", output)
+    assert re.search(r"n\d +\w+, term \d+ +\[\d+:\d+\]", output)
+    (path,) = Path("seatrial-traces").glob("ST-*.json")
+    content = json.loads(path.read_text("utf-8"))
+    assert (4, content) == (
+        content["format_version"],
+        json.loads(structure_failure(content, path).serialize()),
+    )
+    assert 0 == run_in_process(capsys, "show", str(path), "-o", "logs.svg").code
+    assert "(a) n" in Path("logs.svg").read_text("utf-8")
+    replayed = wait_for_exit(start_subprocess("replay", path, "--import", "test_planted_store.py"))
+    assert (12, True) == (replayed.code, "reproduced after" in replayed.out)
