@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from console import run_in_process, start_subprocess, wait_for_exit
+from console import run_in_process
 from hypothesis import settings
 from planted_bugs import RAFT_BUGS, planted_test, sources
 
@@ -17,6 +17,7 @@ from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import TRIGGERS, Call, Fault, Plan
+from seatrial.aio.reporting.coverage import Coverage
 from seatrial.aio.reporting.saved import structure_failure
 from seatrial.testing.time_budget import TIME_BUDGET
 
@@ -93,6 +94,30 @@ def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
         assert 0 <= crash.time - max(step.time, fault.at) < 0.006
 
 
+@pytest.mark.parametrize("planned", ["n1", "n2", "n3"])
+def test_an_aimed_power_failure_loses_data_wherever_it_strikes(planned, monkeypatch):
+    monkeypatch.setitem(RAFT_BUGS, "no sync", [("os.fsync(file.fileno())", "pass")])
+    definition = define(planted_test("no sync", LIKE)())
+    fault = Fault(0, "power", (planned,), 0.1, trigger="election", patience=1)
+    with sandbox() as directory:
+        plans = (Plan(seed, (fault,), keeps_page_cache=True) for seed in range(5))
+        runs = (run_plan(directory, definition, plan, is_recorded=True) for plan in plans)
+        assert any("not synced, and lost" in event.text for run in runs for event in run.events)
+
+
+def test_a_fault_whose_trigger_never_comes_is_not_counted():
+    definition = define(planted_test(like=LIKE)())
+    faults = tuple(
+        Fault(0, kind, ("n1",), 0.1, trigger=trigger, patience=1)
+        for kind, trigger in (("crash", "append"), ("pause", "vote"))
+    )
+    coverage = Coverage(definition)
+    with sandbox() as directory:
+        coverage.add(Plan(1, faults), run_plan(directory, definition, Plan(1, faults)))
+    assert "1 fault," in coverage.summary()
+    assert "never injected: crash, reboot, partition" in coverage.summary()
+
+
 @pytest.mark.slow
 def test_a_failure_shows_the_logs_and_replays(capsys):
     program, test = sources("a vote ignores the log", LIKE)
@@ -111,5 +136,6 @@ def test_a_failure_shows_the_logs_and_replays(capsys):
     )
     assert 0 == run_in_process(capsys, "show", str(path), "-o", "logs.svg").code
     assert "(a) n" in Path("logs.svg").read_text("utf-8")
-    replayed = wait_for_exit(start_subprocess("replay", path, "--import", "test_planted_store.py"))
-    assert (12, True) == (replayed.code, "reproduced after" in replayed.out)
+    command = [sys.executable, "-m", "seatrial", "replay", path, "--import", "test_planted_store.py"]
+    replayed = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+    assert (12, True) == (replayed.returncode, "reproduced after" in replayed.stdout)

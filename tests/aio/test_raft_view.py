@@ -71,6 +71,22 @@ class Slotted:
         self.command = command
 
 
+class Guarded:
+    """It has properties, and compares only with its own kind."""
+
+    def __init__(self, term, command):
+        self._data = term, command
+
+    @property
+    def term(self):
+        return self._data[0]
+
+    def __eq__(self, other):
+        return self._data == other._data
+
+    __hash__ = None
+
+
 def paper(term, role, log, commit, vote):
     return {"term": term, "role": role, "log": log, "commit_index": commit, "vote": vote}
 
@@ -105,6 +121,7 @@ NOTATIONS = {
     "dicts": entries(lambda term, command: {"term": term, "command": command}),
     "named tuples": entries(lambda term, command: Named(command, term)),
     "namespaces": entries(lambda term, command: SimpleNamespace(term=term, data={"set": (command, 1)})),
+    "properties": entries(Guarded),
     "slots": entries(Slotted),
     "a class for each entry": entries(lambda *entry: make_dataclass("Entry", ["term", "command"])(*entry)),
 }
@@ -164,6 +181,30 @@ def test_a_compacted_log_is_compared_with_the_whole_ones(placeholder):
         assert name in failure_of(VIOLATIONS[name], compacted(placeholder)).title
 
 
+@pytest.mark.parametrize("command", [None, "", {}])
+def test_a_server_may_restart_with_a_placeholder_and_no_commit_index(command):
+    def view(term, role, log, commit, vote):
+        if vote == "compacted":
+            return term, role, [(1, command)], commit, "n1", 1
+        return term, role, [None, *log], commit, vote, 0
+
+    assert failure_of([*COMMITTED, (CRASH, "n2", 1, F, [A], 0, "compacted")], view) is None
+
+
+@pytest.mark.parametrize("notation", ["paper", "sentinel", "from 0, stated"])
+def test_a_lost_command_is_not_taken_for_a_placeholder(notation):
+    assert (
+        "log-matching"
+        in failure_of([*COMMITTED, ("n3", 1, F, [(1, None)], 1, None)], NOTATIONS[notation]).title
+    )
+
+
+def test_entries_that_differ_only_in_their_class_differ():
+    classes = {command: make_dataclass(command, ["term", "key"]) for command in "ab"}
+    notation = entries(lambda term, command: classes[command](term, "x"))
+    assert "log-matching" in failure_of(VIOLATIONS["log-matching"], notation).title
+
+
 def test_compacting_an_entry_counts_as_committing_it():
     script = [*ELECTED, ("n1", 1, L, [A], 0, "n1"), ("n1", 1, L, [A, B], 0, "n1")]
     failure = failure_of(
@@ -195,7 +236,7 @@ def test_json_does_not_make_entries_differ():
     assert failure_of(CORRECT, view) is None
 
 
-@pytest.mark.parametrize("restarted", [(1, F, [], 0, None), (0, F, [], 0, None)])
+@pytest.mark.parametrize("restarted", [(1, F, [], 0, None), (0, F, [], 0, None), (1, F, [], 0, "n4")])
 def test_a_crash_may_erase_a_vote_that_no_election_needs(restarted):
     """The server may have died before it stored and sent the vote."""
     assert failure_of([*ELECTED, ("n3", 1, F, [], 0, "n1"), (CRASH, "n3", *restarted)]) is None
@@ -311,3 +352,6 @@ def test_the_summary_says_what_was_not_checked():
     test, _ = scripted(CORRECT[:-1], raft_unchecked=["log-matching"])
     test().test_keeps_its_properties()
     assert test.fuzzed.endswith("Raft properties checked: 10; NOT checked: log-matching")
+    test, _ = scripted(CORRECT[:-1], lambda *state: state[:4])
+    test().test_keeps_its_properties()
+    assert test.fuzzed.endswith("Raft properties checked: 10; NOT checked: one-vote-per-term")

@@ -113,6 +113,8 @@ class RaftMonitor:
             if self._properties.evaluate(witness, before, after):
                 self._unreached.remove(witness)
                 counts[witness.name, "reached"] = 1
+        if after.durable.voted_for is not None:
+            counts["", "votes"] = 1
         if after.running().commit_index == len(after.durable.log) > 0:
             counts[name, "committed its log"] = 1
         violation = next(self._properties.violations(before, after, has_restarted=has_restarted), None)

@@ -13,12 +13,17 @@ LAGS = (0.0, 0.0, 0.001, 0.005)
 
 
 class AimedFaults:
-    """The faults that wait for their triggers. Each step releases one, so that they follow each other."""
+    """The faults that wait for their triggers. Each step releases one, so that they follow each other.
+
+    Attributes:
+        released: The kind of each fault whose trigger has come.
+    """
 
     def __init__(self, world: World[HostLoop], inject: Callable[[Fault], None]) -> None:
         self._world = world
         self._inject = inject
         self._waiting: list[Fault] = []
+        self.released: list[str] = []
 
     def add(self, fault: Fault, leader: str | None) -> None:
         """Let a fault wait. One for the leader strikes at once if there is one, and otherwise the next."""
@@ -40,6 +45,7 @@ class AimedFaults:
                 return
 
     def _strike(self, fault: Fault, host: str, time: float) -> None:
+        self.released.append(fault.kind)
         swapped = {fault.hosts[0]: host, host: fault.hosts[0]}
         hosts = tuple(swapped.get(name, name) for name in fault.hosts)
         self._world.at(time, self._inject, evolve(fault, at=time, hosts=hosts))

@@ -38,7 +38,10 @@ class FaultInjector:
             Machine[HostLoop], dict[Fault, int]
         ] = {}  # crashes, with the writes until each strikes
         network.cuts_in_flight = any(fault.trigger for fault in plan.faults)  # such as a step's own messages
-        powerless = {fault.hosts[0] for fault in plan.faults if fault.kind == "power"}
+        failures = [fault for fault in plan.faults if fault.kind == "power"]
+        powerless = {fault.hosts[0] for fault in failures}
+        if any(fault.trigger for fault in failures):  # it may strike any host
+            powerless = {*network.machines} - {CLIENT}
         storage = Storage()
         storage.records_writes = bool(powerless)
         for machine in network.machines.values():

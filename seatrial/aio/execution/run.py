@@ -359,6 +359,7 @@ class _Run:
         result.iterations = world.iterations
         result.counts += self._operations.counts
         result.counts.update((name, "evaluated") for name in self._checks.evaluated)
+        result.counts.update((kind, "aimed") for kind in self._aimed.released)
         result.counts["", "messages"] += self._network.messages
         result.errors |= self._operations.errors
         result.warnings |= self._logged.warnings

@@ -11,6 +11,9 @@ from seatrial.core.errors import WrongUsage
 
 _ATOMS = (str, bytes, int, float, type(None))
 
+CLASS = ""
+"""The key under which the fields of an object have the name of its class."""
+
 
 def plain(value: Any) -> Any:
     """Return a deep copy that has only built-in types. Each host has its own classes, which are not equal."""
@@ -50,13 +53,17 @@ def _fields(value: object) -> dict[str, object]:
     variables, slots = state if isinstance(state, tuple) else (state, None)
     fields = {**(variables or {}), **(slots or {})}
     own = {name: item for name, item in fields.items() if not name.startswith("__")}
-    return {**own, "": type(value).__name__} if own else {}
+    if hasattr(value, "term"):  # it may be a property
+        own["term"] = value.term
+    return {**own, CLASS: type(value).__name__} if own else {}
 
 
 def as_text(value: object) -> str:
     """Format a `plain` value. The text stays the same if the value passes through JSON."""
     if isinstance(value, dict):
-        items = sorted(f"{key}: {as_text(item)}" if key != "" else str(item) for key, item in value.items())
+        items = sorted(
+            f"{key}: {as_text(item)}" if key != CLASS else str(item) for key, item in value.items()
+        )
         return f"{{{', '.join(items)}}}"
     if isinstance(value, list | tuple):
         return f"[{', '.join(map(as_text, value))}]"
@@ -69,7 +76,7 @@ def split_entry(entry: object, index: int) -> tuple[Any, dict[object, object]]:
         return None, {}
     if isinstance(entry, dict) and "term" in entry:
         term = entry["term"]
-        fields = {name: item for name, item in entry.items() if name not in {"term", ""}}
+        fields = {name: item for name, item in entry.items() if name != "term"}
     elif isinstance(entry, list | tuple) and entry:
         term = entry[0]
         fields = dict(enumerate(entry[1:]))

@@ -67,7 +67,7 @@ class RaftHistory:
                 f"its log has dropped {view.compacted} entries, but the views have shown only {len(known)}. "
                 "Return the index of the first item of the log as first_index"
             )
-        last = known[view.compacted : min(view.compacted + 1, view.commit_index)]
+        last = known[view.compacted : view.compacted + 1]
         if view.has_placeholder and last and last[0].term == view.log[0].term:
             return known[: view.compacted + 1] + view.log[1:]
         return known[: view.compacted] + view.log

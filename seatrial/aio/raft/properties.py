@@ -28,7 +28,7 @@ from seatrial.properties.raft.steps import (
     one_vote_per_term,
     term_never_goes_back,
 )
-from seatrial.scenarios.raft.display.explanation import Election, explain_elections
+from seatrial.scenarios.raft.display.explanation import explain_elections
 from seatrial.support.text import listed
 
 
@@ -138,13 +138,14 @@ class RaftProperties:
         servers = self._history.states[-1]
         for prop, message, before in self._forgotten:
             for election in self._history.elections:
-                aware = [
-                    server.id for server in servers if not server.volatile or _remembers(server, election)
-                ]
+                (leader,) = (
+                    item for item in self._history.states[election.step] if item.id == election.leader
+                )
+                aware = [server.id for server in servers if not server.volatile or _remembers(server, leader)]
                 if (
                     len(aware) < majority(len(servers))
                     and before.id not in aware
-                    and _remembers(before, election)
+                    and _remembers(before, leader)
                 ):
                     elected = f"{election.leader} was elected in term {election.term}"
                     yield (
@@ -161,8 +162,9 @@ class RaftProperties:
         return message if explanation is None else f"{message}\n{explanation}"
 
 
-def _remembers(server: Server, election: Election) -> bool:
-    """Return whether a server's term and vote would stop it from electing another leader in that term."""
+def _remembers(server: Server, leader: Server) -> bool:
+    """Return whether a server's term and vote would stop it from electing a rival of a new leader."""
     durable = server.durable
-    has_vote = durable.voted_for is not None or not election.voters
-    return durable.current_term > election.term or (durable.current_term == election.term and has_vote)
+    term = leader.durable.current_term
+    has_vote = leader.durable.voted_for in {None, durable.voted_for}
+    return durable.current_term > term or (durable.current_term == term and has_vote)

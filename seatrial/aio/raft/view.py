@@ -1,10 +1,11 @@
 """Read what ``raft_view`` returns, and translate the program's numbering of the log into the paper's."""
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from enum import Enum
 from typing import Any, NamedTuple
 
-from seatrial.aio.raft.entries import ENTRY_FORM, as_text, plain, split_entry
+from seatrial.aio.raft.entries import CLASS, ENTRY_FORM, as_text, plain, split_entry
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.state import Entry, Log, Role, Value
 
@@ -16,6 +17,8 @@ _SYNONYMS = {"current_term": "term", "commit": "commit_index", "voted_for": "vot
 _ROLES = {role.value.replace("-", ""): role for role in Role}
 
 NO_COMMAND = Value("no-op")
+
+_EMPTY = frozenset({NO_COMMAND, "''", "b''", "[]", "{}"})
 
 
 class View(NamedTuple):
@@ -49,6 +52,7 @@ class ViewReader:
         self._first_index: int | None = None
         self._no_votes: list[object] = [None, "", -1]
         self._command_field: object = None
+        self._entry_class: object = None
         self._last: dict[str, tuple[dict[str, Any], View]] = {}
         self._entries: dict[tuple[int, str], Entry] = {}
 
@@ -60,8 +64,9 @@ class ViewReader:
         """
         fields = _as_fields(returned)
         last_fields, last = self._last.get(host, ({}, None))
-        if last is not None and fields == last_fields:
-            return last
+        with suppress(Exception):  # the program's classes may be unable to compare themselves with a copy
+            if last is not None and fields == last_fields:
+                return last
         fields = {name: item if name == "role" else plain(item) for name, item in fields.items()}
         if last is not None and fields == last_fields:
             return last
@@ -85,6 +90,7 @@ class ViewReader:
             if index >= self.origin
         )
         compacted = max(0, first_index - self.origin)
+        has_moved = first_index > self._first_index and first_index >= self.origin
         vote = fields.get("vote")
         return View(
             term=fields["term"],
@@ -93,7 +99,7 @@ class ViewReader:
             commit_index=max(0, fields["commit_index"] - self.origin + 1),
             compacted=compacted,
             log=log,
-            has_placeholder=first_index >= self.origin and bool(log) and log[0].value == NO_COMMAND,
+            has_placeholder=has_moved and bool(log) and log[0].value in _EMPTY,
         )
 
     def _learn_numbering(self, fields: Mapping[str, Any]) -> int:
@@ -105,7 +111,7 @@ class ViewReader:
         first_index = fields.get("first_index", commit_index + 1 - sentinels)
         self.origin = first_index + sentinels
         self.has_first_index = "first_index" in fields
-        if fields["term"] <= 0:
+        if fields["term"] <= 0 or (fields.get("vote") == 0 and _role(fields["role"]) is Role.FOLLOWER):
             self._no_votes.append(fields.get("vote"))
         if not self.has_first_index and (len(entries) > sentinels or first_index not in {0, 1}):
             raise WrongUsage(
@@ -123,6 +129,9 @@ class ViewReader:
         term, fields = split_entry(entry, index)
         if type(term) is not int:
             raise WrongUsage(f"its log has the entry {as_text(entry)} at index {index}. {ENTRY_FORM}")
+        self._entry_class = self._entry_class or fields.get(CLASS)
+        if fields.get(CLASS) == self._entry_class:  # another host may hold the same entry as a dict
+            fields.pop(CLASS, None)
         if self._command_field is None and len(fields) == 1:
             (self._command_field,) = fields
         if not fields:
@@ -185,5 +194,5 @@ def _check_position_of_term(before: View, after: View, last_entry: object) -> No
     if has_led and has_grown and isinstance(last_entry, list | tuple) and last_entry[0] != after.term:
         raise WrongUsage(
             f"the leader of term {after.term} has appended {as_text(last_entry)}, whose first item is not "
-            f"that term. {ENTRY_FORM}"
+            f"that term. Either the program gives it a wrong term, or the view is wrong. {ENTRY_FORM}"
         )

@@ -46,7 +46,8 @@ class Coverage:
         if self.runs == 1:
             self._first_counts = result.counts
         self._counts += result.counts
-        self._faults.update(fault.kind for fault in plan.faults)
+        self._faults.update(fault.kind for fault in plan.faults if not fault.trigger)
+        self._faults += Counter({kind: result.counts[kind, "aimed"] for kind in self._definition.faults})
         self._errors = result.errors | self._errors  # the first run has no faults, so its errors tell most
         self._warnings = result.warnings | self._warnings
 
@@ -139,10 +140,12 @@ class Coverage:
             )
 
     def _raft_summary(self) -> Iterator[str]:
-        unchecked = self._definition.raft_unchecked
-        yield f"Raft properties checked: {len(SAFETY) - len({*unchecked})}"
+        unchecked = {*self._definition.raft_unchecked}
+        if not self._counts["", "votes"]:
+            unchecked.add("one-vote-per-term")
+        yield f"Raft properties checked: {len(SAFETY) - len(unchecked)}"
         if unchecked:
-            yield f"NOT checked: {', '.join(unchecked)}"
+            yield f"NOT checked: {', '.join(sorted(unchecked))}"
         if unreached := [prop.name for prop in WITNESSES if not self._counts[prop.name, "reached"]]:
             yield f"not reached: {', '.join(unreached)}"
 

@@ -195,6 +195,9 @@ def _event_problems(saved: SavedFailure) -> Iterator[str]:
     machines = {*saved.hosts, CLIENT}
     for moment in saved.failure.moments:
         is_even = all(len(row.terms) == len(row.commands) == len(row.committed) for row in moment.rows)
+        terms = [term for row in moment.rows for term in (row.term, *row.terms)]
+        if any(abs(term) > 2**64 for term in terms):
+            yield "a term is out of range"
         if not is_even or tuple(row.host for row in moment.rows) != saved.hosts:
             yield "its logs do not fit its hosts"
     for number, event in enumerate(saved.events, start=1):
