@@ -100,48 +100,83 @@ class Survival:
 
     @property
     def sentence(self) -> str:
-        """The answer, such as "survives any 1 host; the shortest outage is …"."""
-        return joined("; ", [*self._clauses(is_brief=False), *self._other_goals()])
+        """The whole answer on one line, as JSON has it. Reports print `summary` instead."""
+        return joined("; ", [*self._clauses(), *self.other_goals()])
 
     @property
     def summary(self) -> list[str]:
-        """The main clauses of `sentence` and the `remarks`, as lines for a terminal."""
-        return [*self._clauses(is_brief=True), *self.remarks]
+        """The answer in full sentences, the most important first, and then the `remarks`."""
+        if self.outage == ():
+            return [say("This cluster fails before any event: {}.", self.cause), *self.remarks]
+        sentences = [*self._failure_sentences(), *self._survival_sentences(), *self._interruption_sentences()]
+        if self.left_out:
+            position = 0 if self.outage is None and self.violation is None else 1
+            sentences.insert(position, say("This answer ignores {}.", [*map(Identifier, self.left_out)]))
+        return [*sentences, *self.remarks]
 
-    def _clauses(self, *, is_brief: bool) -> list[str]:
+    def _failure_sentences(self) -> Iterator[str]:
+        if self.violation is not None:
+            yield say("{}.", _violation(self.violation))
+        if self.outage is None:
+            return
+        rows = [row for row in self.table if self.outage[0] in row.events]
+        stops = any(effect.status == "fails" for row in rows for effect in row.effects.values())
+        if len(self.outage) > 1:
+            yield say("It takes {} events to cause a lasting outage: {}.", len(self.outage), self.outage)
+        elif stops:
+            yield say("One failure stops this cluster: {}.", self.outage)
+        else:
+            yield say("One failure causes a lasting outage: {}.", self.outage)
+
+    def _survival_sentences(self) -> Iterator[str]:
+        if self.outage is None and self.violation is None:
+            if not self.tolerated or not self.events:
+                yield say("An outage is not ruled out.")
+            elif self.events == 1:
+                yield say("No single failure that was tried causes a lasting outage.")
+            else:
+                yield say("No sequence of up to {} events causes a lasting outage.", self.events)
+        if losses := [
+            _count(name, count) for name, count in self.tolerated.items() if count and name != "partition"
+        ]:
+            yield say("The cluster survives the loss of {}.", joined(" or ", losses))
+        isolated = self.tolerated.get("partition")
+        if isolated == 1:
+            yield say("It survives the isolation of any one host.")
+        elif isolated:
+            yield say("It survives the isolation of any {} hosts.", isolated)
+
+    def _interruption_sentences(self) -> Iterator[str]:
+        if (found := self._notable_interruption()) is not None:
+            events = found.events or say("no event")
+            yield say("The application can still go down for a while: {} ({}).", events, found.cause)
+
+    def _notable_interruption(self) -> Finding | None:
+        """Return the interruption, unless the outage needs the same events or fewer."""
+        found = self.interruption
+        if found is None or found.events == self.outage:
+            return None
+        return found if self.outage is None or len(found.events) <= len(self.outage) else None
+
+    def _clauses(self) -> list[str]:
         if self.outage == ():
             return [say("fails before any event: {}", self.cause)]
         parts = []
         if survived := _survived(self.tolerated):
-            if is_brief and self._may_survive_with_downtime():
-                survived = say("{}; downtime is possible", survived)
             parts.append(
                 self._for_goals(list(self.tolerated_by_goal), survived) if self.left_out else survived
             )
-        parts += self._findings(is_brief=is_brief)
+        parts += self._findings()
         if self.outage is None and self.violation is None:
             parts += self._remainder()
         return parts
 
-    def _may_survive_with_downtime(self) -> bool:
-        if self.interruption is None or self.interruption.events == self.outage:
-            return False
-        return len(self.interruption.events) <= max(self.tolerated.values())
-
-    def _findings(self, *, is_brief: bool) -> Iterator[str]:
+    def _findings(self) -> Iterator[str]:
         if self.violation is not None:
-            name = Identifier(self.violation.name)
-            events = joined(", ", self.violation.events)
-            yield say("{} is violated after: {}", name, events) if events else say("{} is violated", name)
-        if self.outage is not None and is_brief:
-            yield say("the shortest outage is: {}", joined(", ", self.outage))  # the trace gives the cause
-            return
+            yield _violation(self.violation)
         if self.outage is not None:
             yield say("the shortest outage is: {} ({})", joined(", ", self.outage), self.cause)
-        found = self.interruption
-        if found is None or found.events == self.outage:
-            return
-        if self.outage is None or len(found.events) <= len(self.outage):
+        if (found := self._notable_interruption()) is not None:
             events = joined(", ", found.events) or say("no event")
             yield say("the application is interrupted after: {} ({})", events, found.cause)
 
@@ -156,7 +191,7 @@ class Survival:
                 "no outage within {} event" if self.events == 1 else "no outage within {} events", self.events
             )
 
-    def _other_goals(self) -> Iterator[str]:
+    def other_goals(self) -> Iterator[str]:
         """Yield the answers of the goals that tolerate more than all together."""
         answers: dict[str, list[str]] = {}
         for goal, tolerated in self.tolerated_by_goal.items():
@@ -186,9 +221,20 @@ class Survival:
         }
 
 
+def _violation(found: Finding) -> str:
+    name = Identifier(found.name)
+    events = joined(", ", found.events)
+    return say("{} is violated after: {}", name, events) if events else say("{} is violated", name)
+
+
 def _survived(tolerated: Mapping[str, int]) -> str:
     survived = [_any(category, count) for category, count in tolerated.items() if count]
     return say("survives {}", survived) if survived else ""
+
+
+def _count(category: str, count: int) -> str:
+    singular = {"host": say("any one host"), "zone": say("any one zone")}
+    return singular[category] if count == 1 else _any(category, count)
 
 
 def _any(category: str, count: int) -> str:

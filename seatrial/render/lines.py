@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from seatrial.core.scenario import Scenario
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import printable
+from seatrial.support.text import Series, Text
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
@@ -67,6 +68,23 @@ def paragraph(text: str, first: str, rest: str | None = None, *, language: str =
     )
 
 
+def itemized(text: str, language: str) -> list[str]:
+    """Wrap an indented line. If it is a label with clauses between semicolons, give each its own line."""
+    clauses = _clauses(text.arguments[0]) if isinstance(text, Text) and len(text.arguments) == 1 else []
+    if not isinstance(text, Text) or len(clauses) < 2 or not text.template.endswith(": {}"):
+        return paragraph(text, "  ", language=language)
+    lines = paragraph(Text(text.template.format(""), text.template, ("",)), "  ", language=language)
+    return lines + [
+        line for clause in clauses for line in paragraph(clause, "    - ", "      ", language=language)
+    ]
+
+
+def _clauses(text: object) -> list[str]:
+    if isinstance(text, Series) and text.template == "; ":
+        return [clause for item in text.arguments for clause in _clauses(item)]
+    return [str(text)]
+
+
 def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     """Wrap Chinese text. A line can break after any character, but not before closing punctuation."""
     from rich.cells import cell_len  # noqa: PLC0415  # slow to import
@@ -83,10 +101,10 @@ def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list
 def grid_lines(rows: Sequence[Sequence[str]], language: str) -> list[str]:
     """Translate and align an indented table, whose first row has the headings."""
     from rich.table import Table  # noqa: PLC0415  # slow to import
-    from rich.text import Text  # noqa: PLC0415
+    from rich.text import Text as Cell  # noqa: PLC0415
 
     # A plain string would be read as markup.
-    headings, *body = ([Text(printable(localize(cell, language))) for cell in row] for row in rows)
+    headings, *body = ([Cell(printable(localize(cell, language))) for cell in row] for row in rows)
     table = Table(box=None, pad_edge=False, header_style="")
     for heading in headings:
         table.add_column(heading, overflow="fold")

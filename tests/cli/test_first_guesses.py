@@ -46,7 +46,7 @@ CHEAP = [
     ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
     ("check kubernetes-stacked --zones 1 --events 1", 0, "NOT CHECKED: losing the only zone"),
     ("audit", 2, "kubectl get"),
-    ("new my_raft --like raft", 2, "seatrial new --help"),
+    ("new my_raft --like raft", 2, "did you mean asyncio-raft?"),
 ]
 EXPENSIVE = [
     ("check raft", 0, "HOLDS"),
@@ -118,10 +118,22 @@ def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
 @pytest.mark.parametrize(
     ("options", "present", "absent"),
     [
-        ("--zones 1", ["NOT CHECKED: losing the only zone"], "downtime"),
-        ("--zones 3 --worker-nodes 4", ["DOWN", "downtime is possible", "--first-nodes"], "only zone"),
-        ("--zones 3 --worker-nodes 4 --first-nodes w1,w2", ["no outage"], "DOWN"),
-        ("--events 2", ["outage is: cp1 dies, cp2 dies", "w2 with IP address w2/1"], "judged only"),
+        ("--zones 1", ["NOT CHECKED: losing the only zone"], "go down"),
+        (
+            "--zones 3 --worker-nodes 4",
+            ["DOWN", "can still go down for a while", "--first-nodes"],
+            "only zone",
+        ),
+        (
+            "--zones 3 --worker-nodes 4 --first-nodes w1,w2",
+            ["No single failure that was tried causes a lasting outage."],
+            "DOWN",
+        ),
+        (
+            "--events 2",
+            ["It takes 2 events to cause a lasting outage: cp1 dies and cp2 dies."],
+            "test object",
+        ),
     ],
 )
 def test_the_answer_on_a_terminal_is_short_and_qualified(run, monkeypatch, options, present, absent):

@@ -58,7 +58,7 @@ def summary(report, language="en"):
 
 
 def table(report, language="en"):
-    return summary(report, language).split("\n\n")[1].splitlines()
+    return summary(report, language).split("\n\n")[-2].splitlines()[1:]
 
 
 def unwrapped(text):
@@ -79,6 +79,7 @@ def test_summary_has_a_sentence_a_table_a_gap_and_a_step():
     expected = """\
 raft-election: HOLDS. Every reachable state within the bounds was visited.
 
+  Each row is one search, with its bounds:
                                               network       candidates
   servers  terms  entries  requests  crashes  faults        per term      states
   2        1      0        0         0        none (up to   any           100
@@ -88,11 +89,15 @@ raft-election: HOLDS. Every reachable state within the bounds was visited.
   5        3      2        4         0        any           1             100
   in every search: batch 1, down 0
 
-  not checked: liveness and runs that fit no single row
-  next: try larger bounds in random runs with seatrial simulate (--verbose shows
-    more)"""
+  not checked:
+    - liveness, that is, whether anything must eventually happen
+    - runs that exceed a bound in every row
+  next: try larger bounds in random runs with seatrial simulate
+  --verbose shows the full report"""
     searches = [evolve(item, result=evolve(item.result, states=100)) for item in grid()]
-    assert expected == summary(report_of(*searches, states=100, witnesses=reached))
+    verdict, properties, *rest = summary(report_of(*searches, states=100, witnesses=reached)).split("\n\n")
+    assert expected == "\n\n".join([verdict, *rest])
+    assert "election-safety At most one leader can be elected in a given term." in unwrapped(properties)
 
 
 @pytest.mark.parametrize("seed", range(10))

@@ -41,10 +41,20 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
+    return (_instead_of_larger_bounds(report) if is_brief else None) or _larger_or_mutant(
+        report, is_brief=is_brief
+    )
+
+
+def _instead_of_larger_bounds(report: Report) -> str | None:
+    case = report.case
+    has_command = any(isinstance(line, Identifier) for line in case.scenario.describe_scope(case.parameters))
+    if has_command and report.survival is None and case.witness is None:
+        return say("run the command above, to check what this one leaves out")
     # With a reduction, the searches already go as far as is quick.
-    if is_brief and any(search.result.method for search in all_searches(report)):
+    if any(search.result.method for search in all_searches(report)):
         return say("try larger bounds in random runs with seatrial simulate")
-    return _larger_or_mutant(report, is_brief=is_brief)
+    return None
 
 
 def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:

@@ -24,7 +24,7 @@ from seatrial.render.text.further import (
     method_lines,
     real_bounds,
 )
-from seatrial.render.text.survival import relevant_parameters, survival_lines
+from seatrial.render.text.survival import brief_story, relevant_parameters, survival_lines
 from seatrial.support.text import Identifier, Text, clauses, joined, listed, say
 
 if TYPE_CHECKING:
@@ -93,12 +93,12 @@ def _report_lines(
         yield from wrap(line, "  ")
 
 
-def headline(report: Report) -> str:
-    """Return the subject of a report and its verdict."""
+def headline(report: Report, verdict: str | None = None) -> str:
+    """Return the subject of a report and its verdict, or another wording of that."""
     case = report.case
     name = Identifier(case.name)
     subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
-    return say("{}: {}", subject, _verdict(report))
+    return say("{}: {}", subject, verdict or _verdict(report))
 
 
 def remarks(report: Report) -> list[str]:
@@ -122,6 +122,8 @@ def counterexample_lines(
             say("shown below: {} (--property selects another)", shown), "  ", language=language
         )
     yield ""
+    if narrative and report.survival and not report.survival.violation and not verbose:
+        narrative = brief_story(narrative)
     show_mutant = not report.violated_without_mutant
     yield from trace_lines(
         report.trace,

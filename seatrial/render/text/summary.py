@@ -1,6 +1,7 @@
 """The short form of a check's report, for a terminal.
 
-Caveats are always shown in full, even beyond `MAX_LINES`. Details share the lines that remain.
+It has the answer, then its tables and trace, then what was not checked, and last the next step. Caveats are
+always shown in full, even beyond `MAX_LINES`. Details share the lines that remain.
 """
 
 import re
@@ -11,8 +12,8 @@ from attrs import frozen
 
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
-from seatrial.render.language import localize
-from seatrial.render.lines import format_parameters, paragraph
+from seatrial.render.language import Glossed
+from seatrial.render.lines import format_parameters, grid_lines, itemized, paragraph
 from seatrial.render.text import report as full
 from seatrial.render.text.further import all_searches, count_unfinished, doubt_line, method_lines
 from seatrial.render.text.next_step import restored_defaults
@@ -29,7 +30,10 @@ if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
 
 MAX_LINES = 12
-"""The length of a summary, besides its table and trace."""
+"""The length of a summary, besides its tables and trace."""
+
+MAX_PROPERTIES = 12
+"""The rows of the table of properties that hold."""
 
 _OPTION_HINT = re.compile(r" ?[(（]--[^)）]*[)）]")  # noqa: RUF001  # Chinese marks
 
@@ -47,15 +51,26 @@ def summarize(
     """Return the lines of a summary, each with its colour. `step` says what to try next."""
 
     def wrap(text: str) -> list[str]:
-        return [f"    {text}"] if isinstance(text, Identifier) else paragraph(text, "  ", language=language)
+        return [f"    {text}"] if isinstance(text, Identifier) else itemized(text, language)
 
-    verdict = paragraph(full.headline(report), "", "  ", language=language)
     answers = [*full.remarks(report), *(report.survival.summary if report.survival else [])]
+    headline = full.headline(report)
+    if (
+        report.survival
+        and report.result.verdict in {Verdict.HOLDS, Verdict.VIOLATED}
+        and not count_unfinished(report)
+    ):
+        first, *others = report.survival.summary
+        headline = full.headline(report, say("{}. {}", Identifier(report.result.verdict.name), first))
+        answers = [*full.remarks(report), *others]
+        if report.result.violated:
+            answers.append(say("These checks fail: {}.", [*map(Glossed, report.result.violated)]))
     if report.trace is not None:
         answers += method_lines(report)
+    verdict = paragraph(headline, "", "  ", language=language)
     lines: list[tuple[str, str | None]] = [(line, _colour(report)) for line in verdict]
     lines += [(line, None) for answer in answers for line in wrap(answer)]
-    body = [*_body(report, language), _Paragraph(_last_line(report, step), "cyan")]
+    body = [*_body(report), *_next_steps(report, step)]
     room = MAX_LINES - len(lines) - sum(len(wrap(part.text)) for part in body if not part.is_detail)
     lines += [(line, None) for line in _exhibits(report, narrative, language)]
     for part in body:
@@ -82,31 +97,57 @@ def _has_search_table(report: Report) -> bool:
 
 
 def _exhibits(report: Report, narrative: "Narrative | None", language: str) -> list[str]:
-    """Return the table and the trace, set off by blank lines."""
+    """Return the tables, the trace and the assumptions, set off by blank lines."""
     lines = []
     if _has_search_table(report):
-        lines += ["", *search_table(report, language)]
+        lines += _holding_properties(report, language) if report.result.verdict is Verdict.HOLDS else []
+        caption = say("Each row is one search, with its bounds:")
+        lines += ["", *paragraph(caption, "  ", language=language), *search_table(report, language)]
     if report.survival and report.survival.table:
         lines += ["", *table_lines(report.survival.table, language)]
     lines += full.counterexample_lines(report, narrative, language, verbose=False)
+    if premises := [line for text in _premises(report) for line in itemized(text, language)]:
+        lines += ["", *(_OPTION_HINT.sub("", line) for line in premises)]
     return [*lines, ""] if lines else []
+
+
+def _holding_properties(report: Report, language: str) -> list[str]:
+    """Return a table that states each property which holds."""
+    statuses = report.property_statuses()
+    holding = [prop for prop in report.case.scenario.all_properties if statuses.get(prop.name) == "holds"]
+    rows = [[Identifier(prop.name), prop.description] for prop in holding[:MAX_PROPERTIES]]
+    if len(holding) > MAX_PROPERTIES:
+        rows.append([say("and {} more", len(holding) - MAX_PROPERTIES), ""])
+    return ["", *grid_lines([[say("property that holds"), say("meaning")], *rows], language)] if rows else []
+
+
+def _premises(report: Report) -> list[str]:
+    """Return what was modelled and assumed."""
+    if report.survival is None:
+        modelled = report.case.scenario.describe_scope(report.case.parameters)[:1]
+        is_one_of_several = report.other_searches and not report.trace
+        return [say("{} (in the first search)", line) if is_one_of_several else line for line in modelled]
+    notes = map(_abridged, survival_caveats(report, report.survival))
+    return [next(survival_scope(report)), *(note for note in notes if not _is_omission(note))]
+
+
+def _is_omission(line: str) -> bool:
+    return line.startswith("not checked")
 
 
 def _details(texts: Iterable[str]) -> list[_Paragraph]:
     return [_Paragraph(text, is_detail=True) for text in texts]
 
 
-def _body(report: Report, language: str) -> Iterator[_Paragraph]:
-    """Yield what was modelled, and then what was not checked."""
+def _body(report: Report) -> Iterator[_Paragraph]:
+    """Yield what was covered, and then what was not checked."""
     scope = [*report.case.scenario.describe_scope(report.case.parameters)]
     caveats = [] if report.trace else [_abridged(line) for line in scope[1:]]
     if report.survival:
-        scope = [*survival_scope(report)]
-        notes = (*unfinished_lines(report, report.survival), *survival_caveats(report, report.survival))
-        caveats = [_OPTION_HINT.sub("", localize(_abridged(note), language)) for note in notes]
-    elif scope and report.other_searches and not report.trace:
-        scope = [say("{} (in the first search)", scope[0])]
-    yield from _details(scope[:1])
+        notes = map(_abridged, survival_caveats(report, report.survival))
+        caveats = [*unfinished_lines(report, report.survival), *filter(_is_omission, notes)]
+    elif report.trace and report.case.witness is None:
+        caveats = [say("not checked: whether there are other bugs, because the search stops at the first")]
     if not _has_search_table(report):
         yield from _details(_covered(report))
     diagnosis = [*full.rule_notes(report)]
@@ -168,19 +209,23 @@ def _not_checked(report: Report, *, has_own_line: bool) -> list[str]:
     """Return the line on what was not checked. If the scenario has its own line, only add to that."""
     gaps = [*_gaps(report)]
     if has_own_line:
-        return [say("also not checked: {}", gaps)] if gaps else []
+        return [say("also not checked: {}", joined("; ", gaps))] if gaps else []
     if not report.result.liveness:
-        gaps.insert(0, say("liveness"))
-    beyond = say("runs that fit no single row") if report.other_searches else say("runs beyond these bounds")
-    return [say("not checked: {}", [*gaps, beyond])]
+        gaps.insert(0, say("liveness, that is, whether anything must eventually happen"))
+    beyond = (
+        say("runs that exceed a bound in every row")
+        if report.other_searches
+        else say("runs beyond these bounds")
+    )
+    return [say("not checked: {}", joined("; ", [*gaps, beyond]))]
 
 
-def _last_line(report: Report, step: str | None) -> str:
+def _next_steps(report: Report, step: str | None) -> list[_Paragraph]:
     if step is None and report.result.verdict is Verdict.VACUOUS:
         options = Identifier(" ".join(restored_defaults(report.case)))
         is_lowered = options and not report.survival
         advice = say("try a larger model with {}", options) if is_lowered else full.suggest_bounds(report)
         step = joined("; ", (advice, full.suggest_never(report.unexercised)))
     if step is None:
-        return say("next: {}", say("add --verbose for the full report"))
-    return say("next: {} (--verbose shows more)", step)
+        return [_Paragraph(say("next: {}", say("add --verbose for the full report")), "cyan")]
+    return [_Paragraph(say("next: {}", step), "cyan"), *_details([say("--verbose shows the full report")])]

@@ -1,16 +1,23 @@
 """The lines of a report about a search over sequences of failures."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from attrs import evolve
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
-from seatrial.render.lines import grid_lines, paragraph
+from seatrial.core.headline import Importance
+from seatrial.render.lines import grid_lines, itemized, paragraph
 from seatrial.support.text import Identifier, joined, say
+
+if TYPE_CHECKING:
+    from seatrial.checker.narration.narrative import Narrative
 
 
 def survival_lines(report: Report, survival: Survival, language: str) -> Iterator[str]:
     """Yield the answer, its table, the cluster, and what the search leaves out."""
-    for line in (survival.sentence, *survival.remarks):
+    for line in (*survival.summary, *survival.other_goals()):
         yield from paragraph(line, "  ", language=language)
     if survival.table:
         yield from ("", *table_lines(survival.table, language), "")
@@ -19,7 +26,7 @@ def survival_lines(report: Report, survival: Survival, language: str) -> Iterato
         *survival_scope(report),
         *survival_caveats(report, survival),
     ):
-        yield from paragraph(note, "  ", language=language)
+        yield from itemized(note, language)
 
 
 def table_lines(rows: Sequence[Row], language: str) -> list[str]:
@@ -27,6 +34,18 @@ def table_lines(rows: Sequence[Row], language: str) -> list[str]:
     headings = [say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())]
     body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in rows)
     return grid_lines([headings, *body], language)
+
+
+def brief_story(narrative: "Narrative") -> "Narrative":
+    """Keep only the key events of an outage. The requests that probe the cluster are left out."""
+    chapters = []
+    for chapter in narrative.chapters:
+        moments = narrative.moments[chapter.start + 1 : chapter.end + 1]
+        headlines = [headline for moment in moments for headline in moment.headlines or ()]
+        key = {headline.text for headline in headlines if headline.importance is Importance.KEY}
+        details = tuple(text for text in chapter.details if text in key and text != chapter.title)
+        chapters.append(evolve(chapter, details=details))
+    return evolve(narrative, chapters=tuple(chapters), named=())
 
 
 def unfinished_lines(report: Report, survival: Survival) -> Iterator[str]:

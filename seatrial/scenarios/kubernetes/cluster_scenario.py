@@ -7,7 +7,7 @@ from attrs import field, frozen
 
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
-from seatrial.model.kubernetes.topology import Kind
+from seatrial.model.kubernetes.topology import Kind, Topology
 from seatrial.scenarios.kubernetes.display.scope import omitted_parts, scope
 from seatrial.scenarios.kubernetes.further_searches import further_searches
 from seatrial.support.text import Identifier, say
@@ -29,14 +29,22 @@ class ClusterScenario(Scenario):
         if topology.tolerated:
             return None
         host = next(host for host in topology.hosts if not topology.is_manageable(frozenset({host})))
-        members = f" --members {topology.members}" if topology.kind is Kind.EXTERNAL else ""
-        command = f"seatrial check kubernetes --control-planes {topology.control_planes}{members} --events 1"
         return say(
             "one failure stops this cluster: without {}, it accepts no writes and starts no new pods. "
             "The search below does not check availability; for that, run {}",
             Identifier(host),
-            Identifier(command),
+            Identifier(_events_command(topology)),
         )
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness), *omitted_parts(self.name)]
+        spec = self.spec(self.with_defaults(parameters))
+        command = _events_command(spec.topology) if self.name == "kubernetes" else None
+        return [*scope(spec, self.liveness, command=command), *omitted_parts(self.name)]
+
+
+def _events_command(topology: Topology) -> str:
+    """Return the command that tries each failure on a whole cluster of this topology."""
+    size = f"--control-planes {topology.control_planes}"
+    if topology.kind is Kind.EXTERNAL:
+        return f"seatrial check kubernetes-external {size} --members {topology.members} --events 1"
+    return f"seatrial check kubernetes-stacked {size} --events 1"
