@@ -402,6 +402,20 @@ def test_background_tasks_behind_several_leaked_locks_are_no_standbys():
     assert "a task waits forever for a lock" == run(booting(boot, hosts=1)).failure.title
 
 
+def test_a_task_from_boot_that_waits_for_its_own_lock_is_no_standby():
+    async def take(lock):
+        await lock.acquire()
+
+    async def take_twice(lock):
+        await take(lock)
+        await take(lock)
+
+    async def boot(self, host):
+        return asyncio.create_task(take_twice(asyncio.Lock()))
+
+    assert "a task waits forever for a lock" == run(booting(boot, hosts=1)).failure.title
+
+
 async def campaign(lock):
     await lock.acquire()
     lock.has_leader = True
@@ -453,8 +467,8 @@ def test_a_standby_may_record_its_name():
     assert 1 == len(passing(Standby, WRITES[0], WRITES[0]).warnings)
 
 
-@pytest.mark.parametrize("first", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
-def test_an_operation_that_handles_data_is_no_standby(first):
+@pytest.mark.parametrize("call", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
+def test_an_operation_that_handles_data_is_no_standby(call):
     class Leak(writing(None)):
         stored = 0
 
@@ -468,18 +482,16 @@ def test_an_operation_that_handles_data_is_no_standby(first):
             await host.app.acquire()
             return self.stored
 
-    second = Call(2, "write", "n1", {"name": "2"})
-    assert "the operation write never finishes" == run(Leak, first, second).failure.title
+    assert f"the operation {call.operation} never finishes" == run(Leak, call, call).failure.title
 
 
-def test_an_operation_that_hands_out_ids_is_no_standby():
+def test_returning_another_id_is_no_standby():
     class Leak(writing(None)):
         next_id = 0
 
         @operation
         async def write(self, host):
             await host.app.acquire()
-            self.next_id += 1
             return self.next_id
 
     failure = run(Leak, WRITES[0], WRITES[0]).failure

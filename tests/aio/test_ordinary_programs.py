@@ -127,6 +127,35 @@ def test_a_metric_that_one_program_registers_twice_fails(write):
     assert "calls is already registered" in run(importing()).failure.message
 
 
+def test_a_metric_that_a_shared_helper_also_registers_fails(write):
+    write("metrics", METRICS, is_installed=True)
+    write("settings", "import plain_metrics\nplain_metrics.Counter('calls')")
+    import_module("plain_settings")
+    assert "calls is already registered" in run(importing()).failure.message
+
+
+def test_an_import_that_raises_only_once_fails(write):
+    vars(logging.getLogger("plain.once"))["is_broken"] = True
+    write(
+        "service",
+        "import logging, plain_settings\nif vars(logging.getLogger('plain.once')).pop('is_broken', 0): 1 / 0",
+    )
+    assert "boot raises ZeroDivisionError" == run(importing()).failure.title
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("header", "body"),
+    [("from plain_helper import total", "total()"), ("", "import plain_metrics; plain_metrics.collect()")],
+)
+def test_a_check_must_not_read_the_original_indirectly(write, header, body):
+    write("metrics", METRICS, is_installed=True)
+    write("helper", "from plain_metrics import collect\ndef total(): return sum(collect().values())")
+    write("test", f"{header}\n{TEST}    @after_recovery\n    def is_low(self): {body}")
+    with pytest.raises(WrongUsage, match=r"host\.import_private\('plain_metrics'\)"):
+        fuzzed(import_module("plain_test").Test)
+
+
 def test_a_registry_that_is_shared_on_purpose_is_not_copied(write):
     write("metrics", METRICS)
     assert "boot raises ValueError" == run(importing(shared_globals=["plain_metrics"])).failure.title

@@ -5,12 +5,13 @@ import sys
 from importlib import import_module
 
 import pytest
-from simulated import run
+from simulated import fuzzed, run
 
+from seatrial import WrongUsage
 from seatrial.aio.plan import Call
 
 FRAME = """
-import asyncio as $aio, logging
+import asyncio as $aio, logging, socket, sqlite3
 from asyncio import Event as $Event, sleep as $sleep
 from seatrial import FuzzAsyncio, operation
 
@@ -25,6 +26,7 @@ class $Node:
     def $info($self, $name): $self.$items.append($name)
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
+    def $release($self): pass
 
 class Test(FuzzAsyncio):
     hosts = 1
@@ -53,6 +55,19 @@ PROGRAMS = {
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
     "appends in a method": ("failure", ACQUIRE, "$node.$info('elected')"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
+    "returns data": ("failure", ACQUIRE, "return $node.$count"),
+    "returned data once": ("failure", ACQUIRE, "return 7 if $term == 1 else None"),
+    "returns an answer": ("failure", ACQUIRE, "return $term == 1"),
+    "waited once": ("failure", ACQUIRE, "if $term == 1: await $sleep(0.1)"),
+    "stores data once": ("failure", ACQUIRE, "if $term == 2: $node.$leader = 7"),
+    "writes a file": ("failure", ACQUIRE, "(host.disk / 'file').write_text('x')"),
+    "writes to SQLite": ("failure", ACQUIRE, "sqlite3.connect(':memory:').execute('create table t(a)')"),
+    "sends": ("failure", ACQUIRE, "socket.socket(type=socket.SOCK_DGRAM).sendto(b'x', (host.address, 9))"),
+    "starts a task": ("failure", ACQUIRE, "$aio.create_task($sleep(1))"),
+    "sets a timer": ("failure", ACQUIRE, "$aio.get_running_loop().call_later(1, $node.$set)"),
+    "calls its own release": ("warning", ACQUIRE, "$node.$release()"),
+    "skips the release": ("failure", ACQUIRE, "if $term: return", "$node.$lock.release()"),
+    "skips a finally": ("failure", ACQUIRE, "try: pass", "finally: $node.$release()"),
     "waits again": ("failure", ACQUIRE, "await $sleep(0.1)"),
     "stays at a reply": ("failure", "async with $node.$lock:", "    await $node.$elected.wait()"),
 }
@@ -119,3 +134,93 @@ class Test(FuzzAsyncio):
 @pytest.mark.parametrize("spell", [str, scrambled])
 def test_a_function_of_the_same_name_does_not_replace_a_dead_task(verdict, spell):
     assert "failure" == verdict(TASKS, spell)
+
+
+LOOP = """
+import asyncio as $aio, itertools, time as $clock
+from seatrial import FuzzAsyncio
+
+async def $sleep(): await $aio.sleep(1)
+def $count(): return [1, 2]
+
+class $Node:
+    def $add($self): pass
+    def $now($self): return 0
+    def $create_task($self, $coroutine): $self.$task = $aio.create_task($coroutine)
+    async def $beat($self):
+        await $sleep()
+        raise ConnectionError
+    async def $start($self): await $self.$run()
+    async def $run($self):
+        $loop = $aio.get_running_loop()
+        $items = []
+        {}
+
+class Test(FuzzAsyncio):
+    hosts = 1
+    async def boot(self, host): return $aio.create_task($Node().{}())
+"""
+
+BEAT = "await $self.$beat()"
+
+LOOPS = {
+    "own add": ("failure", "$run", f"while len($items) < 3: $self.$add(); {BEAT}"),
+    "list's append": ("pass", "$run", f"while len($items) < 3: $items.append(1); {BEAT}"),
+    "own now": ("failure", "$run", f"while $self.$now() < 3: {BEAT}"),
+    "monotonic": ("pass", "$run", f"while $clock.monotonic() < 1e9: {BEAT}"),
+    "loop's time": ("pass", "$run", f"while $loop.time() < 1e9: {BEAT}"),
+    "own count": ("pass", "$run", f"for _ in $count(): {BEAT}"),
+    "itertools' count": ("failure", "$run", f"for _ in itertools.count(): {BEAT}"),
+    "own sleep": ("pass", "$start", f"while $self: await $sleep(); {BEAT}"),
+    "asyncio's sleep": ("failure", "$start", f"while $self: await $aio.sleep(1); {BEAT}"),
+    "reschedules": ("failure", "$run", f"{BEAT}; $self.$create_task($self.$run())"),
+    "starts another run": ("pass", "$run", f"{BEAT}; $aio.create_task($items[0].run())"),
+}
+
+
+@pytest.mark.slow_except("own add")
+@pytest.mark.parametrize("program", LOOPS)
+def test_renaming_does_not_change_the_verdict_on_a_loop(verdict, program):
+    expected, start, body = LOOPS[program]
+    for spell in (str, scrambled):
+        assert expected == verdict(LOOP.format(body, start), spell)
+
+
+SHARED = """
+from seatrial import *
+
+$values = set()
+
+class Node:
+    values = ()
+    def add(self, value): $values.add(value)
+    def has(self, value): return value in $values
+
+class Test(FuzzAsyncio):
+    hosts = 2
+    faults = []
+    never = ["message"]
+    async def boot(self, host): return Node()
+    @operation
+    async def add(self, host, value):
+        host.app.add(value)
+        assert host.peers[0].app is None or host.peers[0].app.has(value)
+    @after_recovery
+    def copies_agree(self, host):
+        assert not host.app.values
+        host.app.add(host.name)
+        assert host.app.has("n1")
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("spell", [str, scrambled])
+def test_an_attribute_of_the_same_name_does_not_make_a_global_a_record(tmp_path, monkeypatch, spell):
+    (tmp_path / "renamed_store.py").write_text(renamed(SHARED, spell))
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.chdir(tmp_path)
+    try:
+        with pytest.raises(WrongUsage, match="passes only because its hosts share"):
+            fuzzed(import_module("renamed_store").Test)
+    finally:
+        del sys.modules["renamed_store"]

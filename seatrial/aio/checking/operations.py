@@ -17,6 +17,7 @@ from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import locate
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
+from seatrial.aio.kernel.waits import Success
 from seatrial.aio.plan import CLIENT
 from seatrial.checker.recorded.check import check_history
 from seatrial.checker.recorded.history import RecordedHistory
@@ -44,7 +45,7 @@ class Pending(NamedTuple):
     """An operation that has started."""
 
     name: str
-    host: str
+    host: Host
     arguments: dict[str, Any]
     started: float
     loop: HostLoop
@@ -90,7 +91,8 @@ class Operations:
         if loop is None or not (operation.is_remote or host.is_up):
             return None
         task = loop.spawn(self._perform(loop, operation, host, arguments))
-        self._tasks[task] = Pending(operation.name, host.name, arguments, loop.world.now, loop, task)
+        self._tasks[task] = Pending(operation.name, host, arguments, loop.world.now, loop, task)
+        loop.world.waits.operations[task] = operation.name
         task.add_done_callback(self._tasks.pop)
         return task
 
@@ -144,7 +146,8 @@ class Operations:
             result.close()
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
-        world.waits.successes.append((name, ref(asyncio.current_task(loop))))
+        kept = result if isinstance(result, str | bool | Host | None) else object()
+        world.waits.successes[ref(asyncio.current_task(loop))] = Success(name, kept, world.now)
         self._timeouts[host.name] = 0
         if history is not None:
             history.returns(client, result)

@@ -95,10 +95,10 @@ class _Hangs:
             return suspect
         if self._waits_for_leader(operation.task):
             return suspect._replace(is_certain=False)
-        successes = self._world.waits.successes
-        if wait.is_scoped or any((operation.name, hold.task) not in successes for hold in wait.record.holds):
+        successes = [self._world.waits.successes.get(hold.task) for hold in wait.record.holds]
+        if wait.is_scoped or not all(success and success.name == operation.name for success in successes):
             return suspect
-        experiment = cache(partial(does_work, operation, wait.record))
+        experiment = cache(partial(does_work, self._definition, operation, wait.record))
         is_proven = self._experiments.setdefault(id(wait.record), experiment)  # one for each lock
         return suspect._replace(is_certain=False, is_proven=is_proven)
 
@@ -127,7 +127,9 @@ class _Hangs:
             if others and others <= self._graph.lock_waits.keys():  # its holder waits for a leaked lock
                 yield task, all(self._graph.lock_waits[other].is_scoped for other in others)
             elif not (others and is_in_service_loop(frames)):  # the workers of a pool take turns
-                yield task, not others and self._is_one_of_several_locks(task)
+                is_holder = any(hold.task() is task for hold in wait.record.holds)
+                waits_for_itself = is_holder and isinstance(wait.record.lock, asyncio.Lock)
+                yield task, not others and (waits_for_itself or self._is_one_of_several_locks(task))
 
     def _is_one_of_several_locks(self, task: Task) -> bool:
         """Standbys wait for one lock. Waits for several locks on one host point to a leak."""
@@ -156,7 +158,7 @@ class _Hangs:
         )
         failure = self._failure(operation.task, f"the operation {name} never finishes", message)
         arguments = {key: repr(value) for key, value in operation.arguments.items()}
-        call = Call(operation.started, name, operation.host, arguments)
+        call = Call(operation.started, name, operation.host.name, arguments)
         return self._allow_for_standby(operation, Suspect(failure, operation.has_ended, call))
 
     def _suspect_task(self, task: Task, *, is_certain: bool) -> Suspect:

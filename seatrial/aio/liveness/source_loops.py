@@ -1,20 +1,25 @@
 """Tell from its source whether a loop is meant to go on for as long as the program."""
 
 import ast
-import re
 from collections.abc import Iterator
 from functools import lru_cache
 from linecache import getlines
 from typing import NamedTuple
 
 from seatrial.aio.kernel.current import Frames, program_frames
+from seatrial.aio.restoring.cells import package_of
 from seatrial.aio.restoring.records import statements
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
 _LOOPS = (ast.While, ast.For, ast.AsyncFor)
 _ORDERINGS = (ast.Lt, ast.LtE, ast.Gt, ast.GtE)
-_ADVANCING = frozenset({"add", "append", "extend", "pop", "popleft", "time", "monotonic", "now"})
-_ENDLESS_WAIT = re.compile(r"await (asyncio\.)?(Event\(\)\.wait|Future)\(\)")
+_OWN = "$"
+_SLEEPS = frozenset({"asyncio.sleep", "asyncio.tasks.sleep", "anyio.sleep"})
+_EVENT_LOOPS = frozenset({"asyncio.get_running_loop()", "asyncio.get_event_loop()"})
+_CLOCKS = frozenset(
+    {"time.time", "time.monotonic", "datetime.datetime.now", *(f"{loop}.time" for loop in _EVENT_LOOPS)}
+)
+_ENDLESS_WAITS = frozenset({"await asyncio.Event().wait()", "await asyncio.Future()"})
 
 
 class ServiceLoop(NamedTuple):
@@ -35,12 +40,15 @@ class ServiceLoop(NamedTuple):
 def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
     """Return the outermost such loop around a line, within the line's function."""
     found = None
-    for node in _nodes(filename):
+    nodes = _nodes(filename)
+    methods = [member for node in nodes if isinstance(node, ast.ClassDef) for member in node.body]
+    for node in nodes:
         if isinstance(node, _FUNCTIONS + _LOOPS) and _contains(node, line):
             if isinstance(node, _LOOPS):
                 found = found or _classify(node, line)
             elif not isinstance(node, ast.Lambda):
-                found = ServiceLoop(is_endless=True, sleeps=True) if _reschedules_itself(node) else None
+                is_loop = _reschedules_itself(node, is_method=node in methods)
+                found = ServiceLoop(is_endless=True, sleeps=True) if is_loop else None
     return found
 
 
@@ -53,18 +61,55 @@ def endless_lines(filename: str, line: int) -> range:
             loop = service_loop_at(filename, last.lineno)
             is_inside = service_loop_at(filename, line) is None
             is_periodic = is_inside and loop and loop.is_endless and loop.sleeps
-            if is_periodic or _ENDLESS_WAIT.fullmatch(ast.unparse(last)):
+            if is_periodic or ast.unparse(last) in _ENDLESS_WAITS:
                 return range(last.lineno, (last.end_lineno or 0) + 1)
     return range(0)
 
 
+def releases_later(places: list[tuple[str, int]]) -> bool:
+    """Return whether a stack releases the lock at which it waits, or enters ``try`` with ``finally`` next.
+
+    Only in the innermost function is the awaited object known to be asyncio's lock.
+    """
+    for index, (filename, line) in enumerate(places):
+        functions = (node for node in _nodes(filename) if isinstance(node, ast.AsyncFunctionDef))
+        for function in (node for node in functions if _contains(node, line)):
+            nodes = [*ast.walk(function)]
+            members = [node for node in nodes if isinstance(node, ast.Attribute)]
+            acquired = [node for node in members if node.attr == "acquire" and _contains(node, line)]
+            releases = {f"{ast.unparse(node.value)}.release" for node in acquired}
+            if index == 0 and not releases.isdisjoint(map(ast.unparse, members)):
+                return True
+            later = [node for node in nodes if isinstance(node, ast.stmt) and node.lineno > line]
+            following = min(later, key=lambda node: node.lineno, default=None)
+            if isinstance(following, ast.Try) and following.finalbody:
+                return True
+    return False
+
+
+@lru_cache(maxsize=64)
 def _nodes(filename: str) -> list[ast.AST]:
-    """Return the nodes of a file from the outside in, with each import's alias replaced by the real name."""
+    """Return the nodes of a file from the outside in. Imported names and event loops get their origin.
+
+    Other variables get a prefix, so that none is taken for a module.
+    """
     nodes = [node for statement in statements("".join(getlines(filename))) for node in ast.walk(statement)]
-    real_names = {node.asname: node.name for node in nodes if isinstance(node, ast.alias)}
+    origins = {"len": "len"}
+    for node in nodes:
+        if isinstance(node, ast.Import):
+            origins |= {package_of(item.name): package_of(item.name) for item in node.names}
+            origins |= {item.asname: item.name for item in node.names if item.asname}
+        elif isinstance(node, ast.ImportFrom):
+            module = "." * node.level + (node.module or "")
+            origins |= {item.asname or item.name: f"{module}.{item.name}" for item in node.names}
     for node in nodes:
         if isinstance(node, ast.Name):
-            node.id = real_names.get(node.id, node.id)
+            node.id = origins.get(node.id, f"{_OWN}{node.id}")
+    assignments = [node for node in nodes if isinstance(node, ast.Assign)]
+    loops = {ast.unparse(node.targets[0]) for node in assignments if ast.unparse(node.value) in _EVENT_LOOPS}
+    for node in nodes:
+        if isinstance(node, ast.Attribute) and node.attr == "time" and ast.unparse(node.value) in loops:
+            node.value = ast.Name("asyncio.get_running_loop()")
     return nodes
 
 
@@ -79,24 +124,27 @@ def is_in_working_loop(frames: Frames) -> bool:
     return any(loop and not loop.is_idle for loop in loops)
 
 
-def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef) -> bool:
+def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef, *, is_method: bool) -> bool:
+    """Return whether its last statement passes a new call of it to another function."""
     last = function.body[-1]
-    called = set(map(_called_name, ast.walk(last))) if isinstance(last, ast.Expr | ast.Assign) else set()
-    return function.name in called and not called.isdisjoint({"create_task", "ensure_future"})
+    owner = f"{function.args.args[0].arg}." if is_method and function.args.args else ""
+    arguments = [item for node in ast.walk(last) if isinstance(node, ast.Call) for item in node.args]
+    is_passed = f"{_OWN}{owner}{function.name}" in map(_called_name, arguments)
+    return is_passed and isinstance(last, ast.Expr | ast.Assign)
 
 
 def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoop | None:
     if isinstance(loop, ast.While):
         is_unconditional = isinstance(loop.test, ast.Constant)
         has_limit = any(isinstance(node, _ORDERINGS) for node in ast.walk(loop.test))
-        is_counted = has_limit and any(map(_advances, ast.walk(loop)))
+        is_counted = has_limit and _advances(loop)
     else:
-        is_unconditional = _called_name(loop.iter) in {"count", "cycle"}
+        is_unconditional = _called_name(loop.iter) in {"itertools.count", "itertools.cycle"}
         is_counted = isinstance(loop, ast.For) and not is_unconditional
     exits = [*_exits(loop, line, is_conditional=False, is_nested=False)]
     if is_counted or not all(exits):
         return None
-    sleeps = any(_called_name(node) == "sleep" for node in ast.walk(loop))
+    sleeps = any(_called_name(node) in _SLEEPS for node in ast.walk(loop))
     return ServiceLoop(is_unconditional and not exits, sleeps, _is_idle(loop))
 
 
@@ -104,7 +152,7 @@ def _is_idle(loop: ast.stmt) -> bool:
     match loop:
         case ast.While(test, body=[ast.Expr(ast.Await(call))]):
             works_in_test = any(isinstance(node, ast.Await) for node in ast.walk(test))
-            return _called_name(call) == "sleep" and not works_in_test
+            return _called_name(call) in _SLEEPS and not works_in_test
     return False
 
 
@@ -127,12 +175,15 @@ def _contains(node: ast.stmt | ast.expr, line: int) -> bool:
     return node.lineno <= line <= (node.end_lineno or 0)
 
 
-def _advances(node: ast.AST) -> bool:
-    return isinstance(node, ast.AugAssign) or _called_name(node) in _ADVANCING
+def _advances(loop: ast.While) -> bool:
+    """Return whether a loop counts, reads a clock, or calls a method of the collection that it measures."""
+    test = ast.unparse(loop.test)
+    for node in ast.walk(loop):
+        name = _called_name(node)
+        if isinstance(node, ast.AugAssign) or name in _CLOCKS or f"len({name.rpartition('.')[0]})" in test:
+            return True
+    return False
 
 
-def _called_name(node: ast.AST) -> str | None:
-    match node:
-        case ast.Call(func=ast.Name(id=name) | ast.Attribute(attr=name)):
-            return name
-    return None
+def _called_name(node: ast.AST) -> str:
+    return ast.unparse(node.func) if isinstance(node, ast.Call) else ""

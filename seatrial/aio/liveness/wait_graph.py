@@ -6,11 +6,11 @@ from math import inf
 from typing import Any, NamedTuple, assert_never
 from weakref import ref
 
-from seatrial.aio.checking.stacks import awaited_future, pending_timeouts, waiting_frames
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.checking.stacks import awaited_future, pending_timeouts, waiting_frames, waiting_places
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.waits import Acquisition, Join, LockRecord
 from seatrial.aio.kernel.world import World
+from seatrial.aio.liveness.source_loops import releases_later
 
 Task = asyncio.Task[Any]
 
@@ -93,6 +93,5 @@ class WaitGraph:
 
 
 def _is_scoped(task: Task) -> bool:
-    frames = waiting_frames(task)
-    is_entering = any(frame.f_code.co_name == "__aenter__" for frame, _ in frames)
-    return is_entering or any("release" in frame.f_code.co_names for frame, _ in program_frames(frames))
+    is_entering = any(frame.f_code.co_name == "__aenter__" for frame, _ in waiting_frames(task))
+    return is_entering or releases_later(waiting_places(task))

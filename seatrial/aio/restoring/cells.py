@@ -359,12 +359,13 @@ def names_in(code: CodeType) -> set[str]:
     return set(code.co_names).union(*inner)
 
 
-def method_codes(cls: type) -> Iterator[CodeType]:
-    """Yield the code of the methods that a class defines or inherits."""
+def methods_of(cls: type) -> Iterator[FunctionType]:
+    """Yield the methods that a class defines or inherits, without their decorators."""
     for base in cls.__mro__:
         for member in vars(base).values():
             if isinstance(member, FunctionType) and package_of(base.__module__) not in _TOOLS:
-                yield getattr(unwrap(member), "__code__", member.__code__)
+                inner = unwrap(member)
+                yield inner if isinstance(inner, FunctionType) else member
 
 
 def package_of(module: object) -> str:
@@ -412,7 +413,7 @@ def modules_used_by(module: ModuleType) -> Iterator[str]:
         elif issubclass(type(value), type):
             yield value.__module__
             if value.__module__ == module.__name__ and not is_library(module):
-                yield from sorted(name for code in method_codes(value) for name in names_in(code))
+                yield from sorted(name for method in methods_of(value) for name in names_in(method.__code__))
         else:
             yield type(value).__module__
 
@@ -423,7 +424,7 @@ def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = F
     With `is_direct`, so are the libraries that only the user's other modules import.
     """
     own = [base.__module__ for base in test.__mro__]
-    direct = [name for code in method_codes(test) for name in sorted(names_in(code))]
+    direct = [name for method in methods_of(test) for name in sorted(names_in(method.__code__))]
     queue = deque((name, True) for name in (*own, *direct))
     queue += [(name, False) for name in late]
     found: dict[str, ModuleType] = {}

@@ -64,10 +64,10 @@ class ModuleState:
     def __init__(self, definition: Definition) -> None:
         self.changes: Values = {}
         self.guards: Values = {}
-        self.registries = Registries(definition, self.watches)
         self._is_running = False
         self._test = type(definition.test)
         self._records = Records(definition)
+        self.registries = Registries(definition, self._records, self.watches)
         self._other_setups = [Setup(unchanged(old.values), old.objects) for _, old in _setups]
         self.earlier_setups = self._other_setups
         self._cells: dict[tuple[type, int], Cell] = {}

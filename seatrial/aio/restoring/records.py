@@ -1,18 +1,23 @@
 """Recognize the global variables in which a test keeps its own records, such as acknowledged writes."""
 
 import ast
+import dis
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
 from linecache import getlines
-from types import FunctionType, ModuleType
+from types import CodeType, FunctionType, ModuleType
 
 from seatrial.aio.definition import Definition
-from seatrial.aio.restoring.cells import is_library, method_codes, modules_used_by, names_in
+from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
 _ADDING_METHODS = frozenset({"append", "extend", "add", "update", "clear"})
 _DATA_MODULES = frozenset({"builtins", "collections", "itertools", "types"})
+_MEMBER_ACCESSES = frozenset({"LOAD_ATTR", "LOAD_METHOD", "STORE_ATTR", "DELETE_ATTR"})
+
+Variables = set[tuple[str, str]]
+"""The names of modules, each with that of one of its variables."""
 
 
 def split_path(path: str) -> tuple[str, str]:
@@ -39,12 +44,52 @@ def is_in_library(path: str) -> bool:
     return bool(module) and is_library(sys.modules[module])
 
 
+def variables_in(code: CodeType, module: str, *, is_deep: bool = True) -> Variables:
+    """Return the globals that code uses, also as ``module.name``. `is_deep` includes inner functions."""
+    found: Variables = set()
+    imported = ""
+    owner = ""
+    for instruction in dis.get_instructions(code):
+        operation = instruction.opname
+        name = str(instruction.argval)
+        if operation == "IMPORT_NAME":
+            imported = name
+            found.add((imported, ""))
+        elif operation.endswith("_GLOBAL"):
+            owner = module
+        elif operation == "IMPORT_FROM":
+            owner = imported
+        elif operation not in _MEMBER_ACCESSES:
+            if operation != "EXTENDED_ARG":
+                owner = name if (name, "") in found else ""  # a local import
+            continue
+        if owner in sys.modules:
+            found.add((owner, name))
+            value = vars(sys.modules[owner]).get(name)
+            owner = value.__name__ if type(value) is ModuleType else ""
+    inner = [constant for constant in code.co_consts if is_deep and isinstance(constant, CodeType)]
+    return found.union(*(variables_in(constant, module) for constant in inner))
+
+
+def _leads_to(path: str, variables: Variables) -> bool:
+    """Return whether a path begins with one of some variables, or with the object that one has imported."""
+    module, name = split_path(path)
+    value = _value_of(module, name)
+    is_object = not isinstance(value, int | float | str | None)
+    return (module, name) in variables or (is_object and any(_value_of(*item) is value for item in variables))
+
+
+def _value_of(module: str, name: str) -> object:
+    return vars(sys.modules[module]).get(name) if module in sys.modules else None
+
+
 class Records:
-    """A variable is a record if a check names it, or if it is in the test's module and any method does.
+    """A variable is a record if a check uses it, or if it is in the test's module and any method does.
 
     Attributes:
         modules: The modules of the test's classes.
-        named_by_checks: The variables and attributes that the checks and their helper functions name.
+        used_by_checks: The variables that the checks and their helper functions use.
+        named_by_checks: The names of the variables and attributes in that code.
         named_by_before_run: The same for ``before_run``, which usually resets them.
     """
 
@@ -53,7 +98,9 @@ class Records:
         self.modules = {base.__module__ for base in cls.__mro__} & sys.modules.keys()
         self.modules -= sys.stdlib_module_names
         self.named_by_checks: set[str] = set()
-        self._named_by_others: set[str] = set()
+        self.used_by_checks: Variables = set()
+        self._used_by_others: Variables = set()
+        self._used_by_set_up: Variables = set()
         self._named_by_set_up: set[str] = set()
         self.named_by_before_run: set[str] = set()
         self._named_by_tests: set[str] = set()
@@ -63,29 +110,27 @@ class Records:
                 if name.startswith("test") and type(value) is FunctionType:
                     self._named_by_tests |= names_in(value.__code__)
         checks = {check.name for check in (*definition.invariants, *definition.recovery_checks)}
-        for code in method_codes(cls):
+        for method in methods_of(cls):
+            code = method.__code__
             self._named_by_tests |= names_in(code)
             if code.co_name == "before_run":
-                self._add_with_helpers(self.named_by_before_run, names_in(code))
+                self.named_by_before_run |= self._follow(method, set())
             if code.co_name in checks:
-                self._add_with_helpers(self.named_by_checks, names_in(code))
+                self.named_by_checks |= self._follow(method, self.used_by_checks)
             elif code.co_name in definition.operations:
-                self._add_with_helpers(self._named_by_others, code.co_names)
+                self._follow(method, self._used_by_others, is_deep=False)
             elif code.co_name in _SET_UP:
-                self._add_with_helpers(self._named_by_set_up, names_in(code))
+                self._named_by_set_up |= self._follow(method, self._used_by_set_up)
             else:
-                self._named_by_others.update(code.co_names)
+                self._used_by_others |= variables_in(code, method.__globals__["__name__"], is_deep=False)
 
     def has(self, path: str) -> bool:
         """Return whether a path leads to a record, or into one."""
         module, name = split_path(path)
-        if not module or callable(vars(sys.modules[module]).get(name)):
+        if not module or callable(_value_of(module, name)):
             return False
-        if module in self.modules:
-            return name in self.named_by_checks or name in self._named_by_others
-        is_imported = any(name in vars(sys.modules[own]) for own in self.modules)
-        is_qualified = module.rpartition(".")[2] in self.named_by_checks
-        return name in self.named_by_checks and (is_imported or is_qualified)
+        is_own = module in self.modules and (module, name) in self._used_by_others
+        return is_own or _leads_to(path, self.used_by_checks)
 
     def is_listed(self, path: str) -> bool:
         """Return whether ``shared_globals`` covers a variable."""
@@ -94,7 +139,8 @@ class Records:
     def is_fake(self, path: str, value: object = None) -> bool:
         """Return whether the test both defines and resets a variable, as for a fake database."""
         is_own = split_path(path)[0] in self.modules or type(value).__module__ in self.modules
-        return is_own and not callable(value) and path.rpartition(".")[2] in self._named_by_set_up
+        is_reset = _leads_to(path, self._used_by_set_up) and path.rpartition(".")[2] in self._named_by_set_up
+        return is_own and not callable(value) and is_reset
 
     def result_filter(self, modules: list[ModuleType]) -> Callable[[str, object], bool]:
         """Return a function that tells whether a variable may collect results over all runs.
@@ -113,8 +159,8 @@ class Records:
             origin = type(value).__module__
             if callable(value):
                 return False
-            is_for_checks = name in self.named_by_checks and name not in self._named_by_others
-            is_input = name in read and not is_for_checks and name not in self._named_by_set_up
+            is_for_checks = (owner, name) in self.used_by_checks and (owner, name) not in self._used_by_others
+            is_input = name in read and not is_for_checks and (owner, name) not in self._used_by_set_up
             if owner in self.modules and name in self._named_by_tests and not is_input:
                 return origin in _DATA_MODULES or origin in self.modules
             return origin in _DATA_MODULES and name in written and name not in read
@@ -143,13 +189,16 @@ class Records:
         nodes = (node for source in sources for item in statements(source) for node in ast.walk(item))
         return {name for node in nodes if is_wanted(node) for name, _ in _accesses_in(node)}
 
-    def _add_with_helpers(self, found: set[str], names: Iterable[str]) -> None:
-        for name in set(names) - found:
-            found.add(name)
-            for module in self.modules:
-                helper = vars(sys.modules[module]).get(name)
-                if type(helper) is FunctionType and helper.__module__ == module:
-                    self._add_with_helpers(found, names_in(helper.__code__))
+    def _follow(self, function: FunctionType, found: Variables, *, is_deep: bool = True) -> set[str]:
+        """Add the variables that a function and its helpers use, and return the names in their code."""
+        names = names_in(function.__code__)
+        new = variables_in(function.__code__, function.__globals__["__name__"], is_deep=is_deep) - found
+        found |= new
+        for variable in new:
+            helper = _value_of(*variable)
+            if type(helper) is FunctionType and helper.__module__ in self.modules:
+                names |= self._follow(helper, found)
+        return names
 
 
 def source_of(module: ModuleType) -> str:

@@ -13,7 +13,15 @@ from seatrial.aio.definition import Definition
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel import current
-from seatrial.aio.restoring.cells import Cell, CellFinder, is_library, package_of, write_changed
+from seatrial.aio.restoring.cells import (
+    Cell,
+    CellFinder,
+    is_library,
+    package_of,
+    program_modules,
+    write_changed,
+)
+from seatrial.aio.restoring.records import Records
 from seatrial.core.errors import WrongUsage
 
 Ending = tuple[Result, str | None]
@@ -23,9 +31,10 @@ Ending = tuple[Result, str | None]
 class Registries:
     """Watches the private imports of one test. `is_restored` tells which cells each run restores anyway."""
 
-    def __init__(self, definition: Definition, is_restored: Callable[[Cell], bool]) -> None:
+    def __init__(self, definition: Definition, records: Records, is_restored: Callable[[Cell], bool]) -> None:
         self._name = definition.name
-        self._test_module = sys.modules.get(type(definition.test).__module__, builtins)
+        self._test = type(definition.test)
+        self._records = records
         self._exempt = {"seatrial", *sys.stdlib_module_names, *map(package_of, definition.shared_globals)}
         self._is_restored = is_restored
         self._cells: dict[str, list[Cell]] = {}
@@ -50,11 +59,13 @@ class Registries:
         while new := [package for package in self._suspects if package not in added]:
             added += new
             is_solved = helps(added)
+        if self._suspects:
+            return ending  # it also raises if nothing is shared, as in a real process
         for package in [*added]:
             if helps([other for other in added if other != package]):
                 added.remove(package)
                 is_solved = True
-        if not is_solved:
+        if not is_solved or not added:  # a mere repetition must not excuse a failure
             return ending
         for package in added:
             self._adopt(package)
@@ -72,17 +83,26 @@ class Registries:
         """Undo the first host's registration. A check would pass in vain if it read the unused original."""
         cells = self._cells[package]
         write_changed({cell: cell.initial for cell in cells if not self._is_restored(cell)})
-        owners = {id(cell.owner) for cell in cells}
-        for name, value in vars(self._test_module).items():
-            if id(value) in owners or (
-                type(value) is FunctionType and package_of(value.__module__) == package
-            ):
-                raise WrongUsage(
-                    f"{self._name}: a private import fails because the hosts share {package}, from which the "
-                    f"test imports {name}. In boot, first call host.import_private({package!r}), and let the "
-                    "test use that copy"
-                )
+        if use := next(self._uses_of_original(package), None):
+            raise WrongUsage(
+                f"{self._name}: a private import fails because the hosts share {package}, from which {use}. "
+                f"In boot, first call host.import_private({package!r}), and let the test use that copy"
+            )
         self.copied.append(package)
+
+    def _uses_of_original(self, package: str) -> Iterator[str]:
+        owners = {id(cell.owner) for cell in self._cells[package]}
+        for module in reversed(program_modules(self._test, is_direct=True)):
+            if is_library(module) or package_of(module.__name__) in {package, *imports.private}:
+                continue
+            user = "the test" if module.__name__ in self._records.modules else module.__name__
+            for name, value in vars(module).items():
+                is_function = type(value) is FunctionType and package_of(value.__module__) == package
+                if is_function or id(value) in owners:
+                    yield f"{user} imports {name}"
+        for owner, name in sorted(self._records.used_by_checks):
+            if package_of(owner) == package:
+                yield f"a check imports {name or owner}"
 
     @contextmanager
     def _observe(self) -> Iterator[None]:
