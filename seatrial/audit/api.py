@@ -78,6 +78,9 @@ class AuditReport:
         return self.verdict == "holds"
 
     def __repr__(self) -> str:
+        return f"<AuditReport: {self.verdict}, failures tried: {len(self.cases):,}>"
+
+    def __str__(self) -> str:
         return printable(render_text(self.findings))
 
 

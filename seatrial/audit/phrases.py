@@ -59,7 +59,7 @@ def short_headline(findings: Findings) -> str:
         for impact in Impact
         if counts[impact]
     )
-    return f"{verdict.name}: {len(cases):,} failures tried: {', '.join(parts)}{threshold}"
+    return f"{verdict.name}: {plural(len(cases), 'failure')} tried: {', '.join(parts)}{threshold}"
 
 
 def size(findings: Findings) -> str:

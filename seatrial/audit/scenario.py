@@ -115,7 +115,7 @@ class _AuditDescription(Description):
         return dict(value.named())
 
 
-@frozen
+@frozen(repr=False)
 class _AuditScenario(Scenario):
     def for_trace(self, actions: Sequence[Json]) -> Scenario:
         begin, steps = _decode(actions)

@@ -1,7 +1,9 @@
 """The content of a bundle's file decides whether it matters. Shapes are crossed with names and containers."""
 
+import base64
 import json
 import re
+from contextlib import suppress
 from itertools import product
 
 import pytest
@@ -59,7 +61,16 @@ UNREADABLE = {
     "wrapped beside metadata": {"metadata": {"version": 1}, "results": [node("c")]},
     "wrapped without a kind": {"result": without_kind(BUDGET)},
     "budget without a kind": [without_kind(BUDGET)],
+    "wrapped under a name": {"metadata": {"name": "bundle"}, "objects": [BUDGET]},
+    "wrapped under two names": {"metadata": {"name": "a"}, "data": {"metadata": {"name": "b"}, "pod": POD}},
     "after other data": [["one"], POD],
+}
+RECOGNIZED = {
+    "null",
+    "nested arrays",
+    "typed page of secrets",
+    "empty page of secrets",
+    "empty list of Rancher",
 }
 STEMS = ["more", "pods", "nodes/a", "config/namespaces_with_uids", "cluster-resources/jobs/shop", "services"]
 FORMATS = {"json": json.dumps, "yaml": yaml.safe_dump}
@@ -94,8 +105,80 @@ def outcomes(directory, value):
 
 @pytest.mark.slow_except("nested arrays", "role binding", "empty list of Rancher")
 @pytest.mark.parametrize("shape", UNRELATED)
-def test_unrelated_data_is_harmless_under_any_name(tmp_path, shape):
-    assert [] == outcomes(tmp_path, UNRELATED[shape])[False]
+def test_unrelated_data_is_harmless_unless_its_path_promises_objects(tmp_path, shape):
+    suspects = outcomes(tmp_path, UNRELATED[shape])[False]
+    assert [] == [nesting for nesting in suspects if shape in RECOGNIZED or is_neutral(nesting)]
+
+
+def is_neutral(nesting):
+    return "more." in nesting and not nesting.startswith("pods")
+
+
+@pytest.mark.parametrize("shape", UNRELATED)
+def test_a_name_alone_causes_no_refusal(tmp_path, shape):
+    (tmp_path / "pdb.json").write_text(json.dumps(UNRELATED[shape]))
+    assert not any(read_dump([tmp_path]).objects.values())
+
+
+MESSAGES = [
+    "net/http: TLS handshake timeout",
+    "unexpected EOF",
+    "Killed",
+    "503",
+    "請稍後再試",
+    json.dumps(as_list([BUDGET])),
+]
+ENVELOPES = {
+    "text": lambda text: f"Output: {text}",
+    "string": json.dumps,
+    "base64": lambda text: base64.b64encode(text.encode()).decode(),
+    "page": lambda text: f"<html><title>{text}</title></html>",
+    "mapping": lambda text: json.dumps({"message": text, "code": 503}),
+    "mapping with a kind": lambda text: json.dumps({"kind": "Problem", "message": text}),
+    "mapping with a name": lambda text: json.dumps({"metadata": {"name": "result"}, "data": text}),
+    "array": lambda text: json.dumps([text]),
+    "records": lambda text: json.dumps([{"message": text}]),
+    "after an empty list": lambda text: f"[]\n{json.dumps(text)}",
+}
+PROMISING = [
+    "pdb.json",
+    "pdb.txt",
+    "pdb-shop.yaml",
+    "get-pdb.out",
+    "quota.json",
+    "pdb/shop/web.yaml",
+    "poddisruptionbudgets.yaml",
+    "cluster-resources/pods/shop.json",
+    "pdb.json.gz -",
+    "more.zip pdb.json",
+    "pdb.zip output",
+]
+
+
+@pytest.mark.parametrize("envelope", [None, *ENVELOPES])
+def test_unknown_content_in_place_of_objects_is_noticed(tmp_path, envelope):
+    texts = map(ENVELOPES[envelope], MESSAGES) if envelope else MESSAGES
+    assert [] == [case for case in product(PROMISING, texts) if is_harmless(tmp_path, *case)]
+
+
+def test_a_page_of_a_mixed_list_may_precede_the_promised_kind(tmp_path):
+    assert [] == [name for name in PROMISING if is_harmless(tmp_path, name, json.dumps(page([SECRET])))]
+
+
+def test_a_named_wrapper_is_not_read_as_the_kind_in_its_path(tmp_path):
+    (tmp_path / "pdbs.json").write_text(json.dumps(UNREADABLE["wrapped under a name"]))
+    with pytest.raises(WrongUsage, match="objects with a kind"):
+        read_dump([tmp_path])
+
+
+@pytest.mark.parametrize("byte", [b"\0", b"\xff"])
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_list_with_an_overwritten_head_is_noticed(tmp_path, suffix, byte):
+    data = FORMATS[suffix](as_list([BUDGET])).encode()
+    for length in range(1, len(data) + 1):
+        (tmp_path / f"more.{suffix}").write_bytes(byte * length + data[length:])
+        with suppress(WrongUsage):
+            assert read_dump([tmp_path]).is_damaged, length
 
 
 @pytest.mark.slow_except("mixed page", "budget without a kind")
@@ -128,7 +211,7 @@ def test_objects_without_a_kind_are_not_read_as_the_kind_in_their_path(tmp_path)
 
 @pytest.mark.parametrize(
     "nesting",
-    ["nodes/a.zip a/logs/kernel.log", "pods.zip notes.txt", "jobs.tar.gz a", "nodes.txt", "pdb.gz -"],
+    ["nodes/a.zip a/logs/kernel.log", "pods.zip notes.txt", "more.tar.gz a", "node-os.txt", "more.gz -"],
 )
 def test_unrelated_text_is_harmless(tmp_path, nesting):
     assert is_harmless(tmp_path, nesting, "Linux version 6.1 (Debian)\n")

@@ -119,9 +119,9 @@ def test_unrelated_files_are_skipped_with_a_note(tmp_path):
         "notes.yaml": f"{MARKER}: [",
         "definitions.json": [{"spec": {"names": {"kind": "Backup"}, "example": {"kind": "Pod"}}}],
         "cluster-resources/custom-resources/jobs.example.com/default.yaml": "- kind: Job\n  ip: ***HIDDEN***",
-        "deploy.yaml": "hosts: all",
-        "pods.txt": "NAME READY",
-        "chart/service.yaml": "port: 80",
+        "deploy-site.yaml": "hosts: all",
+        "pods.txt": "No resources found",
+        "chart/service-values.yaml": "port: 80",
         "secret.json": {"kind": "Secret", "stringData": {"key": MARKER}},
         "manifest.json": workload("web", "aaaa")[0],
     }
@@ -350,7 +350,7 @@ def test_diagnostics_of_collectors_do_not_refuse_a_bundle(tmp_path):
         "node-metrics/ds-worker.json": {"node": {}},
         "secrets/shop/sa-token.json": {"secretExists": True},
         "helm/ns-shop.json": [{"releaseName": "web"}],
-        "longhorn/nodes/a.yaml": "spec: {}",
+        "longhorn/nodes/a.yaml": "apiVersion: longhorn.io/v1beta2\nkind: Node\nmetadata: {name: a}",
     }
     assert "Skipped 10 unrelated files" in assert_is_read(write(tmp_path, BUNDLE | diagnostics))
 
@@ -413,7 +413,7 @@ HARMLESS = {
     "limits.conf": "* soft nofile 65536\n",
     "nodes/a.zip": zipped("started\n"),
     "nodes/a/sensors.json": "",
-    "metrics/nodes.json": '{"a": 1}',
+    "metrics/node-load.json": '{"a": 1}',
     "metrics.json.gz": gzip.compress(b'{"a": 1}'),
     "node-agent.pprof": b"\xff\x01\x80",
     "configmaps.yaml": "kind: ConfigMap\nowner:\n  kind: Pod\nip: ***HIDDEN***",

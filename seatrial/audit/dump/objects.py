@@ -140,7 +140,7 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
             )
         elif kind == "Table" and "rows" in item.content:
             raise WrongUsage(f"{file} holds a table in place of objects; use {DUMP_COMMAND}")
-        elif not (kind or (implied and "metadata" in item)):
+        elif not (kind or (implied and "metadata" in item and not _is_wrapper(value))):
             raise NotObjectsError(
                 f"{file} holds something other than Kubernetes objects with a kind; use {DUMP_COMMAND}"
             )
@@ -148,6 +148,10 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
             raise NotObjectsError(f"{file} has a {kind} without a name; create it with {DUMP_COMMAND}")
         elif is_built_in(item, kind or implied):
             yield kind or implied, item
+
+
+def _is_wrapper(value: dict[str, Any]) -> bool:
+    return any(held_kinds([item for key, item in value.items() if key not in COMMON_KEYS], ""))
 
 
 def _check_whole(listing: Fields, inner: str, file: str) -> None:
@@ -171,9 +175,12 @@ def held_kinds(documents: list[Any], default: str) -> Iterator[str]:
             stack += [(item, implied) for item in value]
         elif isinstance(value, dict):
             stated = str(value.get("kind") or "").removesuffix("List")
-            yield from (kind for kind in _kinds_of(value, stated, implied) if kind in GROUPS)
+            kinds = _kinds_of(value, stated, implied)
+            yield from (kind for kind in kinds if kind in GROUPS)
             if not _field(value, "metadata.name"):
                 stack += [(item, stated or implied) for item in value.values()]
+            elif not (stated or kinds):  # a wrapper may have a name, but a spec holds only templates
+                stack += [(item, implied) for key, item in value.items() if key != "spec"]
 
 
 def _kinds_of(value: dict[str, Any], stated: str, implied: str) -> list[str]:

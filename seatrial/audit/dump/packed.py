@@ -16,6 +16,7 @@ from typing import IO, Any
 from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.objects import built_in_items
+from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects
 from seatrial.core.errors import WrongUsage
 
@@ -37,10 +38,14 @@ def is_packed(data: bytes) -> bool:
 def may_hold_objects(data: bytes, *, is_compressed: bool, name: str = "") -> bool:
     """Return whether a file shows objects once it is unpacked, or cannot be unpacked."""
     size = 0
+    directory = PurePosixPath(name).name.partition(".")[0]
     try:
         for member, content in _unpacked(name, data, depth=0):
             size += len(content)
-            if size > documents.MAX_BYTES or _shows_objects(_entry(member), content):
+            file = _entry(member)
+            if relevance.kind_of_resource(directory) and not relevance.kind_in_path(file):
+                file = _entry(f"{directory}/{file.path.name}")  # an archive's name counts like a directory's
+            if size > documents.MAX_BYTES or _shows_objects(file, content):
                 return True
     except (*_ERRORS, zipfile.BadZipFile, tarfile.TarError):
         return True
@@ -53,6 +58,8 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
     text = data.decode(json.detect_encoding(data), "replace")
     kind = relevance.promised_kind(file)  # a table may have its kind only in its path
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
+        return True
+    if may_replace_objects(file, text):
         return True
     is_collected = relevance.is_data(file) or (relevance.looks_collected(text) and (kind or text.strip()))
     if not is_collected or relevance.is_null(text):

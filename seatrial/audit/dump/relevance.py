@@ -36,6 +36,7 @@ _NAMES = {
 }
 _COMMON_WORDS = frozenset({"deploy", "deployment", "job", "limits", "node", "pod", "quota", "service"})
 """Names of kinds that the files of other programs also have."""
+_INITIALS = frozenset({"ds", "ns", "rc", "rs", "sa"})
 
 _OTHER_KINDS = re.compile(
     r"""\b(?:
@@ -154,6 +155,18 @@ def promised_kind(file: BundleFile) -> str:
     return _leading_kind(directory if kind_of_resource(directory) else resource_name(file.path))
 
 
+def promises_objects(file: BundleFile) -> bool:
+    """Return whether a path promises objects, as ``get-pdb.txt`` does and ``node-cpu.json`` does not."""
+    name = resource_name(file.path)
+    subject = kind_in_path(file)
+    if not subject or file.path.match("nodes/*/pods_info.json"):  # a must-gather's inventory
+        return False
+    if promised_kind(file) or (is_data(file) and kind_of_resource(name)):
+        return True
+    is_of_host = subject in {"Node", "Pod", "Service"} and not is_data(file)
+    return not (is_of_host or _kind_word(name) in _COMMON_WORDS | _INITIALS)
+
+
 def looks_collected(text: str) -> bool:
     """Return whether a text is what a request for objects leaves: the objects, an error or nothing."""
     has_objects = re.match(r'[\s\[]*\{\s*"', text) or _OBJECTS.search(text)
@@ -216,7 +229,7 @@ def _kind_word(name: str) -> str:
 def _leading_kind(name: str) -> str:
     """Return the kind that a name starts with, unless other programs use the same word."""
     word = _kind_word(name)
-    is_common = word in _COMMON_WORDS or (word in {"ds", "ns", "rc", "rs", "sa"} and word != name)
+    is_common = word in _COMMON_WORDS or (word in _INITIALS and word != name)
     return (
         _NAMES[word]
         if word and not is_common and re.sub(r"[^a-z]", "", name.lower()).startswith(word)

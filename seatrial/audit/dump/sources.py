@@ -19,6 +19,7 @@ from seatrial.audit.dump.objects import (
     kind_named,
 )
 from seatrial.audit.dump.packed import is_packed, may_hold_objects
+from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
@@ -219,7 +220,10 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
         if text.strip() not in {"", "null", "[]", "{}"}:
             dump.add_damage(f"its collector reported errors in {file.path.name}")
         return []
-    return _read_text(dump, file, text)
+    items = _read_text(dump, file, text)
+    if not items and may_replace_objects(file, text):
+        dump.add_damage(f"{file.name} may be a failed dump of objects; dump it again, or remove it")
+    return items
 
 
 def _text_of(file: BundleFile, data: bytes) -> str:
