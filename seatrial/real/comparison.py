@@ -6,7 +6,7 @@ describe one library, so they leave open only nextIndex, heartbeats and when a l
 `seatrial.real.extensions` adds snapshots, leadership transfer and reads.
 """
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Iterable
 
 from attrs import evolve, frozen
 
@@ -17,11 +17,22 @@ from seatrial.model.raft import handlers
 from seatrial.model.raft.messages import AppendEntries, PreVoteResponse, RequestPreVote, RequestVoteResponse
 from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role, Server, ServerId, term_at
+from seatrial.model.raft.state import Role, Server, term_at
 from seatrial.model.raft.variants.etcd import Etcd
+from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.real.response import Response
-from seatrial.real.server import Beat, InstallSnapshot, RealServer, TimeoutNow, is_heartbeat, omits_index
+from seatrial.real.server import (
+    Acknowledgment,
+    Beat,
+    InstallSnapshot,
+    RealMessage,
+    RealServer,
+    TimeoutNow,
+    Torn,
+    is_heartbeat,
+    omits_index,
+)
 from seatrial.support.text import Text, joined, say
 
 Observation = dict[str, object]
@@ -58,17 +69,57 @@ def compare_with_model(rules: Raft, step: Transition) -> RealServer:
             return step.after
         case Receive(Message(payload=RequestPreVote() | PreVoteResponse())) if not isinstance(rules, PreVote):
             return step.after
-    is_exact = isinstance(rules, Etcd)
-    expected = _model_outcome(rules, step.before, step.event) if is_exact else _paper_outcome(rules, step)
+    if isinstance(rules, Etcd):
+        after = step.after
+        difference = difference_from_model(rules, step.before, step.event, after, step.sends)
+    else:
+        expected = _paper_outcome(rules, step)
+        after = step.after if expected is None else _with_votes(step.after, expected.local)
+        difference = _difference(rules, step.event, after, step.sends, expected)
+    return evolve(after, differs_=difference or _impossible_append(step) or "")
+
+
+def difference_from_model(
+    rules: Raft, before: RealServer, event: Event, after: Server, sends: Iterable[Message]
+) -> Text | None:
+    """Describe how a step differs from the model's, even where Figure 2 leaves a choice, or return None."""
+    if not is_comparable(rules, event):
+        return None
+    return _difference(rules, event, after, sends, _model_outcome(rules, before, event))
+
+
+def is_comparable(rules: Raft, event: Event) -> bool:
+    """The model has no mid-step crashes, and applies configurations before they are committed."""
+    return not (isinstance(event, Torn) or isinstance(rules, Membership))
+
+
+def _difference(
+    rules: Raft, event: Event, after: Server, sends: Iterable[Message], expected: Outcome | None
+) -> Text | None:
     if expected is None:
-        return evolve(step.after, differs_=not_possible(step.event))
-    after = step.after if is_exact else _with_votes(step.after, expected.local)
-    ignored = ["leader"] if rules.known_leader(after.id) is None else []
-    if not is_exact and _commits_by_next_heartbeat(step, expected.local):
-        ignored.append("commit index")
-    answers = comparable_answers(step.event, step.sends, expected.sends)
-    difference = describe_difference(after, expected.local, answers, ignored) or _impossible_append(step)
-    return evolve(after, differs_=difference or "")
+        return not_possible(event)
+    real, model = comparable_answers(event, sends, expected.sends)
+    real = comparable_state(after) | real
+    if rules.known_leader(after.id) is None:  # this variant does not track the leader
+        real.pop("leader", None)
+    return describe_difference(real, comparable_state(expected.local) | model)
+
+
+def with_match_index(rules: Raft, step: Transition) -> tuple[Message, ...]:
+    """Return a step's messages, with the model's match index beside a response that omits its own."""
+    event = step.event.event if isinstance(step.event, Torn) else step.event
+    append = event.message.payload if isinstance(event, Receive) else None
+    if not (isinstance(append, AppendEntries) and any(map(omits_index, step.sends))):
+        return step.sends
+    index = rules.index_to_acknowledge(append.prev_log_index, append.entries, step.after.durable.log)
+    return tuple(_recording(message, index) for message in step.sends)
+
+
+def _recording(message: Message, index: int) -> Message:
+    is_success = omits_index(message) and getattr(message.payload, "success", False)
+    if not (isinstance(message, RealMessage) and is_success and index):
+        return message
+    return Acknowledgment(message.source, message.destination, message.payload, message.wire_, index)
 
 
 def _paper_outcome(rules: Raft, step: Transition) -> Outcome | None:
@@ -81,14 +132,15 @@ def _paper_outcome(rules: Raft, step: Transition) -> Outcome | None:
             is_waiting = volatile is not None and volatile.role in {Role.CANDIDATE, Role.PRE_CANDIDATE}
             if is_current and is_waiting and not step.after.running().votes_refused:
                 return Outcome(step.before)
-        case Receive(message) if omits_index(message):  # the leader remembers which entries it sent
-            progress = step.after.progress_of(ServerId(message.source))
-            index = min(progress.match_index, len(step.before.durable.log)) if progress else 0
-            event = Receive(_acknowledging(message, index))
+        case Receive(Acknowledgment() as message):
+            event = Receive(_acknowledging(message, message.match_index_))
     outcome = _model_outcome(rules, step.before, event)
     if outcome is None:  # a node may ignore an event instead of refusing it
         return None if step.sends else Outcome(step.before)
     local = advance_commit(rules, outcome.local) if outcome.local.leads() else outcome.local
+    if _postpones_commit(step, local):
+        postponed = replace(local.running(), commit_index=step.after.running().commit_index)
+        local = replace(local, volatile=postponed)
     if any(map(omits_index, step.sends)):
         return Outcome(local, tuple(_acknowledging(message, 0) for message in outcome.sends))
     return Outcome(local, outcome.sends)
@@ -107,13 +159,24 @@ def _with_votes(after: RealServer, expected: Server) -> RealServer:
     return replace(after, volatile=replace(real, votes_granted=expected.volatile.votes_granted))
 
 
-def _commits_by_next_heartbeat(step: Transition, expected: Server) -> bool:
-    """Return whether a leader only postpones a commit. Figure 2 does not say when it takes place."""
-    if not (step.before.leads() and step.after.leads() and expected.leads()):
+def _postpones_commit(step: Transition, expected: Server) -> bool:
+    """Return whether later heartbeats complete a commit. Figure 2 allows any N of the current term."""
+    server = step.after
+    if not (step.before.leads() and server.leads() and expected.leads()):
         return False
+    previous = step.before.running().commit_index
+    index = server.running().commit_index
     due = expected.running().commit_index
-    is_late = step.before.running().commit_index == step.after.running().commit_index < due
-    return is_late and step.ask(step.after, "beat").get("view", {}).get("commit") == due
+    is_allowed = index == previous or term_at(server.durable.log, index) == server.durable.current_term
+    if not (is_allowed and previous <= index < due):
+        return False
+    while index < due:
+        response = step.ask(server, "beat")
+        if "view" not in response or response["view"]["commit"] <= index:
+            return False
+        index = response["view"]["commit"]
+        server = replace(server, state_=response["state"])
+    return index == due
 
 
 def _impossible_append(step: Transition) -> Text | None:
@@ -145,16 +208,12 @@ def not_possible(event: Event) -> Text:
     return say("{} is not possible in the model", type(event).__name__)
 
 
-def describe_difference(
-    actual: Server, expected: Server, details: tuple[Observation, Observation], ignored: Collection[str] = ()
-) -> Text | None:
-    """Describe how the states and the `details` of a real server and the model differ, or return None."""
-    real = comparable_state(actual) | details[0]
-    model = comparable_state(expected) | details[1]
+def describe_difference(real: Observation, model: Observation) -> Text | None:
+    """Describe the values of `real` that differ in `model`, or return None."""
     differences = [
         say("{} is {}, the model's {}", name, format_value(value), format_value(model.get(name)))
         for name, value in real.items()
-        if value != model.get(name) and name not in ignored
+        if value != model.get(name)
     ]
     return joined("; ", differences) if differences else None
 

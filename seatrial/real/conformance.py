@@ -86,7 +86,7 @@ def _check_progress(responses: Mapping[str, Message]) -> str:
     elif not commit:
         problem = "Leaders were elected, but nothing was ever committed."
     else:
-        return f"Leaders are elected, and up to {commit} entries committed."
+        return f"Leaders are elected, and up to {commit} {'entry' if commit == 1 else 'entries'} committed."
     raise ConformanceError(" ".join((problem, *_panic_warning(responses))))
 
 

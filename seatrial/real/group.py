@@ -22,7 +22,7 @@ from seatrial.model.raft.snapshots.rules import EtcdSnapshots
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.real.comparison import Transition, compare_with_model
+from seatrial.real.comparison import Transition, compare_with_model, is_comparable, with_match_index
 from seatrial.real.driver import DriverClient
 from seatrial.real.extensions.base import Extension, combine, difference_from_variants
 from seatrial.real.extensions.reads import ReadComparison, with_heartbeat_type
@@ -96,7 +96,7 @@ def real_group(
             return None  # the transfer is already in progress, or there is none to abort
         sends = _decode_sends(response, after, forwarding="forwarding" in settings)
         step = Transition(local, event, after, sends, response, ask)
-        return Outcome(_compare(rules, extensions, step), sends)
+        return Outcome(_compare(rules, extensions, step), with_match_index(rules, step))
 
     kinds = _kinds(model, bounds, operations, check_quorum=settings["checkQuorum"] == 1)
     initial_servers = (
@@ -134,8 +134,7 @@ def _react(
 
 
 def _compare(rules: Raft, extensions: Sequence[Extension[Any, Any]], step: Transition) -> RealServer:
-    # Not comparable: the model has no mid-step crashes, and applies configurations before they are committed.
-    if isinstance(step.event, Torn) or isinstance(rules, Membership):
+    if not is_comparable(rules, step.event):
         return step.after
     if not extensions:
         return compare_with_model(rules, step)

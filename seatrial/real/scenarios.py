@@ -12,7 +12,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Description, Scenario
-from seatrial.core.system import System
+from seatrial.core.system import Action, System
 from seatrial.model.raft.etcd_extensions import EtcdPreVoteTransfer, EtcdReads, EtcdReadsByContext
 from seatrial.model.raft.group import make_bounds
 from seatrial.model.raft.rules import Raft
@@ -36,7 +36,7 @@ from seatrial.real.driver import DriverClient, split_command
 from seatrial.real.forwarding import FORWARDING, ReadDescription, with_forwarding
 from seatrial.real.group import real_group, with_first_leader
 from seatrial.real.operations import BUDGETS, OPERATIONS, STEP_DOWN, Change
-from seatrial.real.server import InstallSnapshot, RealServer, TimeoutNow
+from seatrial.real.server import Acknowledgment, InstallSnapshot, RealMessage, RealServer, TimeoutNow
 from seatrial.real.verbs import RealVerbs
 from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
@@ -92,7 +92,7 @@ COVERAGE_PARAMETERS = ("crashes", "losses", "duplicates", "cuts", "torn", *BUDGE
 """Fault and operation parameters that the report lists as not tried when they are 0."""
 
 
-@frozen
+@frozen(repr=False)
 class RealScenario(Scenario):
     """A scenario that runs real code. `driver` returns the client, which is created on first use."""
 
@@ -103,6 +103,13 @@ class RealScenario(Scenario):
         description = copy(self.description)
         description.cluster_view = real_view(values.get("members"))
         return evolve(self, description=description)
+
+    def as_released(self, system: System, action: Action) -> Action:
+        """Return an action as in traces whose acknowledgments lack the model's match index."""
+        sent = action.message
+        if not isinstance(sent, Acknowledgment):
+            return action
+        return evolve(action, message=RealMessage(sent.source, sent.destination, sent.payload, sent.wire_))
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""

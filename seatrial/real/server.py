@@ -96,6 +96,15 @@ class RealMessage(Message):
 
 
 @frozen(cache_hash=True)
+class Acknowledgment(RealMessage):
+    """A successful response to AppendEntries without an index. Only the model reads `match_index_`."""
+
+    match_index_: int = 0
+
+    __str__ = Message.__str__
+
+
+@frozen(cache_hash=True)
 class TimeoutNow:
     """Makes the target of a leadership transfer start an election (dissertation §3.10)."""
 

@@ -9,12 +9,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from attrs import evolve
 from click.testing import CliRunner
 
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.report import Report
+from seatrial.checker.trace.replay import replay
 from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
@@ -159,9 +161,54 @@ def test_a_bug_differs_from_the_model(load, serve, name, bug):
     assert ("matches-model",) == check(SCENARIO, parameters, property="matches-model").result.violated
 
 
-def test_a_leader_that_overestimates_an_unreported_index_is_unsafe(load, serve):
-    serve(load("rpc", ('response["call"]["index"])', "len(self.log) - 1)")))
-    assert "committed-on-majority" in check(SCENARIO, ONE_TERM).result.violated
+TWO_ENTRIES = {**ONE_TERM, "entries": 2, "requests": 2}
+ACKNOWLEDGED = {
+    "rpc": 'self.match[sender], response["call"]["index"])',
+    "terse": 'progress["match"], message["index"])\n',
+}
+
+
+@pytest.mark.slow_except("rpc")
+@pytest.mark.parametrize("name", ACKNOWLEDGED)
+def test_an_unreported_index_is_compared(load, serve, name):
+    old, _, index = ACKNOWLEDGED[name].strip().removesuffix(")").partition(", ")
+    for mistake in ("{} or 1", "min(1, {})", "{} - 1", "{} + 1", "0"):
+        serve(load(name, (ACKNOWLEDGED[name], f"{old}, {mistake.format(index)})\n")))
+        assert "match indices is" in check(SCENARIO, TWO_ENTRIES, property="matches-model").trace.finding
+
+
+def test_a_trace_replays_with_or_without_the_match_index_of_the_model(load, serve):
+    serve(load("rpc", ('response["call"]["index"])', "0)")))
+    trace = check(SCENARIO, ONE_TERM, property="matches-model").trace
+    *earlier, last = trace.actions
+    released = last["message"] | {"type": "RealMessage"}
+    assert 1 == released.pop("match_index_")
+    assert trace.finding == replay(trace).finding
+    assert trace.finding == replay(evolve(trace, actions=(*earlier, last | {"message": released}))).finding
+
+
+STEPWISE = ("self.commit = index\n", "self.commit = index\n                break\n")
+
+
+@pytest.mark.slow
+def test_a_leader_may_commit_one_entry_with_each_heartbeat(load, serve):
+    serve(load("rpc", STEPWISE))
+    assert_conforms(check(SCENARIO, TWO_ENTRIES))
+
+
+@pytest.mark.parametrize("indexes", ["range(1, len(self.log))", "range(1, min(2, len(self.log)))"])
+def test_a_leader_must_complete_a_partial_commit(load, serve, indexes):
+    serve(load("rpc", STEPWISE, ("range(self.commit + 1, len(self.log))", indexes)))
+    assert "commit index is" in check(SCENARIO, TWO_ENTRIES, property="matches-model").trace.finding
+
+
+@pytest.mark.slow
+def test_a_partial_commit_must_end_in_the_current_term(load, serve):
+    """The leader steps through an older entry once a majority has one of its own term."""
+    last = 'min(self.match[1:]) >= index and self.log[min(self.match[1:])]["term"] == self.term'
+    serve(load("rpc", STEPWISE, ('self.log[index]["term"] == self.term', last)))
+    trace = check(SCENARIO, {**TWO_ENTRIES, "terms": 2}, property="matches-model").trace
+    assert "commit index is 1, the model's 2" in trace.finding
 
 
 def test_unreported_votes_are_counted_by_the_model(load, serve):

@@ -8,7 +8,13 @@ from seatrial.core.process import Event, Outcome
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
-from seatrial.real.comparison import Observation, Transition, describe_difference, not_possible
+from seatrial.real.comparison import (
+    Observation,
+    Transition,
+    comparable_state,
+    describe_difference,
+    not_possible,
+)
 from seatrial.real.response import Response
 from seatrial.real.server import RealServer
 from seatrial.support.text import Text
@@ -44,8 +50,9 @@ class Extension(ABC, Generic[Rules, Local]):
         expected = self.predict(self.project(step.before, step.ask(step.before, "look")["view"]), step)
         if expected is None:
             return not_possible(step.event)
-        details = self.observe(step, self.project(step.after, step.response["view"]), expected)
-        return describe_difference(step.after, expected.local, details)
+        real, model = self.observe(step, self.project(step.after, step.response["view"]), expected)
+        real = comparable_state(step.after) | real
+        return describe_difference(real, comparable_state(expected.local) | model)
 
 
 def difference_from_variants(extensions: Sequence[Extension[Raft, Server]], step: Transition) -> Text | None:
