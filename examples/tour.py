@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 
 from seatrial.cli.streams import configure_streams
 
-VERDICT = r"\S+: HOLDS|(?P<part>.* distinct states, .* depth \d+)"
-ANSWER = r"  survives .*(\n    .*)*"
+VERDICT = r"\S+: HOLDS|(?P<part>  [\d,]+ distinct states)"
+ANSWER = r"  (It takes|The cluster survives) |  one failure, at worst.*(\n  .+)*"
 
 
 def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> str:

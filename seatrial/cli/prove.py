@@ -47,6 +47,7 @@ from seatrial.render.text.induction import (
     render_induction,
 )
 from seatrial.render.text.tables import (
+    lemma_caveats,
     proofs_json,
     render_proof,
     render_summary,
@@ -140,7 +141,9 @@ def prove(
         if output:
             save(output, f"{script}\n")
     else:
-        publish(report, lambda _: text, form, output, language=language)
+        lines: list[tuple[str, str | None]] = [(text, None)]
+        lines += lemma_caveats(language) if name and proofs else []
+        publish(report, lambda _: text, form, output, language=language, summary=lambda _: lines)
     return exit_code(
         has_violation=any(
             not proof.as_expected and proof.outcome is not ProofOutcome.UNKNOWN for proof in proofs

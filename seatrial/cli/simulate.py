@@ -107,7 +107,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.render.text.next_step import after_simulation, with_next_step  # noqa: PLC0415
-    from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
+    from seatrial.render.text.simulation import render_simulation, summarize_simulation  # noqa: PLC0415
 
     require_text(form, output, verbose=verbose)
     refuse_events_parameters(given)
@@ -157,6 +157,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
         form,
         output,
         report.trace,
+        summary=None if verbose else lambda narrative: summarize_simulation(report, narrative, step=step),
     )
     return report.exit_code
 

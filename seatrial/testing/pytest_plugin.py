@@ -21,12 +21,24 @@ import _seatrial_pytest
 from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
-from seatrial.support.text import plural
+from seatrial.support.text import listed, plural
 from seatrial.testing import pytest_workers
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
 from seatrial.testing.pytest_workers import is_fuzz_test
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
+
+MAX_GAPS = 3
+
+_GAPS = frozenset(
+    {
+        *("faults that were off", "faults that are off", "never injected", "never taken", "not reached"),
+        *("NOT checked", "not checked without recovery_steps", "recovery goals that were never checked"),
+    }
+)
+"""The labels of the names that a short line lists as not covered."""
+
+_ALWAYS_SHOWN = ("  the mutated rule", "  violated only in recoveries", "  NOT tested")
 
 MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
@@ -138,23 +150,50 @@ def pytest_runtest_makereport(item: pytest.Item) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a line for each scenario and asyncio program that was fuzzed."""
+    """Write a short line for each fuzz test. With ``-v``, write all that each scenario has covered."""
     reports = (report for group in terminalreporter.stats.values() for report in group)
-    fuzzed = [
-        value
-        for report in reports
-        if isinstance(report, pytest.TestReport) and report.when == "call"
-        for name, value in report.user_properties
-        if name == PROPERTY
-    ]
-    unreported: list[Any] = terminalreporter.config.stash.get(_UNREPORTED, [])
-    fuzzed += unreported
-    if fuzzed:
-        terminalreporter.section("fuzzed by seatrial")
-        scenarios = [value for value in fuzzed if isinstance(value, dict)]
-        programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
-        for line in (*summary(scenarios), *programs):
-            terminalreporter.write_line(printable(line))
+    by_test: dict[str, list[Any]] = {}
+    for report in reports:
+        if isinstance(report, pytest.TestReport) and report.when == "call":
+            for name, value in report.user_properties:
+                if name == PROPERTY:
+                    by_test.setdefault(report.nodeid, []).append(value)
+    if unreported := terminalreporter.config.stash.get(_UNREPORTED, []):
+        by_test[""] = unreported
+    if not by_test:
+        return
+    terminalreporter.section("fuzzed by seatrial")
+    if terminalreporter.verbosity > 0:
+        lines = _full_lines([value for values in by_test.values() for value in values])
+    else:
+        lines = [line for test, values in by_test.items() for line in short_lines(test, _full_lines(values))]
+        lines.append("Add -v to see the bounds, and all that the runs have covered.")
+    for line in lines:
+        terminalreporter.write_line(printable(line))
+
+
+def _full_lines(fuzzed: Sequence[Any]) -> list[str]:
+    """Return a line for each scenario or asyncio program, and an indented one for each fact about it."""
+    scenarios = [value for value in fuzzed if isinstance(value, dict)]
+    programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
+    lines = []
+    for text in (*summary(scenarios), *programs):
+        first, *others = [text] if text.startswith(" ") else text.split("; ")
+        lines += [first, *(f"  {fact}" for fact in others)]
+    return lines
+
+
+def short_lines(test: str, lines: Sequence[str]) -> Iterator[str]:
+    """Abridge the full lines of a test, but keep what qualifies its pass."""
+    facts = [line.strip().partition(": ") for line in lines if line.startswith(" ")]
+    gaps = [*dict.fromkeys(name for label, _, names in facts if label in _GAPS for name in names.split(", "))]
+    if len(gaps) > MAX_GAPS + 1:
+        gaps[MAX_GAPS:] = [f"{len(gaps) - MAX_GAPS} more"]
+    name = test.removesuffix("::test_keeps_its_properties").rpartition("::")[2]
+    for head in (line for line in lines if not line.startswith(" ")):
+        where = f" in {name}" if name and not head.startswith(f"{name}:") else ""
+        yield f"{head}{where}. Not covered: {listed(gaps)}." if gaps else f"{head}{where}."
+    yield from (line for line in lines if line.startswith(_ALWAYS_SHOWN))
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:

@@ -13,12 +13,20 @@ from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
-from seatrial.render.lines import format_pairs, format_parameters, paragraph, render_rich, terminal_width
+from seatrial.render.language import ENGLISH
+from seatrial.render.lines import (
+    format_pairs,
+    format_parameters,
+    itemized,
+    paragraph,
+    render_rich,
+    terminal_width,
+)
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.report import scope_lines, suggest_never
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
-from seatrial.support.text import listed, plural
+from seatrial.support.text import joined, listed, plural, say
 
 
 def render_simulation(
@@ -28,7 +36,69 @@ def render_simulation(
     return "\n".join(_lines(report, narrative, verbose=verbose))
 
 
+def summarize_simulation(
+    report: SimulationReport, narrative: Narrative | None = None, *, step: str | None
+) -> list[tuple[str, str | None]]:
+    """Return the short form of a report, for a terminal. `step` says what to try next."""
+    simulation = report.simulation
+    verdict, *rest = _findings(report, narrative, verbose=False)
+    tried = []
+    if simulation.runs:
+        parameters = format_parameters(report.case.scenario, report.case.parameters) or "no parameters"
+        runs = plural(simulation.runs, "random run")
+        tried.append(
+            f"{runs} of up to {report.plan.steps:,} steps (seed {report.plan.seed}), with {parameters}"
+        )
+    if report.wide is not None:
+        runs = plural(report.wide.simulation.runs, "more run")
+        tried.append(f"{runs} with larger bounds: {format_pairs(size_bounds(report.wide.case))}")
+    if report.macro_searches:
+        tried.append("a search in which most messages arrive at once")
+    gaps = ["whether there are other bugs, because the runs stop at the first"]
+    notes = [_describe_shrinking(report)] if report.shortened else []
+    if report.trace is None and simulation.unmet is None:
+        gaps = [*_gaps(report)]
+        notes = [*_recoveries(report), *([describe_survivor(report.rule_calls)] if report.rule_calls else [])]
+    if report.verdict is Verdict.VACUOUS:
+        step = joined(
+            "; ", ("run seatrial check to see which bounds are too small", suggest_never(report.unexercised))
+        )
+    details = [
+        *itemized(say("tried: {}", joined("; ", tried)), ENGLISH),
+        *(line for note in notes for line in paragraph(note, "  ")),
+    ]
+    caveats = itemized(say("not checked: {}", joined("; ", gaps)), ENGLISH)
+    steps = itemized(say("next: {}", step or "add --verbose for the full report"), ENGLISH)
+    return [
+        (verdict, "red" if report.verdict is Verdict.VIOLATED else "yellow"),
+        *((line, None) for line in (*rest, "", *details)),
+        *((line, "yellow") for line in caveats),
+        *((line, "cyan") for line in steps),
+    ]
+
+
+def _gaps(report: SimulationReport) -> Iterator[str]:
+    yield "the runs that chance did not choose, so a bug may remain"
+    if off := faults_never_taken(report.case, report.plan.weights):
+        yield f"these faults, which were off: {', '.join(off)}"
+    if missed := _missed_witnesses(report):
+        yield f"these situations, which no run reached: {', '.join(missed)}"
+
+
+def _missed_witnesses(report: SimulationReport) -> list[str]:
+    wide = report.wide.simulation.witnesses if report.wide else {}
+    return [name for name, count in report.simulation.witnesses.items() if not count and not wide.get(name)]
+
+
 def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
+    yield from _findings(report, narrative, verbose=verbose)
+    if report.trace is not None or report.simulation.unmet is not None:
+        yield "\nStatistics:"
+    for line in _statistics(report, verbose=verbose):
+        yield from paragraph(line, "  ")
+
+
+def _findings(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
     simulation = report.simulation
     with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
     yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
@@ -37,12 +107,10 @@ def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bo
     checks_availability = simulation.recovery is not None and simulation.recovery.procedure.settle is not None
     yield from scope_lines(report.case, has_trace=report.trace is not None or checks_availability)
     if simulation.unmet is not None and report.trace is None:
-        yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"
+        yield f"\n{render_unmet(simulation.unmet)}"
     if report.trace is not None:
         trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
-        yield f"\n{trace}\n\nStatistics:"
-    for line in _statistics(report, verbose=verbose):
-        yield from paragraph(line, "  ")
+        yield f"\n{trace}"
 
 
 def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
@@ -123,8 +191,7 @@ def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
         shares = ", ".join(f"{name} in {share:.1%}" for name, share in reached.items())
         names = f"{shares} of the runs" if verbose else ", ".join(reached)
         yield f"witnesses reached: {names}"
-    wide = report.wide.simulation.witnesses if report.wide else {}
-    missed = [name for name, count in simulation.witnesses.items() if not count and not wide.get(name)]
+    missed = _missed_witnesses(report)
     if missed and report.trace is None:
         yield f"witnesses not reached: {', '.join(missed)}"
 

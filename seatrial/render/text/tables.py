@@ -73,6 +73,16 @@ def render_summary(proofs: Sequence[Proof], language: str = ENGLISH) -> str:
     return localize(say("{}, all as expected", summary), language)
 
 
+def lemma_caveats(language: str) -> list[tuple[str, str | None]]:
+    """Return the coloured lines that end the report of a lemma on a terminal."""
+    gap = say("not checked: whether a program or a real cluster behaves as the statement assumes")
+    step = say("next: add --format smt2 to give the statement to another solver, or run seatrial prove")
+    lines: list[tuple[str, str | None]] = [
+        (line, "yellow") for line in paragraph(gap, "  ", language=language)
+    ]
+    return lines + [(line, "cyan") for line in paragraph(step, "  ", language=language)]
+
+
 def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ()) -> Json:
     """Return proofs, with their expositions if given, as one JSON object."""
     return {
