@@ -17,7 +17,7 @@ from prerequisites import require_build_backend
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 
-VIOLATED = ("seatrial audit", "seatrial check kubernetes", "seatrial check raft --mutant")
+VIOLATED = ("seatrial audit", "seatrial check kubernetes", "seatrial check mutex.py")
 """The commands that find a violation, and so exit with code 12."""
 
 
@@ -71,15 +71,16 @@ def test_commands_work_in_an_empty_directory(tmp_path):
         )
 
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
-    test = re.search(r"```python\n(.*?)```", README, re.DOTALL)[1]
-    failure, summary = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
+    test, model = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
+    (empty / "mutex.py").write_text(model, encoding="utf-8")
+    (failure,) = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
     (empty / "test_bug.py").write_text(test, encoding="utf-8")
     assert_is_excerpt(failure, run("pytest test_bug.py --hypothesis-seed 2").stdout)
     (empty / "test_correct.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
     assert "1 passed" in run("pytest test_correct.py --fuzz-time 1s").stdout
-    example = run(re.search(r"^pytest .*", README, re.MULTILINE)[0] + " --hypothesis-seed 1")
-    assert example.returncode == 0
-    assert_is_excerpt(summary, example.stdout)
+    example = run("pytest --pyargs seatrial.examples.tests --hypothesis-seed 1")
+    assert (0, True) == (example.returncode, "raft: 10 runs" in example.stdout)
+    assert ", 6 steps:" in run("seatrial check mutex.py").stdout
     commands = usage_commands()
     assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new"}
     for command in commands:
@@ -88,6 +89,21 @@ def test_commands_work_in_an_empty_directory(tmp_path):
         expected = 12 if command.startswith(VIOLATED) else 0
         assert result.returncode == expected, f"{command}\n{result.stdout}{result.stderr}"
         assert result.stdout, command
+
+
+def test_it_is_short_and_starts_with_the_set_up():
+    lines = README.splitlines()
+    assert len(lines) <= 150
+    assert ["make trial", "make test "] == [line[:10] for line in lines[:20] if line.startswith("make")]
+
+
+def test_its_speeds_are_those_of_the_benchmarks():
+    benchmarks = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
+    rows = re.findall(r"\| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \|$", README, re.MULTILINE)
+    assert rows
+    for states, ours, tlc in rows:
+        measured = re.search(rf"\| {states} \| ([\d.]+) \| ([\d.]+) \|", benchmarks).groups()
+        assert [float(ours), float(tlc)] == pytest.approx([*map(float, measured)], abs=0.051)
 
 
 def test_packaged_examples_match_those_in_the_checkout():
