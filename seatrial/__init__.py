@@ -1,5 +1,14 @@
 """A model checker and fuzzer for distributed and concurrent systems written in Python.
 
+Check a model of Raft with a deliberate bug, and save the run that exposes the bug:
+
+    >>> import seatrial
+    >>> report = seatrial.check("raft", mutant="vote-twice", violates="election-safety")
+    >>> report.trace
+    <Trace ST-2PAWDJDPDQ of raft: election-safety, 6 steps>
+    >>> report.trace.save("bug.json")
+
+Use ``print(report.trace)`` to read its steps, and ``help(seatrial.Scenario)`` to write your own model.
 The public API is `__all__` here and in `seatrial.core`; see ``docs/reference/api.md``.
 """
 
@@ -22,6 +31,8 @@ _COMPONENTS.update(
         "examples": "seatrial.examples",
         "notebook": "seatrial.render.formats:notebook_svg",
         "report": "seatrial.testing.assertion:format_report",
+        "trace": "seatrial.render.formats:trace_text",
+        "citation": "seatrial.checker.citation:make_citation",
         "retry": "seatrial.checker.scripting.retry:meets_goal_later",
     }
 )
@@ -96,6 +107,8 @@ if TYPE_CHECKING:
     from seatrial.testing.fuzz import Fuzz
     from seatrial.testing.lemmas import check_lemma
     from seatrial.typed import Cluster
+
+    __version__: str
 else:
     _EXPORTS = {
         "seatrial.core.lemma": ("lemma",),
@@ -126,11 +139,14 @@ else:
 
     def __dir__() -> list[str]:
         """Include the lazily imported names, for tab completion."""
-        return sorted({*globals(), *__all__})
+        return sorted({*globals(), *__all__, "__version__"})
 
     def __getattr__(name: str) -> object:
         """Import public names lazily, because the engines and Hypothesis are slow to load."""
+        if name == "__version__":
+            return import_module("seatrial.checker.search.checkpoint").version()
         source = next((module for module, names in _EXPORTS.items() if name in names), None)
         if source is None:
-            raise AttributeError(f"module {__name__!r} has no attribute {name!r} (is it in seatrial.core?)")
+            hint = f"; use seatrial.core.{name}" if name in import_module("seatrial.core").__all__ else ""
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}{hint}")
         return getattr(import_module(source), name)

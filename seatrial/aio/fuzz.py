@@ -240,7 +240,7 @@ def search(
                 endings.append(error)
             else:
                 coverage.add(plan, result)
-                show_progress(f"{coverage.runs:,} runs")
+                show_progress(f"runs: {coverage.runs:,}")
                 endings.extend([(plan, result)] if result.failure else [])
         if endings:
             raise _RunFailed

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from urllib.parse import quote
 
@@ -11,6 +10,7 @@ from attrs import evolve, frozen
 from seatrial._compat.migrations import is_former_wording, released_model
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.reproduction import options_of, reproducing_command, search_command
+from seatrial.checker.search.checkpoint import version
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import find_trace, is_shipped
 from seatrial.checker.trace.link import encode_link, is_link, trace_field
@@ -65,6 +65,10 @@ class Citation:
     link: str | None = None
     why_no_link: str | None = None
 
+    def __str__(self) -> str:
+        heading = "\n".join(f"  {line}" for line in (self.command, self.link) if line)
+        return f"{self.id}\n\n{heading}\n\n{self.text}\n\n{self.bibtex}"
+
 
 def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     """Return the citation of a trace, with the `url` at which readers find it or seatrial.
@@ -94,7 +98,7 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     is_ours = not has_user_code and (is_shipped(trace.id) or not (is_story or is_from_plugin(trace.scenario)))
     author = AUTHOR if is_ours else None  # a trace does not name its author
     credit = f"{author} ({YEAR}). " if author else ""
-    source = f"{_program()} <{address}>" if address else _program()
+    source = f"seatrial {version()} <{address}>" if address else f"seatrial {version()}"
     link, why_no_link = None, None
     try:
         link = None if address is None else _link(trace, address)
@@ -188,20 +192,12 @@ def command_of(trace: Trace, scenario: Scenario) -> str:
     return reproducing_command(evolve(replay(trace), scenario=scenario))
 
 
-def _program() -> str:
-    """Return the program with its version, if it is installed."""
-    try:
-        return f"seatrial {version('seatrial')}"
-    except PackageNotFoundError:
-        return "seatrial"
-
-
 def _bibtex(identifier: str, author: str | None, title: str, note: str, url: str | None) -> str:
     fields = {
         **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
         "title": f"{{{_tex(title)}}}",
         "year": str(YEAR),
-        "howpublished": f"Trace {identifier} of {_tex(_program())}",
+        "howpublished": f"Trace {identifier} of seatrial {_tex(version())}",
         "note": note,
     }
     if url:

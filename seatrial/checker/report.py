@@ -19,6 +19,7 @@ from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
+from seatrial.support.text import plural
 
 
 @frozen
@@ -78,6 +79,7 @@ class Report:
         case: The scenario, parameters, mutant and properties that were checked.
         result: Search statistics, such as ``states``, ``transitions``, ``depth`` and ``seconds``.
         trace: The counterexample, or the run that reaches a selected witness. None if there is neither.
+            It prints as its steps, and has the methods ``save(path)`` and ``cite()``.
         symmetric: Whether symmetry reduction was used.
         rule_calls: Call statistics for the mutated rule, if there is a mutant.
         unexercised: Witnesses, properties and action kinds that were required to occur but did not.
@@ -118,7 +120,7 @@ class Report:
 
     def __repr__(self) -> str:
         trace = "" if self.trace is None else f", trace {self.trace.id}"
-        return f"<Report of {self.case.name}: {self.verdict}, {self.result.states:,} states{trace}>"
+        return f"<Report of {self.case.name}: {self.verdict}, {plural(self.result.states, 'state')}{trace}>"
 
     @property
     def is_reached(self) -> bool | None:

@@ -1,7 +1,7 @@
 """Find a command that reproduces a trace, with the same id and the same property.
 
 A trace does not record how it was found, so the candidates are tried in turn: a search, the steps as a link
-for ``seatrial play --run``, and a replay of the file.
+for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 """
 
 from collections.abc import Container, Iterator, Mapping

@@ -17,6 +17,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario, scenario_name
 from seatrial.render.lines import paragraph
+from seatrial.support.text import plural
 
 MAX_LEVELS = 40
 """The number of most recent search levels to print: a few lines, which is enough to see the trend."""
@@ -95,8 +96,8 @@ def _lines(
         return
     sizes, seconds = [size for size in progress["levels"] if size], progress["seconds"]
     rate = sum(sizes) / max(seconds, 0.001)
-    transitions = progress["transitions"]
-    yield f"  {sum(sizes):,} states, {transitions:,} transitions, {seconds:,.0f} s, {rate:,.0f} states/s"
+    transitions = plural(progress["transitions"], "transition")
+    yield f"  {plural(sum(sizes), 'state')}, {transitions}, {seconds:,.0f} s, {rate:,.0f} states/s"
     recent = (["…"] if len(sizes) > MAX_LEVELS else []) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
     yield from paragraph(f"states by level: {', '.join(recent)}", "  ", "    ")
     if verdict is None and progress["states_left"] is None:

@@ -63,11 +63,11 @@ class Commands(click.Group):
         name, *rest = args
         synonym = None if name in COMMANDS else help_data()["command-synonyms"].get(name)
         if synonym and name not in self.list_commands(ctx):
-            if "-o" in synonym and any(word.startswith(("-o", "--output")) for word in rest):
-                synonym = synonym[: synonym.index("-o")]
-            if not rest or rest[0].startswith("-"):  # no course is named
-                synonym = [part for part in synonym if part != "--course"]
-            words = [word for part in synonym for word in (rest if part == "..." else [part])]
+            from seatrial.cli.names import expand_synonym  # noqa: PLC0415  # slow to import
+
+            if name == "help" and rest and not rest[0].startswith("-"):
+                self.get_command(ctx, rest[0])  # raises for an unknown command
+            words = expand_synonym(synonym, rest)
             raise WrongUsage(f"there is no command {name!r}; use seatrial {shlex.join(words)}")
         return super().resolve_command(ctx, args)
 
@@ -129,7 +129,9 @@ def main(arguments: Sequence[str] | None = None) -> None:
         print_error("interrupted")
         code = INTERRUPTED
     except WrongUsage as error:
-        print_error(str(error))
+        from seatrial.cli.names import with_other_use  # noqa: PLC0415  # slow to import
+
+        print_error(with_other_use(error))
     except MemoryError:
         print_error("INCOMPLETE: out of memory; use smaller bounds")
         code = INCOMPLETE

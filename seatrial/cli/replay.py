@@ -157,9 +157,7 @@ def _describe(replayed: Replay) -> str:
 
 
 def _stale_reason(replayed: Replay) -> str:
-    if replayed.why_gone is not None:
-        return replayed.why_gone
-    return describe_no_violation(replayed.trace.property, replayed.kind)
+    return replayed.why_gone or describe_no_violation(replayed.trace.property, replayed.kind)
 
 
 @click.command()
@@ -286,9 +284,6 @@ def cite(
     citation = make_citation(cited, trace, url)
     remember(cited.as_json())
     if url is not None and citation.link is None:
-        reason = citation.why_no_link
-        print_error(f"warning: the citation has no link, because {reason}")
-    heading = "\n".join(f"  {line}" for line in (citation.command, citation.link) if line)
-    text = f"{citation.id}\n\n{heading}\n\n{citation.text}\n\n{citation.bibtex}"
+        print_error(f"warning: the citation has no link, because {citation.why_no_link}")
     report = asdict(citation, filter=lambda field, value: value is not None and field.name != "why_no_link")
-    return publish(report, lambda _: citation.bibtex if form == "bibtex" else text, form, output)
+    return publish(report, lambda _: citation.bibtex if form == "bibtex" else str(citation), form, output)

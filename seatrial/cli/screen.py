@@ -20,6 +20,7 @@ from seatrial.core.encoding import Json
 from seatrial.support.platform import resident_bytes
 from seatrial.support.printable import printable
 from seatrial.support.shrinking import SHOW_STATUS
+from seatrial.support.text import plural
 
 _Status = TypeVar("_Status")
 
@@ -81,8 +82,8 @@ def format_search_progress(progress: Progress) -> str:
     """Format the progress line of a search."""
     rate = progress.states / progress.seconds if progress.seconds else 0
     return (
-        f"depth {progress.depth}: {progress.states:,} states ({rate:,.0f}/s), "
-        f"{progress.transitions:,} transitions, {progress.frontier:,} left in this level, "
+        f"depth {progress.depth}: {plural(progress.states, 'state')} ({rate:,.0f}/s), "
+        f"{plural(progress.transitions, 'transition')}, {progress.frontier:,} left in this level, "
         f"{resident_bytes() // 2**20:,} MiB"
     )
 
@@ -90,11 +91,10 @@ def format_search_progress(progress: Progress) -> str:
 def format_simulation_progress(progress: Progress) -> str:
     """Format the progress line of a simulation, where `states` counts runs and `transitions` steps."""
     if not progress.frontier:  # it holds the planned number of runs, or 0 in a macro-step search
-        return f"macro-step search: {progress.states:,} states, depth {progress.depth}"
+        return f"macro-step search: {plural(progress.states, 'state')}, depth {progress.depth}"
     rate = progress.transitions / progress.seconds if progress.seconds else 0
-    return (
-        f"{progress.states:,} of {progress.frontier:,} runs, {progress.transitions:,} steps ({rate:,.0f}/s)"
-    )
+    runs = f"{progress.states:,} of {plural(progress.frontier, 'run')}"
+    return f"{runs}, {plural(progress.transitions, 'step')} ({rate:,.0f}/s)"
 
 
 def progress_line(

@@ -28,6 +28,8 @@ class WrongUsage(SeatrialError):  # noqa: N818  # a released name
         seatrial.core.errors.WrongUsage: invalid leases: -1; use an integer ≥ 0
     """
 
+    unknown = ""
+
 
 class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error
     """`check`, `check_history` or `Fuzz` did not get the expected verdict. A subclass of ``AssertionError``.
@@ -93,12 +95,20 @@ def unknown_name(
     names = list(dict.fromkeys(known))
     similar = closest_match(name, names)
     if similar:
-        return WrongUsage(f"{problem}; did you mean {' or '.join(similar)}?")
-    if len(names) > MAX_LISTED:
+        hint = f"did you mean {' or '.join(similar)}?"
+    elif len(names) > MAX_LISTED:
         examples = ", ".join(get_close_matches(name, names, n=3, cutoff=0.0))
-        return WrongUsage(f"{problem}; expected one of {len(names)}, such as {examples}: see {see}")
-    hint = f"expected one of: {', '.join(names)}" if names else "none are defined"
-    return WrongUsage(f"{problem}; {hint}")
+        hint = f"expected one of {len(names)}, such as {examples}: see {see}"
+    else:
+        hint = f"expected one of: {', '.join(names)}" if names else "none are defined"
+    return not_found(name, f"{problem}; {hint}")
+
+
+def not_found(name: str, message: str) -> WrongUsage:
+    """Build an error that records the unknown name, so that the command line can look for it elsewhere."""
+    error = WrongUsage(message)
+    error.unknown = name
+    return error
 
 
 def check_tuple(noun: str, value: object) -> None:

@@ -342,7 +342,7 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     playing="play_parameters",
     apart="independent_properties",
 )
-@frozen
+@frozen(repr=False)
 class Scenario:
     """A parameterized system with the properties that it must satisfy.
 
@@ -408,6 +408,9 @@ class Scenario:
     def __attrs_post_init__(self) -> None:
         questions = with_current_keys(self.independent_properties, self.properties)
         object.__setattr__(self, "independent_properties", questions)
+
+    def __repr__(self) -> str:
+        return f"<Scenario {self.name}>"
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides a rule."""

@@ -242,11 +242,11 @@ class System:
     """
 
     processes: tuple[ProcessId, ...]
-    initial_locals: tuple[Local, ...]
-    react: React
-    kinds: tuple[ActionKind, ...]
+    initial_locals: tuple[Local, ...] = field(repr=False)
+    react: React = field(repr=False)
+    kinds: tuple[ActionKind, ...] = field(repr=False)
     network: Network = Factory(Network)
-    bounds: tuple[Bound, ...] = ()
+    bounds: tuple[Bound, ...] = field(default=(), repr=False)
     symmetries: tuple[tuple[str, ...], ...] = ()
     quotient: Quotient | None = None
     checks_purity: bool = False

@@ -92,6 +92,9 @@ class Scenario:
         self.never: Collection[str] = ()
         self.description: Description = ObjectDescription()
 
+    def __repr__(self) -> str:
+        return f"<Scenario {self.name}>"
+
     def always(self, function: F = _OMITTED) -> F:
         """Add an invariant, which must hold in every reachable state."""
         return self._add(function, PropertyKind.ALWAYS)
@@ -324,7 +327,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
     )
 
 
-@frozen
+@frozen(repr=False)
 class _Compiled(CoreScenario):
     """A compiled Python model. Any subclass of one of its process or shared classes can be a mutant."""
 

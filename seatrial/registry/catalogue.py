@@ -24,7 +24,7 @@ from attrs import evolve
 
 from seatrial._compat.migrations import current_reference
 from seatrial._compat.stored_names import current_property, group_names, stored_reference
-from seatrial.core.errors import WrongUsage, closest_match, unknown_name
+from seatrial.core.errors import WrongUsage, closest_match, not_found, unknown_name
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
 from seatrial.registry.components import COMPONENTS
@@ -402,7 +402,9 @@ def find_property(scenario: Scenario, name: str) -> AnyProperty:
     if name not in known:
         name = current_property(name, (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
     if name not in known:
-        raise WrongUsage(f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}")
+        raise not_found(
+            name, f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}"
+        )
     return known[name]
 
 
@@ -432,7 +434,7 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     if others and (adopted := _adopt_listed(scenario, name)):
         return adopted
     if others:
-        raise WrongUsage(f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
+        raise not_found(name, f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
     same_named = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
     modules = [
         cls.__module__ for cls in same_named if isinstance(cls, type) and scenario.protocol in cls.__mro__[1:]

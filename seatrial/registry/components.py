@@ -14,6 +14,8 @@ Role = Literal[
     "examples",
     "notebook",
     "report",
+    "trace",
+    "citation",
     "logs",
     "recordings",
     "retry",

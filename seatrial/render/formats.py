@@ -8,6 +8,7 @@ from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import Replay, replay
+from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.dot import trace_dot
 from seatrial.render.itf import trace_itf
@@ -16,6 +17,8 @@ from seatrial.render.markdown import trace_markdown
 from seatrial.render.mermaid import trace_mermaid
 from seatrial.render.regression_test import trace_pytest
 from seatrial.render.shiviz import trace_shiviz
+from seatrial.render.text.trace import render_trace
+from seatrial.support.printable import printable
 
 if TYPE_CHECKING:
     from seatrial.render.bilingual import Caption
@@ -80,6 +83,16 @@ _RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
     "pytest": lambda _, replayed: trace_pytest(replayed),
 }
 assert {*_RENDERERS, "html", "svg", "markdown"} == {*TRACE_FORMATS}
+
+
+def trace_text(trace: Trace) -> str:
+    """Return a trace as ``seatrial show`` prints it, or its recorded steps if the model cannot replay it."""
+    try:
+        replayed = replay(trace)
+    except WrongUsage:
+        steps = (f"  {number}. {step.sentence}" for number, step in enumerate(trace.steps, start=1))
+        return printable("\n".join([f"Trace {trace.id}, as recorded:", *steps, trace.finding]))
+    return render_trace(replayed.trace, replayed.scenario, narrate(replayed))
 
 
 def notebook_svg(run: Trace | Replay) -> str:

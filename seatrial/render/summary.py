@@ -108,8 +108,10 @@ def notes(summary: Summary) -> Iterator[str]:
         yield say("Replayed alone, the kept steps have the same outcome. The states shown are from that run.")
     elif not summary.is_verified:
         yield say("All steps are kept, because a shorter run cannot be verified.")
-    elif summary.length and summary.property != SCRIPTED:
+    elif summary.length and summary.property != SCRIPTED and not summary.is_folded:
         yield say("No step is omitted.")
+    if summary.is_folded:
+        yield say("Routine steps are not shown.")
     if summary.exceeded:
         yield say("That run exceeds the bound on {}.", summary.exceeded)
     if summary.is_verified and not summary.is_minimal:

@@ -386,7 +386,7 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
         return structure(json.loads(read_text(file)), dict[str, Caption])
     except (OSError, ValueError, AttributeError, BaseValidationError) as error:
         raise WrongUsage(
-            f"{file} is damaged; move it away, and regenerate it with seatrial claims --traces"
+            f"{file} is damaged; move it away, and regenerate it with seatrial claims --traces DIR"
         ) from error
 
 

@@ -259,7 +259,7 @@ def test_incomplete_mutation_test(monkeypatch: pytest.MonkeyPatch) -> None:
     assert ("incomplete", None, None) == (outcome.verdict, outcome.trace, outcome.shortest)
     assert exit_code([outcome]) == 20
     assert rendered.zoo_json([outcome])["score"] == {"killed": 0, "of": 1}  # type: ignore[call-overload, index]
-    assert "dining:JustAsGood: INCOMPLETE (the limit of 1 actions) within seats 2" in rendered.render_zoo(
+    assert "dining:JustAsGood: INCOMPLETE (the limit of 1 action) within seats 2" in rendered.render_zoo(
         [outcome]
     )
 

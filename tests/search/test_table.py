@@ -152,7 +152,7 @@ def test_progress_shows_the_row_and_the_state_count(
     result = run_in_process(capsys, "table", "tolerance")
     assert result.code == 0
     lines = result.err.splitlines()
-    assert any(line.startswith("1 (1 of 2): depth 0: 1 states") for line in lines)
+    assert any(line.startswith("1 (1 of 2): depth 0: 1 state (") for line in lines)
     assert any(line.startswith("2 (2 of 2): depth ") for line in lines)
 
 

@@ -19,7 +19,7 @@ from seatrial.scenarios.kubernetes import cluster_scenario
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 
 
-@frozen
+@frozen(repr=False)
 class ClusterScenario(cluster_scenario.ClusterScenario):
     """A Kubernetes scenario that can also build its cluster with the released controllers.
 

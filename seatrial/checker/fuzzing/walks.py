@@ -123,11 +123,9 @@ class _Walker:
         elif runs < stored["runs"]:
             return
         elif [*filter(None, stored["kinds"])] != [*filter(None, self.kinds)]:
-            checkpoint.handle_difference(
-                f"its transitions or bounds give other steps in the first {runs:,} runs"
-            )
+            checkpoint.handle_difference(f"its transitions or bounds give other steps by run {runs:,}")
         elif (stored["reached"], {*stored["asked"]}) != (self.reached, self.evaluated):
-            checkpoint.handle_difference(f"its properties give other answers in the first {runs:,} runs")
+            checkpoint.handle_difference(f"its properties give other answers by run {runs:,}")
         self.baseline = None
         checkpoint.finish_rebuild()
         if not self.has_failed:  # a resumed simulation must find the failure again

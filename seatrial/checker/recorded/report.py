@@ -7,6 +7,7 @@ from attrs import frozen
 
 from seatrial.checker.recorded.history import Record
 from seatrial.support.printable import printable
+from seatrial.support.text import plural
 
 MAX_SHOWN = 4
 """The most operations in each list of an explanation."""
@@ -15,7 +16,7 @@ MAX_WIDTH = 90
 """The most characters of a call, a result or a key."""
 
 
-@frozen
+@frozen(repr=False)
 class HistoryReport:
     """The result of `check_history`. It is true only if the verdict is ``"holds"``, and prints its message.
 
@@ -44,6 +45,9 @@ class HistoryReport:
 
     def __str__(self) -> str:
         return self.message
+
+    def __repr__(self) -> str:
+        return f"<HistoryReport: {self.verdict}, {plural(self.states, 'state')}>"
 
 
 def brief(text: str) -> str:

@@ -4,7 +4,6 @@ import sys
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial, wraps
 from os import PathLike
-from pathlib import Path
 from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any, Self, TypeVar
@@ -21,7 +20,7 @@ from seatrial.checker.scripting.run import MAX_LISTED, Run
 from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
-from seatrial.checker.trace.file import SCRIPTED, Caption, Trace, serialize
+from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
@@ -29,7 +28,6 @@ from seatrial.core.system import Action
 from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.modules import prefer_current_directory
-from seatrial.support.atomic import write_file
 from seatrial.support.cleanup import with_cleanup
 
 T = TypeVar("T")
@@ -307,16 +305,8 @@ class Cluster:
     def save(self, path: str | PathLike[str], *, title: str | None = None) -> Trace:
         """Write the run to a trace file, for ``seatrial show``, ``replay`` and ``cite``, and return it."""
         __tracebackhide__ = True
-        trace, file = evolve(self.trace, title=None if title is None else _text("title", title)), Path(path)
-        if file.suffix.lower() in {".svg", ".html", ".md", ".png", ".pdf"}:
-            raise WrongUsage(
-                f"{file} would contain JSON; save a .json file, and convert it with seatrial show"
-            )
-        try:
-            file.parent.mkdir(parents=True, exist_ok=True)
-            write_file(file, serialize(trace).encode())
-        except OSError as error:
-            raise WrongUsage(f"{file} cannot be written: {error.strerror}; choose another path") from None
+        trace = evolve(self.trace, title=None if title is None else _text("title", title))
+        trace.save(path)
         return trace
 
     def _repr_svg_(self) -> str | None:

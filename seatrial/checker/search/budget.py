@@ -69,7 +69,7 @@ class _Deadline(NamedTuple):
         return max(GRACE_SECONDS, GRACE_FRACTION * self.seconds)
 
     def __str__(self) -> str:
-        return f"the limit of {self.seconds:g} seconds"
+        return f"the limit of {self.seconds:g} {'second' if self.seconds == 1 else 'seconds'}"
 
 
 _NEVER = _Deadline()

@@ -9,6 +9,7 @@ from seatrial._compat.two_names import by_name, comparable, name_set, name_tuple
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 from seatrial.support.former import former_fields
+from seatrial.support.text import plural
 
 LIVENESS_VIOLATED = 13
 INTERRUPTED = 130
@@ -63,9 +64,9 @@ class Limits:
     def reached(self, states: int, depth: int) -> str | None:
         """Name the limit on states or depth that is reached, if any. `Budget` adds time and memory."""
         if self.states is not None and states >= self.states:
-            return f"the limit of {self.states:,} states"
+            return f"the limit of {plural(self.states, 'state')}"
         if self.depth is not None and depth >= self.depth:
-            return f"the limit of {self.depth:,} actions"
+            return f"the limit of {plural(self.depth, 'action')}"
         return None
 
 

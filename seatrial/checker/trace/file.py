@@ -10,8 +10,10 @@ from base64 import b32encode
 from collections.abc import Collection, Mapping, Sequence
 from functools import cache
 from hashlib import sha256
+from os import PathLike
 from os.path import isfile
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import TYPE_CHECKING, Any, get_args
 
 import attrs
@@ -27,11 +29,14 @@ from seatrial.checker.trace.link import decode_link, is_link, linked_trace
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.encoding import Json, encode
-from seatrial.core.errors import WrongUsage, closest_match
+from seatrial.core.errors import WrongUsage, closest_match, not_found
 from seatrial.core.system import Action, System
 from seatrial.registry.catalogue import recorded_scenario
+from seatrial.registry.components import COMPONENTS
+from seatrial.support.atomic import write_file
 from seatrial.support.files import read_text
 from seatrial.support.printable import printable_json
+from seatrial.support.text import plural
 
 if TYPE_CHECKING:
     from cattrs import Converter
@@ -65,7 +70,7 @@ class Caption:
     text: str
 
 
-@frozen
+@frozen(repr=False)
 class Trace:
     """A run of a scenario that violates a property, reaches a witness or follows a script.
 
@@ -99,6 +104,30 @@ class Trace:
     unbounded: bool = False
     abridged: bool = False
     settled: bool = False
+
+    def __str__(self) -> str:
+        return str(resolve_name(COMPONENTS["trace"])(self))
+
+    def __repr__(self) -> str:
+        return f"<Trace {self.id} of {self.scenario}: {self.property}, {plural(len(self.actions), 'step')}>"
+
+    def save(self, path: str | PathLike[str]) -> None:
+        """Write a trace file, for ``seatrial show``, ``replay`` and ``cite``."""
+        __tracebackhide__ = True
+        file = Path(path)
+        if file.suffix.lower() in {".svg", ".html", ".md", ".png", ".pdf"}:
+            raise WrongUsage(
+                f"{file} would contain JSON; save a .json file, and convert it with seatrial show"
+            )
+        try:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            write_file(file, serialize(self).encode())
+        except OSError as error:
+            raise WrongUsage(f"{file} cannot be written: {error.strerror}; choose another path") from None
+
+    def cite(self, path: str | PathLike[str] | None = None, *, url: str | None = None) -> str:
+        """Return the text of ``seatrial cite`` for this trace, saved as `path` (default: ``ID.json``)."""
+        return str(resolve_name(COMPONENTS["citation"])(self, Path(path or f"{self.id}.json"), url))
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
@@ -207,7 +236,7 @@ def load_json(path: Path) -> Json:
     except OSError as error:
         near = closest_match(str(path), list(named_traces()), cutoff=0.8)
         hint = f" (did you mean the built-in trace {near[0]}?)" if near else ""
-        raise WrongUsage(f"{path} cannot be read: {error.strerror}{hint}") from error
+        raise not_found(str(path), f"{path} cannot be read: {error.strerror}{hint}") from error
     except (ValueError, RecursionError) as error:  # RecursionError: deeply nested JSON
         raise WrongUsage(f"{path} is not a trace file: it is not JSON ({error})") from error
     return content

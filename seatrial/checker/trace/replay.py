@@ -55,7 +55,7 @@ class NotPossible(WrongUsage):
     """
 
 
-@frozen
+@frozen(repr=False)
 class Replay:
     """The result of `replay`.
 
@@ -78,6 +78,9 @@ class Replay:
     undetermined: bool = False
     why_gone: str | None = None
     is_earlier_model: bool = False
+
+    def __repr__(self) -> str:
+        return f"<Replay of {self.trace.id}: {self.finding or 'no longer reproduces'}>"
 
     @property
     def parameters(self) -> dict[str, int | None]:

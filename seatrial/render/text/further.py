@@ -129,7 +129,7 @@ def _search_line(report: Report, search: SearchSummary) -> str:
         differing = (name for name, value in search.parameters.items() if value != values[name])
         changed = format_pairs({label_of(case.scenario, name): search.parameters[name] for name in differing})
     states = f"{search.result.states:,}"
-    outcome = say("holds in {} states", states)
+    outcome = say("holds in {} state" if states == "1" else "holds in {} states", states)
     if search.result.violated:
         outcome = say("VIOLATED: {}", joined(", ", map(Identifier, search.result.violated)))
     elif search.result.verdict is Verdict.INCOMPLETE and not search.result.states:

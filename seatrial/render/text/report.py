@@ -363,9 +363,9 @@ def _limit(reason: str) -> str:
     match = re.fullmatch(r"the limit of ([\d.,]+) (.+)", reason)
     if match is not None:
         limits = (
-            say("the limit of {} states", match[1]),
-            say("the limit of {} actions", match[1]),
-            say("the limit of {} seconds", match[1]),
+            say("the limit of {} state" if match[1] == "1" else "the limit of {} states", match[1]),
+            say("the limit of {} action" if match[1] == "1" else "the limit of {} actions", match[1]),
+            say("the limit of {} second" if match[1] == "1" else "the limit of {} seconds", match[1]),
             say("the limit of {} MiB of memory", match[1]),
         )
         reason = next((limit for limit in limits if limit == reason), reason)

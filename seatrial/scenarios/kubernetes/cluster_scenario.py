@@ -13,7 +13,7 @@ from seatrial.scenarios.kubernetes.further_searches import further_searches
 from seatrial.support.text import Identifier, say
 
 
-@frozen
+@frozen(repr=False)
 class ClusterScenario(Scenario):
     """A Kubernetes scenario. `spec` returns its cluster for some parameter values."""
 

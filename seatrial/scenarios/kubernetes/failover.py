@@ -80,7 +80,7 @@ def _build(values: Mapping[str, Any], protocol: type | None = None) -> System:
     return with_accurate_timeouts(cluster(spec, protocol or Kubernetes), spec, LEADER)
 
 
-@frozen
+@frozen(repr=False)
 class FailoverScenario(ClusterScenario):
     """A scenario whose report states the timing assumptions."""
 

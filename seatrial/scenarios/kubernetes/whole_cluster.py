@@ -47,7 +47,7 @@ MUTATION_TESTS = (
 )
 
 
-@frozen
+@frozen(repr=False)
 class WholeClusterScenario(ClusterScenario):
     """A whole cluster. The parameter ``revision`` selects its model. Old files lack it, and mean 1."""
 

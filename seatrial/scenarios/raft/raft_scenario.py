@@ -30,7 +30,7 @@ _CHECK_QUORUM_RULES = frozenset({"quorum_active", "leader_after_timeout", "overr
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
 
 
-@frozen
+@frozen(repr=False)
 class RaftScenario(Scenario):
     """A scenario whose processes are Raft servers. It takes the mutants of any variant, and can recover."""
 

@@ -83,7 +83,7 @@ def _build(features: Features, values: Mapping[str, Any], protocol: type | None 
     return evolve(system, initial_locals=settled.initial_locals)
 
 
-@frozen
+@frozen(repr=False)
 class _CombinedScenario(RaftScenario):
     """A scenario for any features. Only the central witness of each must occur, if the bounds allow it."""
 

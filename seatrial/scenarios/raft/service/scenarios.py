@@ -98,7 +98,7 @@ def _builder(correct: type[Sessions], workload: Workload) -> Build:
     return build
 
 
-@frozen
+@frozen(repr=False)
 class _ServiceScenario(RaftScenario):
     def at(self, values: Mapping[str, Any]) -> Scenario:
         return evolve(self, description=ServiceDescription(_severed(values)))

@@ -1,0 +1,93 @@
+"""The package at a Python prompt."""
+
+import pydoc
+from importlib.metadata import version
+
+import pytest
+from attrs import evolve
+from console import ROOT, run_in_process
+
+import seatrial
+from seatrial.registry.catalogue import find_scenario, scenarios
+
+TRACE = "ST-2PAWDJDPDQ"
+
+
+@pytest.fixture(scope="module")
+def replayed():
+    return seatrial.replay(TRACE)
+
+
+def test_the_package_has_a_version():
+    assert version("seatrial") == seatrial.__version__
+
+
+@pytest.mark.parametrize(
+    ("name", "ending"), [("simulate", "no attribute 'simulate'"), ("Network", "use seatrial.core.Network")]
+)
+def test_a_missing_name_points_only_to_a_module_that_has_it(name, ending):
+    with pytest.raises(AttributeError, match=f"{ending}$"):
+        getattr(seatrial, name)
+
+
+@pytest.mark.slow
+def test_help_opens_with_an_example():
+    """``test_docstrings.py`` runs the example."""
+    assert ">>> import seatrial" in pydoc.plain(pydoc.render_doc(seatrial))[:400]
+
+
+def test_a_replay_and_its_parts_have_short_reprs(replayed):
+    assert f"<Replay of {TRACE}: {replayed.finding}>" == repr(replayed)
+    assert f"<Trace {TRACE} of raft: election-safety, 6 steps>" == repr(replayed.trace)
+    assert "<Scenario raft>" == repr(replayed.scenario)
+    assert len(repr(replayed.system)) < 500
+
+
+@pytest.mark.slow
+def test_every_scenario_has_a_short_repr():
+    """A subclass needs ``@frozen(repr=False)`` to inherit it."""
+    for scenario in (*scenarios(), *map(find_scenario, ("lease-lock", "kubernetes-audit"))):
+        assert f"<Scenario {scenario.name}>" == repr(scenario)
+
+
+@pytest.mark.slow
+def test_reports_have_a_short_repr_and_print_in_full():
+    audit = seatrial.audit_cluster(ROOT / "examples/cluster.json", drain="north-1")
+    assert "<AuditReport: holds, failures tried: 1>" == repr(audit)
+    assert "north-1" in str(audit)
+    history = seatrial.check_history(seatrial.RecordedHistory(), dict, expect="vacuous")
+    assert "<HistoryReport: vacuous, 0 states>" == repr(history)
+
+
+def test_a_trace_prints_its_steps(replayed):
+    text = str(replayed.trace)
+    assert "1. n1 times out and becomes a candidate" in text
+    assert "as recorded" not in text
+
+
+def test_a_trace_without_its_model_prints_the_recorded_steps(replayed):
+    heading, first, *_, last = str(evolve(replayed.trace, scenario="removed")).splitlines()
+    assert f"Trace {TRACE}, as recorded:" == heading
+    assert "  1. n1 times out and becomes a candidate" == first
+    assert replayed.finding == last
+
+
+def test_a_saved_trace_replays(replayed, tmp_path):
+    replayed.trace.save(tmp_path / "new" / "bug.json")
+    assert replayed.trace == seatrial.replay(tmp_path / "new" / "bug.json").trace
+    with pytest.raises(seatrial.WrongUsage, match="would contain JSON"):
+        replayed.trace.save(tmp_path / "bug.svg")
+
+
+@pytest.mark.slow
+def test_a_trace_is_cited_as_on_the_command_line(replayed, capsys):
+    url = "https://example.org/"
+    assert run_in_process(capsys, "cite", TRACE, "--url", url).out == f"{replayed.trace.cite(url=url)}\n"
+
+
+@pytest.mark.slow
+def test_the_citation_of_a_script_names_its_file():
+    cluster = seatrial.Cluster("raft")
+    cluster.crash("n1")
+    assert f"seatrial replay {cluster.trace.id}.json" in cluster.trace.cite()
+    assert "seatrial replay crash.json" in cluster.trace.cite("crash.json")
