@@ -53,20 +53,25 @@ def main() -> None:
         )
         citation = pool.submit(cite_counterexample, scratch)
         sections = {
-            "Fuzz crashes and partitions with pytest and Hypothesis": [fuzz],
+            "Fuzz Raft with random crashes and late messages, in pytest": [fuzz],
             "Check every state of a small Raft cluster and of an HA Kubernetes control plane": [
                 raft,
                 kubernetes,
             ],
             "Ask which failures a whole cluster in three zones survives": [cluster],
-            "Let a server vote twice, get the shortest counterexample, and cite it": [citation],
+            "Plant a bug that lets a server vote twice, get the shortest counterexample, and cite it": [
+                citation
+            ],
             "Prove with Z3 that an even number of etcd members adds no fault tolerance": [proof],
         }
         for number, (title, commands) in enumerate(sections.items(), 1):
             print(f"\n{number}. {title}", flush=True)
             for command in commands:
                 print(command.result(), flush=True)
-    print("\nThese are excerpts. For the full output, run a command after: source .venv/bin/activate")
+    print("\nOnly the proof covers every size. HOLDS covers a small cluster, and fuzzing only some runs.")
+    print(
+        "These are excerpts. For a full report, run source .venv/bin/activate and then one of the commands."
+    )
 
 
 if __name__ == "__main__":

@@ -118,6 +118,7 @@ class Definition:
         self.values: Values = {}
         self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
         self.codes: set[object] = set()
+        self.has_raft_view = hasattr(test, "raft_view")
         self._read_methods(settings)
         codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
         modules = [sys.modules.get(cls.__module__) for cls in type(test).__mro__]
@@ -143,7 +144,6 @@ class Definition:
         if chosen and not self.faults and all(map(self.weight, chosen)):
             raise WrongUsage(f"one host cannot have a {chosen[0]}; add hosts, or choose other faults")
         checks = [check.name for check in self.invariants]
-        self.has_raft_view = hasattr(test, "raft_view")
         witnesses = [witness.name for witness in WITNESSES] if self.has_raft_view else []
         self.never = self._names(
             "never", "operation or invariant", [*self.operations, *checks, *witnesses, MESSAGE]
@@ -323,6 +323,9 @@ class Definition:
                     name, [*settings, "before_run", "describe_message", "raft_view"], 1, 0.8
                 )
             )
+            if self._may_be_misnamed_view(name, value) and not self._is_used(name, used) and not similar:
+                message = f"{self.name}.{name} is never called; to check Raft's properties, name it raft_view"
+                warn(message, ModelWarning, stacklevel=1)
             if not similar or name in settings or self._is_used(name, used):
                 continue
             message = f"{self.name} has no setting {name!r}; did you mean {similar[0]}?"
@@ -331,6 +334,10 @@ class Definition:
                 raise WrongUsage(message)
             if fits or _SYNONYMS.get(name) == "settings":  # it may serve another purpose
                 warn(message, ModelWarning, stacklevel=1)
+
+    def _may_be_misnamed_view(self, name: str, value: object) -> bool:
+        takes_host = isfunction(value) and len(signature(value).parameters) == 2
+        return takes_host and not self.has_raft_view and ("view" in name.lower() or "raft" in name.lower())
 
     def _require_parameters(self, name: str, function: Callable[..., Any], extra: list[str]) -> None:
         try:

@@ -108,7 +108,7 @@ class Survival:
         """The answer in full sentences, the most important first, and then the `remarks`."""
         if self.outage == ():
             return [say("This cluster fails before any event: {}.", self.cause), *self.remarks]
-        sentences = [*self._failure_sentences(), *self._survival_sentences(), *self._interruption_sentences()]
+        sentences = [*self._failure_sentences(), *self._interruption_sentences(), *self._survival_sentences()]
         if self.left_out:
             position = 0 if self.outage is None and self.violation is None else 1
             sentences.insert(position, say("This answer ignores {}.", [*map(Identifier, self.left_out)]))
@@ -118,6 +118,7 @@ class Survival:
         if self.violation is not None:
             yield say("{}.", _violation(self.violation))
         if self.outage is None:
+            yield from () if self.violation else [self._no_outage_sentence()]
             return
         rows = [row for row in self.table if self.outage[0] in row.events]
         stops = any(effect.status == "fails" for row in rows for effect in row.effects.values())
@@ -128,14 +129,14 @@ class Survival:
         else:
             yield say("One failure causes a lasting outage: {}.", self.outage)
 
+    def _no_outage_sentence(self) -> str:
+        if not self.tolerated or not self.events:
+            return say("An outage is not ruled out.")
+        if self.events == 1:
+            return say("No single failure that was tried causes a lasting outage.")
+        return say("No sequence of up to {} events causes a lasting outage.", self.events)
+
     def _survival_sentences(self) -> Iterator[str]:
-        if self.outage is None and self.violation is None:
-            if not self.tolerated or not self.events:
-                yield say("An outage is not ruled out.")
-            elif self.events == 1:
-                yield say("No single failure that was tried causes a lasting outage.")
-            else:
-                yield say("No sequence of up to {} events causes a lasting outage.", self.events)
         if losses := [
             _count(name, count) for name, count in self.tolerated.items() if count and name != "partition"
         ]:

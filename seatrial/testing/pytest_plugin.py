@@ -167,7 +167,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         lines = _full_lines([value for values in by_test.values() for value in values])
     else:
         lines = [line for test, values in by_test.items() for line in short_lines(test, _full_lines(values))]
-        lines.append("Add -v to see the bounds, and all that the runs have covered.")
+        lines.append("Add -v for details. To cover a fault, turn it on in the test's parameters or faults.")
     for line in lines:
         terminalreporter.write_line(printable(line))
 

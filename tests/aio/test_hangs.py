@@ -499,6 +499,16 @@ def test_returning_another_id_is_no_standby():
     assert "may_hang = ['write']" in failure.message
 
 
+def test_a_standby_may_return_the_number_of_its_host():
+    class Standby(writing(None)):
+        @operation
+        async def write(self, host):
+            await host.app.acquire()
+            return host.index
+
+    assert 1 == len(passing(Standby, *WRITES, *WRITES).warnings)
+
+
 def test_standbys_on_several_hosts_may_overwrite_one_record():
     class Standby(writing(None)):
         @operation

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import settings
 
-from seatrial import CheckFailed, FuzzAsyncio, WrongUsage
+from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, WrongUsage
 from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
@@ -290,6 +290,7 @@ REFUSALS = {
     "should start at index 1 and have no gaps, but has the keys 0.": lambda term, role, log, *rest: (
         (term, role, dict(enumerate(log)), *rest)
     ),
+    "its vote is a bool": lambda *state: (*state[:4], state[4] is not None),
     "raises ZeroDivisionError": lambda *state: 1 / 0,
 }
 
@@ -329,7 +330,14 @@ def test_nothing_about_raft_is_ignored_without_a_view(attributes, message):
         define(type("Plain", (FuzzAsyncio,), {"boot": _asynchronous, **attributes})())
 
 
+def test_a_view_under_another_name_gets_a_warning():
+    test = type("Plain", (FuzzAsyncio,), {"boot": _asynchronous, "view": lambda self, host: None})
+    with pytest.warns(ModelWarning, match="name it raft_view"):
+        define(test())
+
+
 VACUOUS = {
+    "raft_view always returned None": (CORRECT, lambda *state: None),
     "no server ever became the leader": (CORRECT, lambda term, role, *rest: (term, F, *rest)),
     "no entry was ever committed": (ELECTED, paper),
     "the commit index of n1 never reached the end": (  # 0 means both "nothing" and "the first entry"

@@ -32,7 +32,7 @@ class Test(FuzzAsyncio):
     hosts = 1
     async def boot($self, $host): return $Node($host.name)
     @operation
-    async def $campaign($self, host, $term):
+    async def $campaign($self, host, $term=0):
         $node = host.app
         {}
 """
@@ -44,7 +44,7 @@ PROGRAMS = {
     "stores its name": ("warning", ACQUIRE, "host.app.$leader = host.app.$name"),
     "returns its name": ("warning", ACQUIRE, "return $node.$name"),
     "logs": ("warning", ACQUIRE, "logging.getLogger().info('elected in %s', $term)"),
-    "logs through a method": ("warning", ACQUIRE, "$node.$debug('elected')"),
+    "logs through a method": ("failure", ACQUIRE, "$node.$debug('elected')"),
     "sets an event": ("warning", ACQUIRE, "$node.$elected.set()"),
     "leads in a loop": ("warning", "async with $node.$lock:", "    while True: await $sleep(100)"),
     "leads at an event": ("warning", "async with $node.$lock:", "    await $Event().wait()"),
@@ -52,6 +52,8 @@ PROGRAMS = {
     "releases": ("pass", ACQUIRE, "$node.$set()", "$node.$lock.release()"),
     "counts": ("failure", ACQUIRE, "$node.$count += 1"),
     "counts in a method": ("failure", ACQUIRE, "$node.$set()"),
+    "reads a missing key": ("failure", ACQUIRE, "return {}.get($node.$name)"),
+    "clears a list": ("failure", ACQUIRE, "$node.$items.clear()"),
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
     "appends in a method": ("failure", ACQUIRE, "$node.$info('elected')"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
@@ -65,7 +67,7 @@ PROGRAMS = {
     "sends": ("failure", ACQUIRE, "socket.socket(type=socket.SOCK_DGRAM).sendto(b'x', (host.address, 9))"),
     "starts a task": ("failure", ACQUIRE, "$aio.create_task($sleep(1))"),
     "sets a timer": ("failure", ACQUIRE, "$aio.get_running_loop().call_later(1, $node.$set)"),
-    "calls its own release": ("warning", ACQUIRE, "$node.$release()"),
+    "calls its own release": ("failure", ACQUIRE, "$node.$release()"),
     "skips the release": ("failure", ACQUIRE, "if $term: return", "$node.$lock.release()"),
     "skips a finally": ("failure", ACQUIRE, "try: pass", "finally: $node.$release()"),
     "waits again": ("failure", ACQUIRE, "await $sleep(0.1)"),
@@ -106,7 +108,8 @@ def test_renaming_does_not_change_the_verdict_on_a_lock(verdict, program):
     if lines[0].startswith("async with"):  # the holder is an operation that does not finish
         source += "    never = ['$campaign']"
     for spell in (str, scrambled):
-        calls = [Call(1, spell("campaign"), "n1", {spell("term"): term}) for term in "12"]
+        arguments = [{spell("term"): term} if "$term" in "".join(lines) else {} for term in "12"]
+        calls = [Call(1, spell("campaign"), "n1", values) for values in arguments]
         assert expected == verdict(source, spell, *calls)
 
 

@@ -99,7 +99,7 @@ def test_a_pass_says_what_held_and_leads_to_the_whole_cluster(run):
     text = " ".join(click.unstyle(run("kubernetes --no-deepen")).split())
     assert "bound-once A pod that is bound to a node is never bound to another." in text
     assert "seatrial check kubernetes-stacked --control-planes 3 --events 1" in text
-    assert "next: run the command above" in text
+    assert "next: run the command that is shown" in text
 
 
 @pytest.mark.parametrize("is_terminal", [True, False])

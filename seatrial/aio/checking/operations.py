@@ -17,7 +17,6 @@ from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import locate
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
-from seatrial.aio.kernel.waits import Success
 from seatrial.aio.plan import CLIENT
 from seatrial.checker.recorded.check import check_history
 from seatrial.checker.recorded.history import RecordedHistory
@@ -92,7 +91,6 @@ class Operations:
             return None
         task = loop.spawn(self._perform(loop, operation, host, arguments))
         self._tasks[task] = Pending(operation.name, host, arguments, loop.world.now, loop, task)
-        loop.world.waits.operations[task] = operation.name
         task.add_done_callback(self._tasks.pop)
         return task
 
@@ -146,8 +144,7 @@ class Operations:
             result.close()
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
-        kept = result if isinstance(result, str | bool | Host | None) else object()
-        world.waits.successes[ref(asyncio.current_task(loop))] = Success(name, kept, world.now)
+        world.waits.successes.append((name, ref(asyncio.current_task(loop))))
         self._timeouts[host.name] = 0
         if history is not None:
             history.returns(client, result)

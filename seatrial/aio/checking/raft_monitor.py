@@ -113,6 +113,7 @@ class RaftMonitor:
             if self._properties.evaluate(witness, before, after):
                 self._unreached.remove(witness)
                 counts[witness.name, "reached"] = 1
+        counts["", "views"] = 1
         if after.durable.voted_for is not None:
             counts["", "votes"] = 1
         if after.running().commit_index == len(after.durable.log) > 0:

@@ -58,14 +58,6 @@ class Join(NamedTuple):
     needs_all: bool = True
 
 
-class Success(NamedTuple):
-    """An operation that has returned. A placeholder replaces a result that could keep a task alive."""
-
-    name: str
-    result: object
-    time: float
-
-
 class Waits:
     """The records of one run.
 
@@ -73,8 +65,7 @@ class Waits:
         pending: The call in which each task waits.
         parts: The futures of each ``gather``, ``shield`` and task group.
         parents: For the members of a failed task group, the task that gets their exceptions.
-        operations: The name of the operation that each task performs.
-        successes: The tasks whose operations have returned.
+        successes: The name of each operation that has returned, and a reference to its task.
         origins: The line that has created each task that runs only asyncio's code.
     """
 
@@ -82,8 +73,7 @@ class Waits:
         self.pending: dict[ref[Task[Any]], Acquisition | Join] = {}
         self.parts: WeakKeyDictionary[object, list[ref[Future[Any]]]] = WeakKeyDictionary()
         self.parents: dict[object, ref[Task[Any]]] = {}
-        self.operations: WeakKeyDictionary[Task[Any], str] = WeakKeyDictionary()
-        self.successes: dict[object, Success] = {}
+        self.successes: list[tuple[str, object]] = []
         self.origins: WeakKeyDictionary[Task[Any], tuple[CodeType, int]] = WeakKeyDictionary()
         self._locks: dict[int, LockRecord] = {}
 

@@ -17,11 +17,12 @@ from seatrial.aio.checking.stacks import (
     waiting_places,
 )
 from seatrial.aio.definition import Definition
+from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
 from seatrial.aio.liveness.source_loops import endless_lines, is_in_service_loop
-from seatrial.aio.liveness.standbys import does_work
+from seatrial.aio.liveness.standbys import only_waits
 from seatrial.aio.liveness.wait_graph import Task, WaitGraph
 from seatrial.aio.plan import Call
 
@@ -54,7 +55,6 @@ class _Hangs:
         self._graph = WaitGraph(world)
         self._deadlocked = self._graph.deadlocked()
         self._overview = cache(partial(describe_tasks, world.loops))
-        self._experiments: dict[int, Callable[[], bool]] = {}
 
     def suspects(self, operations: Iterable[Pending]) -> Iterator[Suspect]:
         graph = self._graph
@@ -88,19 +88,25 @@ class _Hangs:
             and not any(MIN_SECONDS < seconds < inf for seconds in pending_timeouts(operation.task))
         )
 
-    def _allow_for_standby(self, operation: Pending, suspect: Suspect) -> Suspect:
-        """Make a suspect uncertain if earlier calls may have taken for good the lock that it wants."""
+    def _is_standby(self, operation: Pending) -> bool:
+        """Return whether earlier calls have succeeded in taking for good the lock that this one wants."""
         wait = self._graph.lock_waits.get(operation.task)
         if wait is None or wait.record.was_released or not wait.record.holds:
-            return suspect
+            return False
         if self._waits_for_leader(operation.task):
-            return suspect._replace(is_certain=False)
-        successes = [self._world.waits.successes.get(hold.task) for hold in wait.record.holds]
-        if wait.is_scoped or not all(success and success.name == operation.name for success in successes):
-            return suspect
-        experiment = cache(partial(does_work, self._definition, operation, wait.record))
-        is_proven = self._experiments.setdefault(id(wait.record), experiment)  # one for each lock
-        return suspect._replace(is_certain=False, is_proven=is_proven)
+            return True
+        handles_data = bool(operation.arguments) or hasattr(self._definition.specification, operation.name)
+        for frame, line in program_frames(waiting_frames(operation.task)):
+            variables = {**frame.f_globals, **frame.f_locals}
+            if not only_waits(
+                frame.f_code.co_filename,
+                line,
+                handles_data=handles_data,
+                variables=variables,
+                host=operation.host,
+            ):
+                return False
+        return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
 
     def _waits_for_leader(self, task: Task) -> bool:
         """Return whether the holders of a lock stay by design in the block that a task wants to enter."""
@@ -159,7 +165,7 @@ class _Hangs:
         failure = self._failure(operation.task, f"the operation {name} never finishes", message)
         arguments = {key: repr(value) for key, value in operation.arguments.items()}
         call = Call(operation.started, name, operation.host.name, arguments)
-        return self._allow_for_standby(operation, Suspect(failure, operation.has_ended, call))
+        return Suspect(failure, operation.has_ended, call, is_certain=not self._is_standby(operation))
 
     def _suspect_task(self, task: Task, *, is_certain: bool) -> Suspect:
         loop = self._graph.tasks[task]

@@ -44,7 +44,6 @@ class Suspect(NamedTuple):
         call: The call of an operation. Others may need the same arguments in order to wake it.
         is_certain: Whether it is a bug if it stays stuck. Otherwise, it gets a warning.
         excuse: Returns the warning to give instead of the failure, if there is one after overtime.
-        is_proven: Runs an experiment after overtime, and returns whether that makes it certain.
     """
 
     failure: Failure
@@ -52,7 +51,6 @@ class Suspect(NamedTuple):
     call: Call | None = None
     is_certain: bool = True
     excuse: Callable[[], str | None] | None = None
-    is_proven: Callable[[], bool] = lambda: False
 
 
 class Overtime:
@@ -80,7 +78,7 @@ class Overtime:
             oldest = next((suspect for suspect in self._suspects if suspect.call), self._suspects[0])
             if not any(map(self._advance, self._attempts(oldest))):
                 break
-        return [item._replace(is_certain=item.is_certain or item.is_proven()) for item in self._suspects]
+        return self._suspects
 
     def _is_undecided(self) -> bool:
         return bool(self._suspects) and not self._world.is_stopped

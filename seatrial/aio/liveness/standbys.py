@@ -1,125 +1,98 @@
-"""Tell a standby from the victim of a leak, by giving it the lock after the run."""
+"""Tell from the form of its statements whether a function takes a lock in order to keep it, as a leader does.
 
-import asyncio
-import gc
-import io
-import logging
+No name that the user has chosen matters.
+"""
+
+import ast
 import sys
-from collections import deque
-from collections.abc import Callable
+from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
+from functools import reduce
+from linecache import getlines
 
-from seatrial.aio.checking.operations import Pending
-from seatrial.aio.checking.stacks import awaited_coroutines
-from seatrial.aio.definition import Definition
-from seatrial.aio.isolation.imports import imports
-from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.waits import LockRecord
-from seatrial.aio.liveness.wait_graph import WaitGraph
-from seatrial.aio.restoring.cells import Cell, CellFinder, Content, is_library, package_of, program_modules
-from seatrial.aio.restoring.module_state import are_equal
+from seatrial.aio.api import Host
+from seatrial.aio.liveness.source_loops import endless_lines
+from seatrial.aio.restoring.records import statements
+from seatrial.registry.modules import is_installed
 
+__all__ = ["endless_lines", "only_waits"]
 
-def does_work(definition: Definition, operation: Pending, record: LockRecord) -> bool:
-    """Return whether the calls of an operation do more with a lock than announce that they have it."""
-    world = operation.loop.world
-    experiment = operation.loop.spawn(_Experiment(definition, operation, record).finds_work())
-    world.run_until(world.now + 1)
-    return not experiment.done() or experiment.result()
+_LOGGING = frozenset({"print", "debug", "info", "warning"})
 
 
-class _Experiment:
-    """Hands a lock to each waiting call in turn, and observes only the step that the call then takes."""
+def only_waits(
+    filename: str,
+    line: int,
+    *,
+    handles_data: bool,
+    variables: Mapping[str, object] | None = None,
+    host: Host | None = None,
+) -> bool:
+    """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
-    def __init__(self, definition: Definition, operation: Pending, record: LockRecord) -> None:
-        self._definition = definition
-        self._operation = operation
-        self._record = record
-        self._loop = operation.loop
-        lock_waits = WaitGraph(self._loop.world).lock_waits  # it must not inspect a running task
-        self._waiting = [task for task, wait in lock_waits.items() if wait.record is record]
-        self._contents: dict[Cell, Content] = {}
-        self._effects: list[object] = []
+    Storing or returning a variable is work if the operation `handles_data`. Otherwise, it may be the name of
+    the leader. `variables` are those of the waiting call, which runs on `host`.
+    """
+    functions = [
+        node
+        for statement in statements("".join(getlines(filename)))
+        for node in ast.walk(statement)
+        if isinstance(node, ast.AsyncFunctionDef) and node.lineno <= line <= (node.end_lineno or 0)
+    ]
+    if not functions:
+        return False
+    known = variables or {}
+    match [node for node in functions[-1].body if (node.end_lineno or 0) >= line]:
+        case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
+            return all(
+                _is_announcement(node, known) or (not handles_data and _names_leader(node, known, host))
+                for node in rest
+            )
+    return False
 
-    async def finds_work(self) -> bool:
-        waits = self._loop.world.waits
-        holds = [*self._record.holds]
-        if any(waits.successes[hold.task].time > hold.since for hold in holds):
+
+def _names_leader(statement: ast.stmt, variables: Mapping[str, object], host: Host | None) -> bool:
+    match statement:
+        case ast.Assign([ast.Name() | ast.Attribute()], value):
+            return _is_variable(value)
+        case ast.Return(value) if value is not None and _is_variable(value):
+            result = _value_of(value, variables)
+            return isinstance(result, str | Host) or (type(result) is int and _is_id(value, variables, host))
+    return False
+
+
+def _is_id(node: ast.expr, variables: Mapping[str, object], host: Host | None) -> bool:
+    """Return whether an attribute of a host, or of its program, has another value on every other host."""
+    name = ast.unparse(node).partition(".")[0]
+    if host is None or not host.peers or not any(variables.get(name) is root for root in (host, host.app)):
+        return False
+    roots = [peer if variables[name] is host else peer.app for peer in host.peers]
+    return all(_value_of(node, {name: root}) not in (None, _value_of(node, variables)) for root in roots)
+
+
+def _is_announcement(statement: ast.stmt, variables: Mapping[str, object]) -> bool:
+    match statement:
+        case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
             return True
-        calls = [task for task in self._waiting if waits.operations.get(task) == self._operation.name]
-        for task in {*self._waiting} - {*calls}:
-            task.cancel()
-        await asyncio.sleep(0)
-        cells = self._find_cells(calls)
-        for index in range(len(calls)):
-            if await self._next_call_works(cells, is_first=index == 0):
-                return True
-        results = [waits.successes[hold.task].result for hold in holds]
-        results += [task.result()[0] for task in calls if task.done()]
-        return any(self._is_data(result) or result != results[0] for result in results)
-
-    def _find_cells(self, calls: list[asyncio.Task[Any]]) -> list[Cell]:
-        used = program_modules(type(self._definition.test), imports.late, is_direct=True)
-        modules = [module for module in used if not is_library(module)]
-        modules += [module for name, module in sys.modules.items() if package_of(name) in imports.private]
-        coroutines = [coroutine for task in calls for coroutine, _ in awaited_coroutines(task)]
-        roots = [Cell("", [self._loop.process.app, *gc.get_referents(*coroutines)])]
-        cells = CellFinder(modules, lambda _path: False).cells(roots=roots)
-        return [cell for cell in cells if not _holds_waiters(cell)]
-
-    async def _next_call_works(self, cells: list[Cell], *, is_first: bool) -> bool:
-        successes = self._loop.world.waits.successes
-        with Patches() as patches:
-            self._loop.call_soon(self._watch, patches, cells)  # the call's step comes right after it
-            self._record.lock.release()
-            await asyncio.sleep(0)
-        has_returned = self._record.holds[-1].task in successes
-        has_effects = len(self._effects) > 1  # the end of its task schedules one callback
-        has_changes = any(self._has_changed(cell, may_announce=is_first) for cell in cells)
-        return not has_returned or has_effects or has_changes
-
-    def _watch(self, patches: Patches, cells: list[Cell]) -> None:
-        self._contents = {cell: _read(cell) for cell in cells}
-        self._contents |= {cell: cell.initial for cell in cells if cell.owner is self._record.lock}  # as held
-        self._effects.clear()
-        patches.set(self._loop.machine, "on_write", self._effects.append)
-        for name in ("call_soon", "call_at", "run_in_executor"):
-            patches.method(type(self._loop), name, self._note_effect)
-        patches.callback(logging.disable, logging.root.manager.disable)
-        logging.disable()  # a handler may write to a file
-
-    def _note_effect(self, _loop: object, original: Callable[..., Any], *args: Any, **options: Any) -> Any:
-        self._effects.append(original)
-        return original(*args, **options)
-
-    def _has_changed(self, cell: Cell, *, may_announce: bool) -> bool:
-        """The first call may replace the name or index that the leader of another host has recorded."""
-        before = self._contents[cell]
-        after = _read(cell)
-        if not may_announce or len(before) != len(after):
-            return not are_equal(before, after)
-        changed = [new for old, new in zip(before, after, strict=True) if not are_equal([old], [new])]
-        host = self._operation.host
-        return any(not self._is_announcement(new) and not are_equal([new], [host.index]) for new in changed)
-
-    def _is_announcement(self, value: object) -> bool:
-        host = self._operation.host
-        return any(are_equal([value], [item]) for item in (None, True, False, host, host.name, host.address))
-
-    def _is_data(self, result: object) -> bool:
-        is_specified = hasattr(self._definition.specification, self._operation.name)
-        return is_specified or not self._is_announcement(result)
+        case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name) as callee, arguments)):
+            is_standard = name in _LOGGING or (name == "set" and not arguments)
+            return is_standard and not _is_users(_value_of(callee, variables))
+    return False
 
 
-def _read(cell: Cell) -> Content:
-    """Add the positions of files, whose buffers hide reads and writes."""
-    content = cell.read()
-    for file in [item for item in content if issubclass(type(item), io.IOBase)]:
-        with suppress(OSError, ValueError):
-            content.append(f"position {file.tell()}")
-    return content
+def _is_users(function: object) -> bool:
+    code = getattr(function, "__code__", None)
+    package = str(getattr(function, "__module__", "")).partition(".")[0]
+    return code is not None and package not in sys.stdlib_module_names and not is_installed(code.co_filename)
 
 
-def _holds_waiters(cell: Cell) -> bool:
-    return type(cell.owner) is deque and any(map(asyncio.isfuture, cell.initial))
+def _is_variable(node: ast.expr) -> bool:
+    return _is_variable(node.value) if isinstance(node, ast.Attribute) else isinstance(node, ast.Name)
+
+
+def _value_of(node: ast.expr, variables: Mapping[str, object]) -> object:
+    """Return the value of a variable or of its attribute, or None if that is unknown."""
+    name, *attributes = ast.unparse(node).split(".")
+    with suppress(Exception):  # such as a built-in, or a property that raises
+        return reduce(getattr, attributes, variables[name])
+    return None

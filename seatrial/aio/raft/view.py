@@ -80,6 +80,8 @@ class ViewReader:
         for name in ("term", "commit_index", "first_index"):
             if type(fields.get(name, 0)) is not int:
                 raise WrongUsage(f"its {name} is {as_text(fields[name])}. Return an int")
+        if isinstance(fields.get("vote"), bool):
+            raise WrongUsage("its vote is a bool. Return the id of the server that it has voted for, or None")
         if self._first_index is None:
             self._first_index = self._learn_numbering(fields)
         first_index = fields.get("first_index", self._first_index)
@@ -121,7 +123,8 @@ class ViewReader:
         if commit_index >= first_index + len(entries):
             raise WrongUsage(
                 f"it starts with the commit index {commit_index}, but has no entry there. Return the "
-                f"index of the last committed entry, which is {self.origin - 1} while there is none"
+                f"index of the last committed entry, which is {self.origin - 1} while there is none. "
+                "If there is a first_index, it must be the index of the first item of the log"
             )
         return int(first_index)
 

@@ -117,6 +117,8 @@ class Coverage:
         definition = self._definition
         if not definition.has_raft_view:
             return
+        if not self._counts["", "views"]:
+            yield "raft_view always returned None. Return the state of the server"
         required = {
             "leader-elected": "no server ever became the leader. Check the role that raft_view returns",
             "entry-committed": (

@@ -19,12 +19,14 @@ from seatrial.render.pictures.blocks import (
     document,
     draw_legend,
     flow,
+    overlay,
     stack,
     text,
 )
 from seatrial.render.pictures.states import LogGrid, draw_box, draw_state, labelled
 
 ROLE_WIDTH = 140
+ROW_HEIGHT = 23
 
 
 def logs_svg(saved: SavedFailure) -> str:
@@ -36,7 +38,7 @@ def logs_svg(saved: SavedFailure) -> str:
     panels = [_panel(*item, grid, indexes, names) for item in zip(ascii_lowercase, moments, strict=False)]
     legend = [
         (draw_box(Box("command", 1)), "an entry of term 1"),
-        (draw_box(Box("", is_final=True)), "committed"),
+        (draw_box(Box("command", 1, is_final=True)), "committed"),
     ]
 
     def frame(body: Block) -> Block:
@@ -61,6 +63,8 @@ def _panel(letter: str, moment: Moment, grid: LogGrid, indexes: range, names: di
     rows = [("", grid.indices(indexes.start).at(ROLE_WIDTH + 8, 0))]
     for row in moment.rows:
         state = StateView(row.host, "", (), down=row.role == "down", figure=figure_of(row, indexes, names))
-        rows.append((row.host, draw_state(state, width, ENGLISH, ROLE_WIDTH, grid)))
+        rows.append(
+            (row.host, overlay(draw_state(state, width, ENGLISH, ROLE_WIDTH, grid), Block(0, ROW_HEIGHT)))
+        )
     title = text(f"({letter}) {moment.caption}", width + 100, NORMAL, "bold")
     return stack((title, labelled(rows)), 4)

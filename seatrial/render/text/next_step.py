@@ -50,7 +50,7 @@ def _instead_of_larger_bounds(report: Report) -> str | None:
     case = report.case
     has_command = any(isinstance(line, Identifier) for line in case.scenario.describe_scope(case.parameters))
     if has_command and report.survival is None and case.witness is None:
-        return say("run the command above, to check what this one leaves out")
+        return say("run the command that is shown under “not checked”")
     # With a reduction, the searches already go as far as is quick.
     if any(search.result.method for search in all_searches(report)):
         return say("try larger bounds in random runs with seatrial simulate")

@@ -1,6 +1,6 @@
 """Render the results of ``seatrial simulate`` and ``seatrial zoo --by simulation``."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
@@ -18,6 +18,7 @@ from seatrial.render.lines import (
     format_pairs,
     format_parameters,
     itemized,
+    label_of,
     paragraph,
     render_rich,
     terminal_width,
@@ -44,14 +45,16 @@ def summarize_simulation(
     verdict, *rest = _findings(report, narrative, verbose=False)
     tried = []
     if simulation.runs:
-        parameters = format_parameters(report.case.scenario, report.case.parameters) or "no parameters"
+        values = report.case.scenario.display_values(report.case.parameters)
+        labelled = {label_of(report.case.scenario, name): value for name, value in values.items()}
+        parameters = _in_words(labelled) or "no parameters"
         runs = plural(simulation.runs, "random run")
         tried.append(
             f"{runs} of up to {report.plan.steps:,} steps (seed {report.plan.seed}), with {parameters}"
         )
     if report.wide is not None:
         runs = plural(report.wide.simulation.runs, "more run")
-        tried.append(f"{runs} with larger bounds: {format_pairs(size_bounds(report.wide.case))}")
+        tried.append(f"{runs} with larger bounds: {_in_words(size_bounds(report.wide.case))}")
     if report.macro_searches:
         tried.append("a search in which most messages arrive at once")
     gaps = ["whether there are other bugs, because the runs stop at the first"]
@@ -75,6 +78,10 @@ def summarize_simulation(
         *((line, "yellow") for line in caveats),
         *((line, "cyan") for line in steps),
     ]
+
+
+def _in_words(bounds: Mapping[str, int | str | None]) -> str:
+    return format_pairs({name: "unlimited" if value is None else value for name, value in bounds.items()})
 
 
 def _gaps(report: SimulationReport) -> Iterator[str]:

@@ -65,6 +65,8 @@ def summarize(
         answers = [*full.remarks(report), *others]
         if report.result.violated:
             answers.append(say("These checks fail: {}.", [*map(Glossed, report.result.violated)]))
+    if report.result.verdict is Verdict.VACUOUS:
+        answers.append(say("This is not a pass: too little has happened to test the properties."))
     if report.trace is not None:
         answers += method_lines(report)
     verdict = paragraph(headline, "", "  ", language=language)
@@ -105,7 +107,8 @@ def _exhibits(report: Report, narrative: "Narrative | None", language: str) -> l
         lines += ["", *paragraph(caption, "  ", language=language), *search_table(report, language)]
     if report.survival and report.survival.table:
         lines += ["", *table_lines(report.survival.table, language)]
-    lines += full.counterexample_lines(report, narrative, language, verbose=False)
+    story = [*full.counterexample_lines(report, narrative, language, verbose=False)]
+    lines += ["", *story] if lines and story and story[0] else story
     if premises := [line for text in _premises(report) for line in itemized(text, language)]:
         lines += ["", *(_OPTION_HINT.sub("", line) for line in premises)]
     return [*lines, ""] if lines else []
