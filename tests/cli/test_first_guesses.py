@@ -3,6 +3,7 @@
 import io
 
 import pytest
+from click import unstyle
 from console import assert_usage_error, run_in_process
 
 CHEAP = [
@@ -142,7 +143,7 @@ def test_the_answer_on_a_terminal_is_short_and_qualified(run, monkeypatch, optio
     output = run(f"check kubernetes-stacked --events 1 --cuts 0 {options}").out
     head, *_, tail = output.split("\n\n")
     assert len(f"{head}\n{tail}".splitlines()) <= 12
-    text = " ".join(output.split())
+    text = " ".join(unstyle(output).split())
     assert present == [phrase for phrase in present if phrase in text]
     assert absent not in text
 
