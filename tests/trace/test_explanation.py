@@ -206,22 +206,24 @@ def scope_of(name, given):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("given", "dead", "verdict"),
+    ("given", "options", "verdict"),
     [
-        ({"deaths": 3}, "cp1,cp2,cp3", "VIOLATED"),
-        ({"deaths": 1}, "cp1", "HOLDS"),
-        ({"deaths": 2, "members": 3}, "db1,db2", "VIOLATED"),
-        ({"deaths": 1, "members": 3, "control-planes": 1}, "cp1", "VIOLATED"),
+        ({"deaths": 3}, "stacked --control-planes 3 --events 3", None),
+        ({"deaths": 1}, "stacked --control-planes 3 --events 1", "HOLDS"),
+        ({"deaths": 2, "members": 3}, "external --control-planes 3 --members 3 --events 2", None),
+        (
+            {"members": 3, "control-planes": 1},
+            "external --control-planes 1 --members 3 --events 1",
+            "VIOLATED",
+        ),
     ],
 )
-def test_the_named_command_checks_the_worst_failures(given, dead, verdict):
+def test_the_named_command_checks_as_many_failures(given, options, verdict):
     _, unchecked, command, *_ = scope_of("kubernetes", given)
     assert unchecked.startswith("not checked: availability")
-    assert command.endswith(f"--dead {dead}")
-    assert (
-        f"kubernetes-topology: {verdict}"
-        in CliRunner().invoke(check_command, shlex.split(command)[2:]).output
-    )
+    assert f"seatrial check kubernetes-{options}" == command
+    if verdict:
+        assert f": {verdict}" in CliRunner().invoke(check_command, shlex.split(command)[2:]).output
 
 
 def test_every_named_command_has_valid_parameters():
@@ -235,7 +237,9 @@ def test_every_named_command_has_valid_parameters():
             key[2:]: int(value) if value.isdigit() else value
             for key, value in zip(words[::2], words[1::2], strict=True)
         }
-        if "events" in given:
+        if name == "kubernetes":
+            assert command == "seatrial check kubernetes-stacked --control-planes 3 --events 1"
+        elif "events" in given:
             assert command == f"seatrial check {name} --events 1"
         else:
             assert TOPOLOGY.complete(given)["dead"]

@@ -50,7 +50,7 @@ def summarize_simulation(
         parameters = _in_words(labelled) or "no parameters"
         runs = plural(simulation.runs, "random run")
         tried.append(
-            f"{runs} of up to {report.plan.steps:,} steps (seed {report.plan.seed}), with {parameters}"
+            f"{runs} of up to {plural(report.plan.steps, 'step')} (seed {report.plan.seed}), with {parameters}"
         )
     if report.wide is not None:
         runs = plural(report.wide.simulation.runs, "more run")
@@ -169,7 +169,7 @@ def _scope(report: SimulationReport) -> Iterator[str]:
         runs = plural(wide.runs, "more run")
         bounds = format_pairs(size_bounds(report.wide.case))
         end = f" (stopped: {wide.stopped_by})" if wide.stopped_by else ""
-        yield f"wide bounds: {bounds}; {runs}, {wide.steps:,} steps, {wide.seconds:.2f} s{end}"
+        yield f"wide bounds: {bounds}; {runs}, {plural(wide.steps, 'step')}, {wide.seconds:.2f} s{end}"
         first = report.simulation.witnesses
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
             yield f"witnesses reached only with wide bounds: {', '.join(reached)}"
@@ -186,8 +186,8 @@ def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
     rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if verbose and simulation.seconds else ""
     runs = plural(simulation.runs, "run")
     yield (
-        f"{runs} of up to {report.plan.steps:,} steps, "
-        f"{simulation.steps:,} steps in all, "
+        f"{runs} of up to {plural(report.plan.steps, 'step')}, "
+        f"{plural(simulation.steps, 'step')} in all, "
         f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})"
     )
     if verbose:
@@ -240,7 +240,7 @@ def _describe_shrinking(report: SimulationReport) -> str:
     shortened = report.shortened
     assert shortened is not None
     assert report.trace is not None
-    text = f"the run failed after {shortened.found} steps; shrunk to {shortened.shrunk}"
+    text = f"the run failed after {plural(shortened.found, 'step')}; shrunk to {shortened.shrunk}"
     if not shortened.shortest:
         reason = f"the search for a shorter run stopped at {shortened.stopped_by}"
         return f"{text}, which may not be the shortest: {reason}"

@@ -38,13 +38,15 @@ class ClusterScenario(Scenario):
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         spec = self.spec(self.with_defaults(parameters))
-        command = _events_command(spec.topology) if self.name == "kubernetes" else None
+        command = (
+            _events_command(spec.topology, max(1, spec.budgets.deaths)) if self.name == "kubernetes" else None
+        )
         return [*scope(spec, self.liveness, command=command), *omitted_parts(self.name)]
 
 
-def _events_command(topology: Topology) -> str:
-    """Return the command that tries each failure on a whole cluster of this topology."""
+def _events_command(topology: Topology, events: int = 1) -> str:
+    """Return the command that tries each sequence of failures on a whole cluster of this topology."""
     size = f"--control-planes {topology.control_planes}"
     if topology.kind is Kind.EXTERNAL:
-        return f"seatrial check kubernetes-external {size} --members {topology.members} --events 1"
-    return f"seatrial check kubernetes-stacked {size} --events 1"
+        return f"seatrial check kubernetes-external {size} --members {topology.members} --events {events}"
+    return f"seatrial check kubernetes-stacked {size} --events {events}"
