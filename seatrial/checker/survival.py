@@ -109,9 +109,6 @@ class Survival:
         if self.outage == ():
             return [say("This cluster fails before any event: {}.", self.cause), *self.remarks]
         sentences = [*self._failure_sentences(), *self._interruption_sentences(), *self._survival_sentences()]
-        if self.left_out:
-            position = 0 if self.outage is None and self.violation is None else 1
-            sentences.insert(position, say("This answer ignores {}.", [*map(Identifier, self.left_out)]))
         return [*sentences, *self.remarks]
 
     def _failure_sentences(self) -> Iterator[str]:
@@ -122,21 +119,34 @@ class Survival:
             return
         rows = [row for row in self.table if self.outage[0] in row.events]
         stops = any(effect.status == "fails" for row in rows for effect in row.effects.values())
-        if len(self.outage) > 1:
-            yield say("It takes {} events to cause a lasting outage: {}.", len(self.outage), self.outage)
+        if len(self.outage) > self.events + 1:
+            yield say("These events cause an outage, and fewer may be enough: {}.", self.outage)
+        elif len(self.outage) > 1:
+            yield say("It takes {} events to cause an outage: {}.", len(self.outage), self.outage)
         elif stops:
             yield say("One failure stops this cluster: {}.", self.outage)
         else:
-            yield say("One failure causes a lasting outage: {}.", self.outage)
+            yield say("One failure causes an outage: {}.", self.outage)
 
     def _no_outage_sentence(self) -> str:
         if not self.tolerated or not self.events:
             return say("An outage is not ruled out.")
+        if self.left_out:
+            return say(
+                "An outage is not ruled out, because this check ignores {}.",
+                [*map(Identifier, self.left_out)],
+            )
         if self.events == 1:
             return say("No single failure that was tried causes a lasting outage.")
         return say("No sequence of up to {} events causes a lasting outage.", self.events)
 
     def _survival_sentences(self) -> Iterator[str]:
+        if self.left_out:
+            if survived := _survived(self.tolerated):
+                yield say(
+                    "Judged only by {}, the cluster {}.", [*map(Identifier, self.tolerated_by_goal)], survived
+                )
+            return
         if losses := [
             _count(name, count) for name, count in self.tolerated.items() if count and name != "partition"
         ]:

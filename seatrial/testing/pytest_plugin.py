@@ -8,6 +8,7 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 from __future__ import annotations
 
 import json
+import re
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
@@ -33,12 +34,16 @@ MAX_GAPS = 3
 _GAPS = frozenset(
     {
         *("faults that were off", "faults that are off", "never injected", "never taken", "not reached"),
-        *("NOT checked", "not checked without recovery_steps", "recovery goals that were never checked"),
+        *("not checked without recovery_steps", "recovery goals that were never checked"),
     }
 )
 """The labels of the names that a short line lists as not covered."""
 
-_ALWAYS_SHOWN = ("  the mutated rule", "  violated only in recoveries", "  NOT tested")
+_ALWAYS_SHOWN = re.compile(
+    r"  (the mutated rule|violated only in|NOT |still waiting|"
+    r".*\([1-9][\d,]* (inconclusive|more undecided)\))"
+)
+"""The facts that qualify a pass, and so keep their own lines."""
 
 MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
@@ -193,7 +198,7 @@ def short_lines(test: str, lines: Sequence[str]) -> Iterator[str]:
     for head in (line for line in lines if not line.startswith(" ")):
         where = f" in {name}" if name and not head.startswith(f"{name}:") else ""
         yield f"{head}{where}. Not covered: {listed(gaps)}." if gaps else f"{head}{where}."
-    yield from (line for line in lines if line.startswith(_ALWAYS_SHOWN))
+    yield from (line for line in lines if _ALWAYS_SHOWN.match(line))
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:

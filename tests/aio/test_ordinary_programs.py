@@ -146,11 +146,16 @@ def test_an_import_that_raises_only_once_fails(write):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("header", "body"),
-    [("from plain_helper import total", "total()"), ("", "import plain_metrics; plain_metrics.collect()")],
+    [
+        ("from plain_helper import total", "total()"),
+        ("", "import plain_metrics; plain_metrics.collect()"),
+        ("from plain_lazy import total", "total()"),
+    ],
 )
 def test_a_check_must_not_read_the_original_indirectly(write, header, body):
     write("metrics", METRICS, is_installed=True)
     write("helper", "from plain_metrics import collect\ndef total(): return sum(collect().values())")
+    write("lazy", "def total():\n    import plain_metrics\n    return plain_metrics.collect()")
     write("test", f"{header}\n{TEST}    @after_recovery\n    def is_low(self): {body}")
     with pytest.raises(WrongUsage, match=r"host\.import_private\('plain_metrics'\)"):
         fuzzed(import_module("plain_test").Test)

@@ -205,6 +205,12 @@ def test_entries_that_differ_only_in_their_class_differ():
     assert "log-matching" in failure_of(VIOLATIONS["log-matching"], notation).title
 
 
+def test_commands_that_differ_only_in_their_class_differ():
+    classes = {command: namedtuple(command, "key") for command in "ab"}  # noqa: PYI024
+    notation = entries(lambda term, command: (term, classes[command]("x")))
+    assert "log-matching" in failure_of(VIOLATIONS["log-matching"], notation).title
+
+
 def test_compacting_an_entry_counts_as_committing_it():
     script = [*ELECTED, ("n1", 1, L, [A], 0, "n1"), ("n1", 1, L, [A, B], 0, "n1")]
     failure = failure_of(

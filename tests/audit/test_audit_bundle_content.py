@@ -136,6 +136,7 @@ ENVELOPES = {
     "mapping": lambda text: json.dumps({"message": text, "code": 503}),
     "mapping with a kind": lambda text: json.dumps({"kind": "Problem", "message": text}),
     "mapping with a name": lambda text: json.dumps({"metadata": {"name": "result"}, "data": text}),
+    "empty list": lambda text: json.dumps({"items": [], "error": text}),
     "array": lambda text: json.dumps([text]),
     "records": lambda text: json.dumps([{"message": text}]),
     "after an empty list": lambda text: f"[]\n{json.dumps(text)}",
@@ -159,6 +160,11 @@ PROMISING = [
 def test_unknown_content_in_place_of_objects_is_noticed(tmp_path, envelope):
     texts = map(ENVELOPES[envelope], MESSAGES) if envelope else MESSAGES
     assert [] == [case for case in product(PROMISING, texts) if is_harmless(tmp_path, *case)]
+
+
+def test_the_configuration_of_a_tool_is_recognized(tmp_path):
+    text = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [web.yaml]\n"
+    assert is_harmless(tmp_path, "deployments/kustomization.yaml", text)
 
 
 def test_a_page_of_a_mixed_list_may_precede_the_promised_kind(tmp_path):

@@ -264,8 +264,8 @@ def test_assumptions_are_listed_below_the_verdict(tmp_path):
 def test_recovery_from_a_loss_states_the_eviction_delay(tmp_path):
     toleration = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 7200}
     objects = [node("a"), node("b"), *workload("web", ["a"], tolerations=[toleration])]
-    assert "eviction delay of 7,200 s" in str(audit(tmp_path, objects, lose="a"))
-    assert "eviction delay" not in str(audit(tmp_path, objects, drain="a"))
+    assert "eviction delay of 7,200 s" in " ".join(str(audit(tmp_path, objects, lose="a")).split())
+    assert "eviction" not in str(audit(tmp_path, objects, drain="a"))
 
 
 @pytest.mark.parametrize("label", ["app", "component", "k8s-app"])

@@ -132,7 +132,7 @@ def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
         ),
         (
             "--events 2",
-            ["It takes 2 events to cause a lasting outage: cp1 dies and cp2 dies."],
+            ["It takes 2 events to cause an outage: cp1 dies and cp2 dies."],
             "test object",
         ),
     ],

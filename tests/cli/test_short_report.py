@@ -115,6 +115,14 @@ def test_an_outage_is_told_briefly_unless_verbose(run, is_terminal):
     assert "test object" in run(f"{command} --verbose")
 
 
+def test_an_answer_for_some_goals_claims_nothing_about_the_others(run):
+    text = run("kubernetes-stacked --control-planes 1 --events 1 --cuts 0 --property keeps-serving")
+    text = " ".join(click.unstyle(text).split())
+    assert "An outage is not ruled out, because this check ignores" in text
+    assert "Judged only by keeps-serving, the cluster survives any 1 host" in text
+    assert "The cluster survives" not in text
+
+
 def test_vacuous_summary_names_the_option_that_helps(run):
     assert "with --servers 3" in run("raft --servers 2 --no-deepen")
     assert "HOLDS" in run("raft --servers 3 --no-deepen")

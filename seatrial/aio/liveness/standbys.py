@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from functools import reduce
 from linecache import getlines
+from uuid import UUID
 
 from seatrial.aio.api import Host
 from seatrial.aio.liveness.source_loops import endless_lines
@@ -30,7 +31,7 @@ def only_waits(
 ) -> bool:
     """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
-    Storing or returning a variable is work if the operation `handles_data`. Otherwise, it may be the name of
+    Storing or returning a variable is work if the operation `handles_data`. Otherwise, it may identify
     the leader. `variables` are those of the waiting call, which runs on `host`.
     """
     functions = [
@@ -41,7 +42,7 @@ def only_waits(
     ]
     if not functions:
         return False
-    known = variables or {}
+    known = dict(variables or {})
     match [node for node in functions[-1].body if (node.end_lineno or 0) >= line]:
         case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
             return all(
@@ -51,23 +52,35 @@ def only_waits(
     return False
 
 
-def _names_leader(statement: ast.stmt, variables: Mapping[str, object], host: Host | None) -> bool:
+def _names_leader(statement: ast.stmt, variables: dict[str, object], host: Host | None) -> bool:
+    """Return whether a statement stores or returns the identity of a host. A local variable is noted."""
     match statement:
-        case ast.Assign([ast.Name() | ast.Attribute()], value):
-            return _is_variable(value)
-        case ast.Return(value) if value is not None and _is_variable(value):
-            result = _value_of(value, variables)
-            return isinstance(result, str | Host) or (type(result) is int and _is_id(value, variables, host))
+        case ast.Assign([ast.Name(name)], value) if _is_identity(value, variables, host):
+            variables[name] = host
+            return True
+        case ast.Assign([ast.Attribute()], value) | ast.Return(value) if value is not None:
+            return _is_identity(value, variables, host)
     return False
 
 
-def _is_id(node: ast.expr, variables: Mapping[str, object], host: Host | None) -> bool:
-    """Return whether an attribute of a host, or of its program, has another value on every other host."""
+def _is_identity(node: ast.expr, variables: Mapping[str, object], host: Host | None) -> bool:
+    """Return whether a variable has the name or address of a host, or another value on every other host."""
+    if host is None or not _is_variable(node):
+        return False
+    value = _value_of(node, variables)
+    if value is host or (isinstance(value, str | tuple) and (host.name in value or host.address in value)):
+        return True
     name = ast.unparse(node).partition(".")[0]
-    if host is None or not host.peers or not any(variables.get(name) is root for root in (host, host.app)):
+    is_number = type(value) is int and value in {host.index, host.index + 1}
+    if not (is_number or isinstance(value, str | UUID)):
+        return False
+    if not any(variables.get(name) is root for root in (host, host.app)):
         return False
     roots = [peer if variables[name] is host else peer.app for peer in host.peers]
-    return all(_value_of(node, {name: root}) not in (None, _value_of(node, variables)) for root in roots)
+    is_hosts_own = variables[name] is host and ast.unparse(node) == f"{name}.index"
+    return (bool(roots) or is_hosts_own) and all(
+        _value_of(node, {name: root}) not in (None, value) for root in roots
+    )
 
 
 def _is_announcement(statement: ast.stmt, variables: Mapping[str, object]) -> bool:

@@ -37,7 +37,7 @@ def _content(value: Any) -> object:
     if isinstance(value, bytearray | memoryview):
         return bytes(value)
     if isinstance(value, Sequence):
-        return value._asdict() if hasattr(value, "_asdict") else list(value)
+        return {**value._asdict(), CLASS: type(value).__name__} if hasattr(value, "_asdict") else list(value)
     if fields := _fields(value):
         return fields
     text = repr(value)

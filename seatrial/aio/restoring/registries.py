@@ -5,7 +5,7 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from traceback import walk_tb
-from types import FunctionType
+from types import BuiltinMethodType, FunctionType, MethodType
 from typing import Any
 
 from seatrial.aio.checking.outcome import Result
@@ -98,8 +98,11 @@ class Registries:
             user = "the test" if module.__name__ in self._records.modules else module.__name__
             for name, value in vars(module).items():
                 is_function = type(value) is FunctionType and package_of(value.__module__) == package
-                if is_function or id(value) in owners:
+                is_method = type(value) in {MethodType, BuiltinMethodType} and id(value.__self__) in owners
+                if is_function or is_method or id(value) in owners:
                     yield f"{user} imports {name}"
+                elif user != "the test" and package in map(package_of, _names_in(value, module.__name__)):
+                    yield f"{user}.{name} imports"
         for owner, name in sorted(self._records.used_by_checks):
             if package_of(owner) == package:
                 yield f"a check imports {name or owner}"
@@ -128,3 +131,11 @@ class Registries:
                 self._own.append(package)
             self._cells[package] = CellFinder(modules, lambda _path: False).cells()
         return module
+
+
+def _names_in(value: object, module: str) -> Iterator[str]:
+    """Yield the names, including those of imports, in a function of a module or in the methods of a class."""
+    members = vars(value).values() if issubclass(type(value), type) else [value]
+    for member in members:
+        if type(member) is FunctionType and member.__module__ == module:
+            yield from member.__code__.co_names

@@ -40,8 +40,12 @@ def _is_recognized(document: Any) -> bool:
     match document:
         case {"kind": "List", "metadata": {"continue": str(position)}} if position not in {"", "null"}:
             return False  # later pages may have other kinds
+        case {"items": None | []} if document.keys() - {"apiVersion", "kind", "metadata", "items"}:
+            return False  # another key may say why it is empty
         case {"kind": str(), "items": _} | {"kind": str(), "metadata": {"name": _}} | {"items": None}:
             return True
+        case {"apiVersion": str(version), "kind": str()} if "." in version and "metadata" not in document:
+            return True  # the configuration of a tool, such as a Kustomization
         case {"items": [*items]} | [*items]:
             return all(_is_row(item) or (isinstance(item, dict) and _is_recognized(item)) for item in items)
     return False

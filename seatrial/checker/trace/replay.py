@@ -79,6 +79,9 @@ class Replay:
     why_gone: str | None = None
     is_earlier_model: bool = False
 
+    def __str__(self) -> str:
+        return str(self.trace)
+
     def __repr__(self) -> str:
         return f"<Replay of {self.trace.id}: {self.finding or 'no longer reproduces'}>"
 

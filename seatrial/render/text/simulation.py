@@ -49,9 +49,8 @@ def summarize_simulation(
         labelled = {label_of(report.case.scenario, name): value for name, value in values.items()}
         parameters = _in_words(labelled) or "no parameters"
         runs = plural(simulation.runs, "random run")
-        tried.append(
-            f"{runs} of up to {plural(report.plan.steps, 'step')} (seed {report.plan.seed}), with {parameters}"
-        )
+        length = plural(report.plan.steps, "step")
+        tried.append(f"{runs} of up to {length} (seed {report.plan.seed}), with {parameters}")
     if report.wide is not None:
         runs = plural(report.wide.simulation.runs, "more run")
         tried.append(f"{runs} with larger bounds: {_in_words(size_bounds(report.wide.case))}")

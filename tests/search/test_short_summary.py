@@ -1,0 +1,33 @@
+"""Without ``-v``, pytest prints one short line for each fuzz test, and whatever qualifies its pass."""
+
+import pytest
+
+from seatrial.testing.pytest_plugin import short_lines
+
+TEST = "test_a.py::TestRaft::test_keeps_its_properties"
+
+
+def test_a_line_names_the_test_and_its_gaps():
+    lines = ["raft: 1 run, 9 steps", "  bounds: terms 2", "  not reached: a", "  faults that were off: b, c"]
+    assert ["raft: 1 run, 9 steps in TestRaft. Not covered: a, b and c."] == [*short_lines(TEST, lines)]
+
+
+def test_many_gaps_are_counted():
+    lines = ["TestRaft: 2 runs", "  never injected: a, b, c, d, e", "  recovery checks: 5 (0 inconclusive)"]
+    assert ["TestRaft: 2 runs. Not covered: a, b, c and 2 more."] == [*short_lines(TEST, lines)]
+
+
+@pytest.mark.parametrize(
+    "caveat",
+    [
+        "NOT checked: one-vote-per-term",
+        "NOT tested under power: files that C code such as sqlite3 writes",
+        "still waiting after recovery: 19 operations",
+        "recovery checks: 50 (49 inconclusive)",
+        "linearizable histories: 91 (9 more undecided)",
+        "the mutated rule vote_is_free was never called, so the runs did not test it",
+    ],
+)
+def test_a_caveat_keeps_its_line(caveat):
+    lines = ["TestRaft: 2 runs", f"  {caveat}"]
+    assert ["TestRaft: 2 runs.", f"  {caveat}"] == [*short_lines(TEST, lines)]
