@@ -133,6 +133,6 @@ def test_audit(form, tmp_path, capsys):
     dump.write_text(sample.replace("north-1", f"north{json.dumps(CONTROLS)[1:-1]}"), encoding="utf-8")
     node = f"north{CONTROLS}"
     result = run_in_process(capsys, "audit", dump, "--drain", node, "--format", form, "-o", output)
-    for text in (result.out, output.read_text(encoding="utf-8"), repr(audit_cluster(dump, drain=node))):
+    for text in (result.out, output.read_text(encoding="utf-8"), str(audit_cluster(dump, drain=node))):
         assert "evil" in text
         assert not raw_controls(text)
