@@ -1,7 +1,6 @@
 """Recognize the global variables in which a test keeps its own records, such as acknowledged writes."""
 
 import ast
-import dis
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
@@ -10,11 +9,13 @@ from types import CodeType, FunctionType, ModuleType
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in
+from seatrial.objects.inspection.instructions import Op, instructions_of
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
 _ADDING_METHODS = frozenset({"append", "extend", "add", "update", "clear"})
 _DATA_MODULES = frozenset({"builtins", "collections", "itertools", "types"})
-_MEMBER_ACCESSES = frozenset({"LOAD_ATTR", "LOAD_METHOD", "STORE_ATTR", "DELETE_ATTR"})
+_GLOBAL_ACCESSES = frozenset({Op.GLOBAL, Op.STORE_GLOBAL, Op.DELETE_GLOBAL})
+_MEMBER_ACCESSES = frozenset({Op.ATTRIBUTE, Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE})
 
 Variables = set[tuple[str, str]]
 """The names of modules, each with that of one of its variables."""
@@ -49,19 +50,17 @@ def variables_in(code: CodeType, module: str, *, is_deep: bool = True) -> Variab
     found: Variables = set()
     imported = ""
     owner = ""
-    for instruction in dis.get_instructions(code):
-        operation = instruction.opname
-        name = str(instruction.argval)
-        if operation == "IMPORT_NAME":
+    for instruction in instructions_of(code):
+        name = str(instruction.value)
+        if instruction.kind is Op.IMPORT:
             imported = name
             found.add((imported, ""))
-        elif operation.endswith("_GLOBAL"):
+        elif instruction.kind in _GLOBAL_ACCESSES:
             owner = module
-        elif operation == "IMPORT_FROM":
+        elif instruction.imports_name:
             owner = imported
-        elif operation not in _MEMBER_ACCESSES:
-            if operation != "EXTENDED_ARG":
-                owner = name if (name, "") in found else ""  # a local import
+        elif instruction.kind not in _MEMBER_ACCESSES:
+            owner = instruction.loaded if (instruction.loaded, "") in found else ""  # a local import
             continue
         if owner in sys.modules:
             found.add((owner, name))

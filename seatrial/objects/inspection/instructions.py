@@ -127,6 +127,11 @@ class Instruction:
         return self.opname == "BINARY_SUBSCR" or (self.kind is Op.OPERATOR and self.symbol == "[]")
 
     @property
+    def imports_name(self) -> bool:
+        """Whether it takes a name from the module that the last `Op.IMPORT` has loaded."""
+        return self.opname == "IMPORT_FROM"
+
+    @property
     def is_loop(self) -> bool:
         """Whether it takes the next item of a loop. Its `value` is the offset of the loop's end."""
         return self.opname == "FOR_ITER"
