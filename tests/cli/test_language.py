@@ -85,7 +85,8 @@ def test_generated_captions_are_translated_even_after_saving(run: Run, tmp_path:
     for result in (report, run("show", path, "--lang=zh-TW")):
         assert "(a) 叢集趨於穩定" in result.out
         assert "(b) 可用區 a 全部故障" in result.out
-        assert "負載平衡器沒有可轉送的對象" in result.out
+        assert "etcd 失去法定人數" in result.out
+    assert "負載平衡器沒有可轉送的對象" in result.out
 
 
 @pytest.mark.slow

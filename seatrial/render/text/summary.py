@@ -75,8 +75,10 @@ def summarize(
     body = [*_body(report), *_next_steps(report, step)]
     room = MAX_LINES - len(lines) - sum(len(wrap(part.text)) for part in body if not part.is_detail)
     lines += [(line, None) for line in _exhibits(report, narrative, language)]
+    has_room_for_lists = room >= 0
     for part in body:
-        wrapped = wrap(part.text)
+        is_flat = not has_room_for_lists and not isinstance(part.text, Identifier)
+        wrapped = paragraph(part.text, "  ", language=language) if is_flat else wrap(part.text)
         if part.is_detail:
             if len(wrapped) > room:
                 continue
