@@ -161,7 +161,7 @@ def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
     "function",
     [
         "one_time.OneTimeSetup.explains",
-        "sharing.verdict.SharedGlobals._require_own_primitives",
+        "sharing.verdict.SharedGlobals._find_causes",
         "stale_results.StaleResults.judge",
         "sharing.verdict.SharedGlobals.note",
         "report._save",
