@@ -9,6 +9,7 @@ from tempfile import TemporaryDirectory
 
 from seatrial.cli.streams import configure_streams
 
+FUZZED = r"(?P<part>raft: [^;]*)|  faults that were off|\d+ passed"
 VERDICT = r"\S+: HOLDS|(?P<part>  [\d,]+ distinct states)"
 ANSWER = r"  (It takes|The cluster survives) |  one failure, at worst.*(\n  .+)*"
 
@@ -44,7 +45,7 @@ def main() -> None:
     configure_streams()
     root = Path(__file__).parents[1]
     with TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
-        fuzz = pool.submit(run, "pytest -q examples/test_fuzz_raft.py", root, keep=r"raft:|\d+ passed")
+        fuzz = pool.submit(run, "pytest -q examples/test_fuzz_raft.py", root, keep=FUZZED)
         raft = pool.submit(run, "seatrial check raft", scratch, keep=VERDICT)
         proof = pool.submit(run, "seatrial prove even-member-adds-nothing", scratch)
         kubernetes = pool.submit(run, "seatrial check kubernetes-writes", scratch, keep=VERDICT)

@@ -155,7 +155,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a short line for each fuzz test. With ``-v``, write all that each scenario has covered."""
+    """Write a short line for each fuzz test. With ``-v`` or without a terminal, write all that it covered."""
     reports = (report for group in terminalreporter.stats.values() for report in group)
     by_test: dict[str, list[Any]] = {}
     for report in reports:
@@ -168,8 +168,11 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     if not by_test:
         return
     terminalreporter.section("fuzzed by seatrial")
-    if terminalreporter.verbosity > 0:
-        lines = _full_lines([value for values in by_test.values() for value in values])
+    fuzzed = [value for values in by_test.values() for value in values]
+    if not terminalreporter.isatty:  # programs may read the labels
+        lines = _joined_lines(fuzzed)
+    elif terminalreporter.verbosity > 0:
+        lines = _full_lines(fuzzed)
     else:
         lines = [line for test, values in by_test.items() for line in short_lines(test, _full_lines(values))]
         lines.append("Add -v for details. To cover a fault, turn it on in the test's parameters or faults.")
@@ -177,12 +180,16 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         terminalreporter.write_line(printable(line))
 
 
-def _full_lines(fuzzed: Sequence[Any]) -> list[str]:
-    """Return a line for each scenario or asyncio program, and an indented one for each fact about it."""
+def _joined_lines(fuzzed: Sequence[Any]) -> list[str]:
     scenarios = [value for value in fuzzed if isinstance(value, dict)]
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
+    return [*summary(scenarios), *programs]
+
+
+def _full_lines(fuzzed: Sequence[Any]) -> list[str]:
+    """Return a line for each scenario or asyncio program, and an indented one for each fact about it."""
     lines = []
-    for text in (*summary(scenarios), *programs):
+    for text in _joined_lines(fuzzed):
         first, *others = [text] if text.startswith(" ") else text.split("; ")
         lines += [first, *(f"  {fact}" for fact in others)]
     return lines

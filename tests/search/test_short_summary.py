@@ -1,8 +1,10 @@
 """Without ``-v``, pytest prints one short line for each fuzz test, and whatever qualifies its pass."""
 
+from unittest.mock import Mock
+
 import pytest
 
-from seatrial.testing.pytest_plugin import short_lines
+from seatrial.testing.pytest_plugin import PROPERTY, pytest_terminal_summary, short_lines
 
 TEST = "test_a.py::TestRaft::test_keeps_its_properties"
 
@@ -31,3 +33,21 @@ def test_many_gaps_are_counted():
 def test_a_caveat_keeps_its_line(caveat):
     lines = ["TestRaft: 2 runs", f"  {caveat}"]
     assert ["TestRaft: 2 runs.", f"  {caveat}"] == [*short_lines(TEST, lines)]
+
+
+@pytest.mark.parametrize(
+    ("is_terminal", "verbosity", "expected"),
+    [
+        (True, 0, ["TestRaft: 2 runs. Not covered: power.", "Add -v for details."]),
+        (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power"]),
+        (False, 0, ["TestRaft: 2 runs; 9 faults; faults that are off: power"]),
+    ],
+)
+def test_only_a_terminal_gets_the_short_form(is_terminal, verbosity, expected):
+    properties = [(PROPERTY, "TestRaft: 2 runs; 9 faults; faults that are off: power")]
+    report = pytest.TestReport(TEST, ("", 0, ""), {}, "passed", None, "call", user_properties=properties)
+    reporter = Mock(stats={"passed": [report]}, isatty=is_terminal, verbosity=verbosity)
+    reporter.config.stash = pytest.Stash()
+    pytest_terminal_summary(reporter)
+    lines = [call.args[0] for call in reporter.write_line.call_args_list]
+    assert expected == [line.partition(" To cover")[0] for line in lines]

@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
 from seatrial.core.headline import Importance
-from seatrial.render.lines import grid_lines, itemized, paragraph
+from seatrial.render.lines import grid_lines, paragraph
 from seatrial.support.text import Identifier, joined, say
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ def survival_lines(report: Report, survival: Survival, language: str) -> Iterato
         *survival_scope(report),
         *survival_caveats(report, survival),
     ):
-        yield from itemized(note, language)
+        yield from paragraph(note, "  ", language=language)
 
 
 def table_lines(rows: Sequence[Row], language: str) -> list[str]:
