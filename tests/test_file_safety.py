@@ -31,7 +31,7 @@ REVIEWED = {
     "aio/reporting/worker.py": (TEMPORARY, "write_bytes write_bytes write_bytes"),
     "checker/jit/loader.py": ("named by a hash, in a directory named by a hash", "FileLock write_atomically"),
     "checker/proof/hints.py": ("a maintainer's command for generated files", "unlink write_text"),
-    "checker/scripting/cluster.py": ("the file that the caller of `save` named", "write_file"),
+    "checker/trace/file.py": ("the file that the caller of `save` named", "write_file"),
     "checker/trace/recent.py": (
         "named by a trace's id, in the cache; only traces are deleted",
         "unlink write_atomically",
@@ -55,6 +55,7 @@ REVIEWED = {
     "cli/play.py": (NAMED, "write_text write_text"),
     "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text"),
     "cli/screen.py": ("the null device", "os.open"),
+    "examples/asyncio_raft/raft.py": ("the example's own simulated disk", "open os.open replace"),
     "examples/replicated_store/store.py": ("the example's own simulated disk", "open os.open replace"),
     "real/build.py": (f"{TEMPORARY}, then moved to a name with a hash", "replace write_text write_text"),
     "support/atomic.py": (
