@@ -123,8 +123,7 @@ class RaftMonitor:
             self._fail(name, *violation, before, after)
 
     def _fail(self, name: str, prop: Property, reason: str, before: Server, after: Server) -> None:
-        statement = " ".join(prop.description.partition("\n\n")[0].split())
-        lines = [reason, f"The property is: “{statement}” ({prop.cites})", *self._hints(before, after)]
+        lines = [reason, f"The property is: “{prop.description}” ({prop.cites})", *self._hints(before, after)]
         moments = [
             _moment(f"{item.leader} is elected in term {item.term}", self._history.states[item.step])
             for item in self._history.elections

@@ -81,6 +81,8 @@ class RaftHistory:
 
     def _voters(self, leader: Server) -> tuple[ServerId, ...]:
         """Return the servers that have voted for a leader in its term, if the views have votes."""
+        if leader.durable.voted_for is None:
+            return ()
         ballot = leader.durable.current_term, leader.durable.voted_for
         voters = {
             server.id
@@ -88,7 +90,7 @@ class RaftHistory:
             for server in servers
             if (server.durable.current_term, server.durable.voted_for) == ballot
         }
-        return () if leader.durable.voted_for is None else tuple(sorted(voters))
+        return tuple(sorted(voters))
 
 
 def _with_commits(history: History, committed: Log, term: int) -> History:
