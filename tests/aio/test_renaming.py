@@ -21,9 +21,15 @@ class $Node:
         $self.$name = $name
         $self.$leader = None
         $self.$count = 0
+        $self.$id = 7
         $self.$items = []
         $self.$elected = $Event()
     def $info($self, $name): $self.$items.append($name)
+    def $won($self):
+        'Announce it.'
+        $self.$debug('elected')
+        $self.$elected.set()
+    def $again($self): $self.$again()
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
     def $release($self): pass
@@ -44,7 +50,10 @@ PROGRAMS = {
     "stores its name": ("warning", ACQUIRE, "host.app.$leader = host.app.$name"),
     "returns its name": ("warning", ACQUIRE, "return $node.$name"),
     "logs": ("warning", ACQUIRE, "logging.getLogger().info('elected in %s', $term)"),
-    "logs through a method": ("failure", ACQUIRE, "$node.$debug('elected')"),
+    "logs through a method": ("warning", ACQUIRE, "$node.$debug('elected')"),
+    "announces through two methods": ("warning", ACQUIRE, "$node.$won()"),
+    "recurses": ("failure", ACQUIRE, "if $term: $node.$again()"),
+    "stores its number": ("warning", ACQUIRE, "$node.$leader = $node.$id"),
     "sets an event": ("warning", ACQUIRE, "$node.$elected.set()"),
     "leads in a loop": ("warning", "async with $node.$lock:", "    while True: await $sleep(100)"),
     "leads at an event": ("warning", "async with $node.$lock:", "    await $Event().wait()"),
@@ -53,12 +62,13 @@ PROGRAMS = {
     "counts": ("failure", ACQUIRE, "$node.$count += 1"),
     "counts in a method": ("failure", ACQUIRE, "$node.$set()"),
     "returns a string": ("failure", "$node.$leader = 'data'", ACQUIRE, "return $node.$leader"),
-    "copies a field": ("failure", ACQUIRE, "$node.$leader = $node.$count"),
+    "copies a field": ("failure", "$node.$count += 1", ACQUIRE, "$node.$leader = $node.$count"),
+    "returns a longer name": ("failure", "$node.$leader = 'n12'", ACQUIRE, "return $node.$leader"),
     "returns its name through a variable": ("warning", ACQUIRE, "$mine = $node.$name", "return $mine"),
     "reads a missing key": ("failure", ACQUIRE, "return {}.get($node.$name)"),
     "clears a list": ("failure", ACQUIRE, "$node.$items.clear()"),
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
-    "appends in a method": ("failure", ACQUIRE, "$node.$info('elected')"),
+    "appends in a method": ("failure", ACQUIRE, "$node.$info($node.$count)"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
     "returns data": ("failure", ACQUIRE, "return $node.$count"),
     "returned data once": ("failure", ACQUIRE, "return 7 if $term == 1 else None"),
@@ -114,6 +124,23 @@ def test_renaming_does_not_change_the_verdict_on_a_lock(verdict, program):
         arguments = [{spell("term"): term} if "$term" in "".join(lines) else {} for term in "12"]
         calls = [Call(1, spell("campaign"), "n1", values) for values in arguments]
         assert expected == verdict(source, spell, *calls)
+
+
+@pytest.mark.parametrize("spell", [str, scrambled])
+def test_a_number_that_differs_on_every_host_identifies_it(verdict, spell):
+    source = FRAME.format(f"{ACQUIRE}; return $node.$count").replace("hosts = 1", "hosts = 2")
+    call = Call(1, spell("campaign"), "n1", {})
+    assert "failure" == verdict(source, spell, call, call)
+    with_ports = source.replace("$count = 0", "$count = 8000 + int($name[1])")
+    assert "warning" == verdict(with_ports, spell, call, call)
+
+
+@pytest.mark.parametrize("statement", ["return $node.$id", "$node.$info('elected')"])
+def test_an_unclear_program_passes_only_with_a_spelling_that_a_release_accepted(verdict, statement):
+    source = FRAME.format(f"{ACQUIRE}; {statement}")
+    for spell, expected in ((str, "warning"), (scrambled, "failure")):
+        call = Call(1, spell("campaign"), "n1", {})
+        assert expected == verdict(source, spell, call, call)
 
 
 TASKS = """

@@ -11,6 +11,7 @@ from decimal import getcontext, setcontext
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Protocol
+from uuid import UUID
 
 from seatrial.aio.api import Host
 from seatrial.aio.checking.assertions import Assertions
@@ -43,6 +44,7 @@ from seatrial.aio.liveness.hangs import hanging
 from seatrial.aio.liveness.overtime import Overtime, Suspect
 from seatrial.aio.liveness.watchdog import Watchdog
 from seatrial.aio.plan import CLIENT, Call, Fault, Plan
+from seatrial.aio.restoring.cells import attributes
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
@@ -52,6 +54,8 @@ BOOT_SPREAD = 0.01
 
 RESTART_SECONDS = 1.0
 """How long a supervisor takes to restart a program that has exited."""
+
+_SETTING_TYPES = frozenset({str, bytes, int, tuple, UUID})
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""
@@ -218,6 +222,8 @@ class _Run:
                 self._on_exit(loop, error)
             else:
                 host.app = host.app if app is None else app
+                values = attributes(loop.process.app).items()
+                loop.process.settings = {name: item for name, item in values if type(item) in _SETTING_TYPES}
 
         loop = HostLoop(self._network, machine.name)
         host = self._hosts[machine.name]

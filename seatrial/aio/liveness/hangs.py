@@ -104,6 +104,7 @@ class _Hangs:
                 handles_data=handles_data,
                 variables=variables,
                 host=operation.host,
+                settings=operation.loop.process.settings,
             ):
                 return False
         return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)

@@ -1,14 +1,19 @@
-"""Tell from the form of its statements whether a function takes a lock in order to keep it, as a leader does.
+"""Tell whether a function takes a lock in order to keep it, as a leader does, or leaks it.
 
-No name that the user has chosen matters.
+The form of its statements and the values of its variables decide. Some programs are equal in both, such as
+one that returns a host's number and one that returns a counter. Those fail, and name ``may_hang``, unless
+they have a spelling that version 0.5 accepted.
 """
 
 import ast
+import re
 import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import reduce
 from linecache import getlines
+from types import CodeType
+from typing import Any
 from uuid import UUID
 
 from seatrial.aio.api import Host
@@ -18,7 +23,14 @@ from seatrial.registry.modules import is_installed
 
 __all__ = ["endless_lines", "only_waits"]
 
+Variables = Mapping[str, object]
+
 _LOGGING = frozenset({"print", "debug", "info", "warning"})
+
+_RELEASED = re.compile(
+    r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?|name|node_id"
+)
+"""The variables that version 0.5 took for a host's identity. Tests that have passed must keep passing."""
 
 
 def only_waits(
@@ -26,71 +38,128 @@ def only_waits(
     line: int,
     *,
     handles_data: bool,
-    variables: Mapping[str, object] | None = None,
+    variables: Variables | None = None,
     host: Host | None = None,
+    settings: Variables | None = None,
 ) -> bool:
     """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
     Storing or returning a variable is work if the operation `handles_data`. Otherwise, it may identify
-    the leader. `variables` are those of the waiting call, which runs on `host`.
+    the leader. `variables` are those of the waiting call, which runs on `host`. `settings` are the
+    names and numbers that ``host.app`` had after ``boot``.
     """
-    functions = [
-        node
+    known = dict(variables or {})
+    match [node for node in _body_around(filename, line) if (node.end_lineno or 0) >= line]:
+        case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
+            identity = None if handles_data or host is None else _Identity(known, host, settings or {})
+            return all(_is_announcement(node, known) or (identity and identity.names(node)) for node in rest)
+    return False
+
+
+def _body_around(filename: str, line: int) -> list[ast.stmt]:
+    """Return the statements of the innermost function at a line."""
+    bodies = [
+        node.body
         for statement in statements("".join(getlines(filename)))
         for node in ast.walk(statement)
-        if isinstance(node, ast.AsyncFunctionDef) and node.lineno <= line <= (node.end_lineno or 0)
+        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
+        and min(item.lineno for item in (node, *node.decorator_list)) <= line <= (node.end_lineno or 0)
     ]
-    if not functions:
+    return bodies[-1] if bodies else []
+
+
+class _Identity:
+    """Recognizes the statements that store or return the identity of a host."""
+
+    def __init__(self, variables: dict[str, object], host: Host, settings: Variables) -> None:
+        self._variables = variables
+        self._host = host
+        self._settings = settings
+
+    def names(self, statement: ast.stmt) -> bool:
+        """Return whether a statement is one of them. A local variable that it assigns is noted."""
+        match statement:
+            case ast.Assign([ast.Name(name)], value) if self._is_in(value, is_stored=False):
+                self._variables[name] = self._host
+                return True
+            case ast.Assign([ast.Name() | ast.Attribute()], value):
+                return self._is_in(value, is_stored=True)
+            case ast.Return(value) if value is not None:
+                return self._is_in(value, is_stored=False)
         return False
-    known = dict(variables or {})
-    match [node for node in functions[-1].body if (node.end_lineno or 0) >= line]:
-        case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            return all(
-                _is_announcement(node, known) or (not handles_data and _names_leader(node, known, host))
-                for node in rest
-            )
-    return False
 
-
-def _names_leader(statement: ast.stmt, variables: dict[str, object], host: Host | None) -> bool:
-    """Return whether a statement stores or returns the identity of a host. A local variable is noted."""
-    match statement:
-        case ast.Assign([ast.Name(name)], value) if _is_identity(value, variables, host):
-            variables[name] = host
+    def _is_in(self, node: ast.expr, *, is_stored: bool) -> bool:
+        if not _is_variable(node):
+            return False
+        value = _value_of(node, self._variables)
+        if value is not None and (value is self._host or value is self._host.app):
             return True
-        case ast.Assign([ast.Attribute()], value) | ast.Return(value) if value is not None:
-            return _is_identity(value, variables, host)
-    return False
+        others = self._values_on_peers(node)
+        is_unique = bool(others) and all(other not in (None, value) for other in others)
+        return (
+            self._mentions_host(value)
+            or (is_unique and isinstance(value, str | UUID))
+            or self._is_setting(node, value, is_enough=is_unique or is_stored)
+            or _RELEASED.fullmatch(ast.unparse(node)) is not None
+        )
+
+    def _mentions_host(self, value: object) -> bool:
+        if isinstance(value, tuple):
+            return any(map(self._mentions_host, value))
+        names = "|".join(map(re.escape, (self._host.name, self._host.address)))
+        return isinstance(value, str) and re.search(rf"(?<![^\W_])({names})(?![^\W_])", value) is not None
+
+    def _values_on_peers(self, node: ast.expr) -> list[object]:
+        """Return what a variable of the host or its program is on each other host that is up."""
+        name = ast.unparse(node).partition(".")[0]
+        peers = [peer for peer in self._host.peers if peer.is_up]
+        if self._variables.get(name) is self._host:
+            return [_value_of(node, {name: peer}) for peer in peers]
+        if self._variables.get(name) is self._host.app:
+            return [_value_of(node, {name: peer.app}) for peer in peers]
+        return []
+
+    def _is_setting(self, node: ast.expr, value: object, *, is_enough: bool) -> bool:
+        """Return whether a variable is the host's index, or if that `is_enough`, unchanged since ``boot``."""
+        if not isinstance(node, ast.Attribute) or value is None:
+            return False
+        owner = _value_of(node.value, self._variables)
+        if owner is self._host:
+            return node.attr == "index"
+        return is_enough and owner is self._host.app and self._settings.get(node.attr) is value
 
 
-def _is_identity(node: ast.expr, variables: Mapping[str, object], host: Host | None) -> bool:
-    """Return whether a variable has the name or address of a host, or another value on every other host."""
-    if host is None or not _is_variable(node):
-        return False
-    value = _value_of(node, variables)
-    if value is host or (isinstance(value, str | tuple) and (host.name in value or host.address in value)):
-        return True
-    name = ast.unparse(node).partition(".")[0]
-    is_number = type(value) is int and value in {host.index, host.index + 1}
-    if not (is_number or isinstance(value, str | UUID)):
-        return False
-    if not any(variables.get(name) is root for root in (host, host.app)):
-        return False
-    roots = [peer if variables[name] is host else peer.app for peer in host.peers]
-    is_hosts_own = variables[name] is host and ast.unparse(node) == f"{name}.index"
-    return (bool(roots) or is_hosts_own) and all(
-        _value_of(node, {name: root}) not in (None, value) for root in roots
-    )
-
-
-def _is_announcement(statement: ast.stmt, variables: Mapping[str, object]) -> bool:
+def _is_announcement(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
     match statement:
         case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
             return True
         case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name) as callee, arguments)):
-            is_standard = name in _LOGGING or (name == "set" and not arguments)
-            return is_standard and not _is_users(_value_of(callee, variables))
+            function = _value_of(callee, variables)
+            if not _is_users(function):
+                return name in _LOGGING or (name == "set" and not arguments)
+            is_released = name in _LOGGING and any(map(_is_message, arguments))
+            return is_released or _only_announces(function, callers)
     return False
+
+
+def _only_announces(function: Any, callers: tuple[CodeType, ...]) -> bool:
+    """Return whether calling one of the user's functions is the same as making announcements in place."""
+    code = function.__code__
+    variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
+    if hasattr(function, "__self__") and code.co_argcount:
+        variables[code.co_varnames[0]] = function.__self__
+    body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
+    if code in callers or not body:
+        return False
+    return all(_is_announcement(node, variables, (*callers, code)) for node in body)
+
+
+def _is_docstring(statement: ast.stmt) -> bool:
+    return isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+
+
+def _is_message(node: ast.expr) -> bool:
+    return any(isinstance(item, ast.Constant) and isinstance(item.value, str) for item in ast.walk(node))
 
 
 def _is_users(function: object) -> bool:
@@ -103,7 +172,7 @@ def _is_variable(node: ast.expr) -> bool:
     return _is_variable(node.value) if isinstance(node, ast.Attribute) else isinstance(node, ast.Name)
 
 
-def _value_of(node: ast.expr, variables: Mapping[str, object]) -> object:
+def _value_of(node: ast.expr, variables: Variables) -> object:
     """Return the value of a variable or of its attribute, or None if that is unknown."""
     name, *attributes = ast.unparse(node).split(".")
     with suppress(Exception):  # such as a built-in, or a property that raises
