@@ -260,6 +260,12 @@ def test_history_survives_the_restart_of_a_leader():
     assert "n1 and n3 were both elected in term 1" in failure_of(script, lambda *state: state[:4]).message
 
 
+@pytest.mark.parametrize(("log", "is_kept"), [([], False), ([B], False), ([A], True)])
+def test_a_leader_that_restarts_as_the_leader_must_keep_its_log(log, is_kept):
+    failure = failure_of([*ELECTED, ("n1", 1, L, [A], 0, "n1"), (CRASH, "n1", 1, L, log, 0, "n1")])
+    assert (None if is_kept else "the property leader-append-only is violated") == (failure and failure.title)
+
+
 def test_the_explanation_names_the_voters():
     script = [*ELECTED, ("n3", 1, C, [], 0, "n3"), ("n2", 1, F, [], 0, "n3"), ("n3", 1, L, [], 0, "n3")]
     failure = failure_of(script, NOTATIONS["ids from 0"], raft_unchecked=["one-vote-per-term"])
@@ -369,3 +375,6 @@ def test_the_summary_says_what_was_not_checked():
     test, _ = scripted(CORRECT[:-1], lambda *state: state[:4])
     test().test_keeps_its_properties()
     assert test.fuzzed.endswith("Raft properties checked: 10; NOT checked: one-vote-per-term")
+    test, _ = scripted(CORRECT[:-1], compacted(placeholder=False))
+    test().test_keeps_its_properties()
+    assert test.fuzzed.endswith("Raft properties checked: 11; NOT checked: the content of snapshots")

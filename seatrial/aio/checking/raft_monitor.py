@@ -3,6 +3,8 @@
 from collections.abc import Callable, Iterator, Mapping
 from traceback import walk_tb
 
+from attrs import evolve
+
 from seatrial.aio.api import Host
 from seatrial.aio.checking.failure import Failure, LogRow, Moment
 from seatrial.aio.checking.outcome import Outcome
@@ -17,6 +19,7 @@ from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property
 from seatrial.model.raft.state import Server
+from seatrial.scenarios.raft.display.console import marked_log
 
 MAX_MOMENTS = 5
 """A failure shows the logs at the end, and at the elections before it."""
@@ -96,14 +99,16 @@ class RaftMonitor:
         has_restarted = loop is not last_loop
         if has_restarted:
             self._history.lose_sight_of(name)
-            before = self._history.servers[name]
         elif view is last_view and server.volatile is not None:
             return
+        if view.compacted or view.has_placeholder:
+            self._outcome.result.counts["", "snapshots"] = 1
         after = self._history.update(name, view)
         self._last[name] = loop, view, after
         yield before, after, has_restarted
 
-    def _check(self, before: Server, after: Server, *, has_restarted: bool) -> None:
+    def _check(self, last_seen: Server, after: Server, *, has_restarted: bool) -> None:
+        before = evolve(last_seen, volatile=None) if has_restarted else last_seen
         name = str(after.id)
         counts = self._outcome.result.counts
         for trigger, text in () if has_restarted else _events(before, after):
@@ -118,7 +123,7 @@ class RaftMonitor:
             counts["", "votes"] = 1
         if after.running().commit_index == len(after.durable.log) > 0:
             counts[name, "committed its log"] = 1
-        violation = next(self._properties.violations(before, after, has_restarted=has_restarted), None)
+        violation = next(self._properties.violations(last_seen, after, has_restarted=has_restarted), None)
         if violation is not None:
             self._fail(name, *violation, before, after)
 
@@ -167,16 +172,15 @@ def _events(before: Server, after: Server) -> Iterator[tuple[str, str]]:
 def _moment(caption: str, servers: tuple[Server, ...]) -> Moment:
     rows = []
     for server in servers:
-        known = {(item.index, item.entry) for item in server.history.committed}
-        log = server.durable.log
+        log = [*marked_log(server)]
         rows.append(
             LogRow(
                 host=str(server.id),
                 role="down" if server.volatile is None else server.volatile.role.value,
                 term=server.durable.current_term,
-                terms=tuple(entry.term for entry in log),
-                commands=tuple(brief(str(entry.value)) for entry in log),
-                committed=tuple(item in known for item in enumerate(log, 1)),
+                terms=tuple(term for _, term, _ in log),
+                commands=tuple(brief(command) for command, _, _ in log),
+                committed=tuple(is_committed for _, _, is_committed in log),
             )
         )
     return Moment(caption, tuple(rows))

@@ -100,8 +100,10 @@ class RaftProperties:
         self, before: Server, after: Server, *, has_restarted: bool
     ) -> Iterator[tuple[Property, str]]:
         """Yield each property that a change violates, with the reason."""
+        down = evolve(before, volatile=None) if has_restarted else before
         for prop in self._safety:
-            message = self.evaluate(prop, before, after)
+            # A program that stores its role may restart as the leader of the same term.
+            message = self.evaluate(prop, before if prop is leader_append_only else down, after)
             if message and has_restarted and prop in _DURABLE:
                 self._forgotten.append((prop, message, before))
             elif message:

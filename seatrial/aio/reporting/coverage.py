@@ -146,6 +146,8 @@ class Coverage:
         if not self._counts["", "votes"]:
             unchecked.add("one-vote-per-term")
         yield f"Raft properties checked: {len(SAFETY) - len(unchecked)}"
+        if self._counts["", "snapshots"]:
+            unchecked.add("the content of snapshots")
         if unchecked:
             yield f"NOT checked: {', '.join(sorted(unchecked))}"
         if unreached := [prop.name for prop in WITNESSES if not self._counts[prop.name, "reached"]]:
