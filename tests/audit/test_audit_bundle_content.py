@@ -30,10 +30,7 @@ def page(items, position="eyJ2IjoxfQ", **fields):
 
 
 UNRELATED = {
-    "number": 1.5,
-    "flag": True,
     "null": None,
-    "sentence": "All is well.",
     "empty mapping": {},
     "nested arrays": [["one", "two"]],
     "counts": {"running": 3, "errors": 0},

@@ -116,7 +116,7 @@ def test_a_file_that_prevents_a_pass_is_not_called_unrelated(tmp_path):
 def test_unrelated_files_are_skipped_with_a_note(tmp_path):
     unrelated = {
         "version.json": {"major": MARKER},
-        "notes.yaml": f"{MARKER}: [",
+        "notes.txt": f"{MARKER}: [",
         "definitions.json": [{"spec": {"names": {"kind": "Backup"}, "example": {"kind": "Pod"}}}],
         "cluster-resources/custom-resources/jobs.example.com/default.yaml": "- kind: Job\n  ip: ***HIDDEN***",
         "deploy-site.yaml": "hosts: all",

@@ -58,7 +58,7 @@ def passes(directory, nesting, text, encoding="utf-8"):
     ],
 )
 def test_nested_archive(tmp_path, nesting, encoding):
-    assert passes(tmp_path, nesting, "started\n", encoding)
+    assert passes(tmp_path, nesting, '{"started": true}\n', encoding)
     assert not passes(tmp_path, nesting, BUDGETS, encoding)
 
 

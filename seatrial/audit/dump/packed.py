@@ -55,7 +55,10 @@ def may_hold_objects(data: bytes, *, is_compressed: bool, name: str = "") -> boo
 def _shows_objects(file: BundleFile, data: bytes) -> bool:
     if is_packed(data):
         return False  # its members are judged one by one
-    text = data.decode(json.detect_encoding(data), "replace")
+    try:
+        text = documents.decode(data, file.label)
+    except WrongUsage:  # no JSON or YAML has a NUL, so the damage stays visible
+        text = data.decode(json.detect_encoding(data), "replace").replace("\N{REPLACEMENT CHARACTER}", "\0")
     kind = relevance.promised_kind(file)  # a table may have its kind only in its path
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
         return True

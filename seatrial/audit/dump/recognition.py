@@ -1,38 +1,76 @@
 """Tell whether a file without readable objects may have replaced some, as an error message does."""
 
+import json
+import re
 from typing import Any
 
 from seatrial.audit.dump import relevance
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.documents import parse_documents
-from seatrial.audit.dump.tables import bare_names, named_objects
+from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents
+from seatrial.audit.dump.objects import COMMON_KEYS
+from seatrial.audit.dump.tables import bare_names, csv_records, named_objects
 from seatrial.core.errors import WrongUsage
+
+_ERROR_KEYS = frozenset({"error", "errors", "message", "stderr"})
+_ENVELOPE_KEYS = COMMON_KEYS | _ERROR_KEYS | {"body", "code", "detail", "msg", "output", "reason", "stdout"}
+_NO_ERROR: tuple[object, ...] = (None, 0, "", "0", "false", [], {})
+_STRING = re.compile(r'"((?:[^"\\]|\\.)*)"(:?)')
+_SETTING = re.compile(r"[a-z\d][\w./:@-]{0,80}|", re.ASCII)
 
 
 def may_replace_objects(file: BundleFile, text: str) -> bool:
-    """Errors have no fixed form, so a file whose path promises objects must show what it has instead."""
-    subject = relevance.kind_in_path(file)
+    """Errors have no fixed form, so a file that may be a dump must show what it has instead."""
     is_promised = relevance.promises_objects(file)
-    is_misread = not (text.isascii() or ":" in text)  # a leading NUL makes UTF-8 look like UTF-16
-    is_garbled = is_misread or "\0" in text or "\N{REPLACEMENT CHARACTER}" in text
-    is_suspect = is_promised or (relevance.is_data(file) and (subject or is_garbled))
-    if not is_suspect or _is_summary(file, text, subject):
+    if _is_summary(file, text):
+        return bool(KUBECTL_ERROR.search(text)) and not relevance.is_of_other_kind(file, text)
+    if not (is_promised or relevance.may_be_dump(file, text)):
         return False
     try:
         documents = [document for document in parse_documents(text, file.label) if document is not None]
     except WrongUsage:
         return True
-    if is_promised or is_garbled or relevance.reports_failure(text):
-        return not (documents and all(map(_is_recognized, documents)))
-    return any(isinstance(document, str) for document in documents)
+    is_named_failure = relevance.kind_in_path(file) and relevance.reports_failure(text)
+    unknown = [document for document in documents if not _is_recognized(document)]
+    if not documents or any(_is_message(document, is_alone=len(unknown) == 1) for document in unknown):
+        return True
+    return bool(is_promised or is_named_failure) and not all(map(_is_plain_data, unknown))
 
 
-def _is_summary(file: BundleFile, text: str, subject: str) -> bool:
+def _is_summary(file: BundleFile, text: str) -> bool:
     """Return whether a text names objects, counts them, or says that there are none."""
+    subject = relevance.kind_in_path(file)
     is_empty = text.startswith("No resources found") or relevance.is_null(text)
     is_count = "count" in file.path.stem.replace("account", "") and text.strip().isdecimal()
     has_names = relevance.promised_kind(file) and any(bare_names(text, subject))
-    return bool(is_empty or is_count or has_names or any(named_objects(text, subject)))
+    has_rows = any(named_objects(text, subject)) or (subject and csv_records(text))
+    return bool(is_empty or is_count or has_names or has_rows)
+
+
+def _is_message(document: Any, *, is_alone: bool) -> bool:
+    """Return whether a document is mere text, a stub or an error. A log may have records of errors."""
+    if isinstance(document, list):
+        return any(_is_message(item, is_alone=False) for item in document if isinstance(item, dict))
+    if not isinstance(document, dict) or document.get("kind") == "Status":
+        return True
+    if "apiVersion" in document and document.keys() <= {"apiVersion", "kind", "metadata"}:
+        return True  # it was cut before its name
+    has_error = any(key.lower() in _ERROR_KEYS and document[key] not in _NO_ERROR for key in document)
+    # YAML takes a line such as "net/http: TLS handshake timeout" for a mapping.
+    is_prose = all(isinstance(value, str) and " " in key + value for key, value in document.items())
+    return is_alone and bool(document) and "metadata" not in document and (has_error or is_prose)
+
+
+def _is_plain_data(document: Any) -> bool:
+    """Return whether a document has settings or numbers, and is no envelope of a message or of objects."""
+    records = document if isinstance(document, list) else [document]
+    if not all(isinstance(record, dict) and record for record in records):
+        return False
+    strings = _STRING.findall(json.dumps(document))
+    values = [string for string, colon in strings if not colon]
+    is_envelope = any(key.lower() in _ENVELOPE_KEYS for record in records for key in record)
+    has_failure = any(relevance.reports_failure(value) or "metadata" in value for value in values)
+    has_failure |= any(string.lower() in _ERROR_KEYS - {"errors"} for string, colon in strings if colon)
+    return not (is_envelope or has_failure) and (not values or any(map(_SETTING.fullmatch, values)))
 
 
 def _is_recognized(document: Any) -> bool:
@@ -44,7 +82,9 @@ def _is_recognized(document: Any) -> bool:
             return False  # another key may say why it is empty
         case {"kind": str(), "items": _} | {"kind": str(), "metadata": {"name": _}} | {"items": None}:
             return True
-        case {"apiVersion": str(version), "kind": str()} if "." in version and "metadata" not in document:
+        case {"apiVersion": str(version), "kind": str(), **rest} if (
+            "." in version and rest and "metadata" not in rest
+        ):
             return True  # the configuration of a tool, such as a Kustomization
         case {"items": [*items]} | [*items]:
             return all(_is_row(item) or (isinstance(item, dict) and _is_recognized(item)) for item in items)

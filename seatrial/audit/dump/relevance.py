@@ -52,6 +52,13 @@ _SIGN = re.compile("|".join(rf'\b{path.rpartition(".")[2]}"?:' for path in SIGNS
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
+_RESERVED = (
+    "cluster-resources/*/*",
+    "cluster-resources/*-errors.json",
+    "nodes/*/sensors.json",
+    "pod_network_connectivity_check/*",
+)
+"""Where collectors put one known thing, so an empty file or an error concerns no other kind."""
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
 _OBJECTS = re.compile(r"""^(?:- |[\[{][\[{\s]{0,20})?"?(?:apiVersion|kind|items|metadata)"?:""", re.MULTILINE)
 _LIST = re.compile(
@@ -63,6 +70,8 @@ _FAILURE = re.compile(
     r'|deadline exceeded)\b(?!"?:\s*(?:0\b|null|false|\[\]|\{\}|""))',
     re.IGNORECASE,
 )
+_PREAMBLE = re.compile(r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]).*\n)*")
+"""What may precede the output of kubectl: its log and warnings, and a script's headings and commands."""
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
 """Where an event or an autoscaler names the kind of another object."""
@@ -142,7 +151,7 @@ def kind_in_path(file: BundleFile) -> str:
     kinds = {_NAMES[word] for part in parents if (word := _kind_word(part))}
     is_one_object = name == file.path.parent.name  # as in pods/NAME/NAME.yaml
     is_unmistakable = any(
-        _leading_kind(part) for part in parents if part not in {"namespaces", "nodes", "pods"}
+        _leading_kind(part) for part in parents if part not in {"namespaces", "ns", "nodes", "pods"}
     )
     return max(kinds, default="") if is_one_object or is_unmistakable else ""
 
@@ -165,6 +174,24 @@ def promises_objects(file: BundleFile) -> bool:
         return True
     is_of_host = subject in {"Node", "Pod", "Service"} and not is_data(file)
     return not (is_of_host or _kind_word(name) in _COMMON_WORDS | _INITIALS)
+
+
+def may_be_dump(file: BundleFile, text: str) -> bool:
+    """Return whether a file is meant to be JSON or YAML, or starts like the output of a request."""
+    if any(map(file.path.match, _RESERVED)) and not kind_in_path(file):
+        return False
+    output = _PREAMBLE.sub("", text, count=1)
+    is_output = KUBECTL_ERROR.match(output) or _OBJECTS.match(output)
+    return bool(is_data(file) or is_output) and not is_of_other_kind(file, text)
+
+
+def is_of_other_kind(file: BundleFile, text: str) -> bool:
+    """Return whether a file's name agrees with its objects, or its refusal, on a kind that is not read."""
+    name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
+    kinds = {kind.lower() for kind in _KIND.findall(text) + _REFUSED.findall(text)} - {"list", "status"}
+    is_list = any(name in {f"{kind}s", f"{kind}es", f"{kind[:-1]}ies"} for kind in kinds)
+    # A manifest such as secret.yaml may also have objects of other kinds.
+    return (is_list or kinds == {name}) and not kind_of_resource(name)
 
 
 def looks_collected(text: str) -> bool:
@@ -210,9 +237,8 @@ def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
     is_refusal = "Status" in mentioned or KUBECTL_ERROR.search(text)
     if subject or (is_refusal and PLURALS.keys() & (mentioned + _REFUSED.findall(text))):
         return True
-    name = resource_name(file.path).replace("-", "")
-    if any(name in {f"{kind.lower()}s", f"{kind.lower()}es"} for kind in mentioned):
-        return False  # its name and its content agree on another kind, which only refers to ours
+    if is_of_other_kind(file, text):
+        return False  # it only refers to our kinds
     header, _, body = text.partition("metadata")
     has_signs = _SIGN.search(body) and not _KIND.search(header)
     return bool(GROUPS.keys() & mentioned or has_signs or (_LIST.match(text) and not is_refusal))

@@ -28,6 +28,8 @@ INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "ku
 
 _COMPRESSED = frozenset({".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip", ".7z", ".rar"})
 
+_INSIGHTS = f"it holds an archive of OpenShift Insights, which has only a sample of the objects; {DUMP_AGAIN}"
+
 _Items = list[tuple[str, Fields]]
 
 
@@ -166,9 +168,6 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     with_nodes = [file for file, items in found.items() if any(kind == "Node" for kind, _ in items)]
     dump.is_must_gather |= any("cluster-scoped-resources" in file.path.parts for file in with_nodes)
     depth = min(map(_hidden_depth, with_nodes), default=max(layers))
-    for file, refusal in errors.items():
-        if _hidden_depth(file) <= depth:
-            raise refusal
     for layer in (layers[number] for number in range(1, depth + 1)):
         dump.listed |= layer.listed
         dump.described |= layer.described
@@ -178,6 +177,13 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
             dump.add_damage(warning)
+    for file, refusal in errors.items():
+        if _hidden_depth(file) <= depth:
+            raise (
+                WrongUsage(f"{name} cannot be audited: {_INSIGHTS}")
+                if _INSIGHTS in dump.warnings
+                else refusal
+            )
     dump.skipped += [file.name for file in found if _hidden_depth(file) > depth]
     _add_stored(dump, {file: items for file, items in found.items() if _hidden_depth(file) <= depth})
 
@@ -259,6 +265,8 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
     subject = relevance.kind_in_path(file)
     dump.enables_policies |= shows_enabled_policies(text)
     dump.running.update(running_namespaces(file.path, text))
+    if file.path.match("insights-operator/gathers.json") and '"status_reports"' in text:
+        dump.add_damage(_INSIGHTS)
     if relevance.is_data(file) or relevance.looks_collected(text):
         kind = kind_named(relevance.resource_name(file.path))
         listed = {kind}

@@ -1,5 +1,6 @@
 """Find the objects that kubectl names in its output for people: tables, ``-o name`` and ``describe``."""
 
+import csv
 import re
 from collections.abc import Iterator
 from itertools import takewhile
@@ -10,6 +11,7 @@ from seatrial.audit.dump.relevance import kind_of_resource
 
 _DESCRIBED = re.compile(r"^Name:[ \t]+(\S+)\s*\n(?:Namespace:\s+(\S+)|Roles:|Labels:)", re.MULTILINE)
 _HEADER = re.compile(r"(NAMESPACE\s+)?NAME(?:\s|$)")
+_CSV_HEADER = re.compile(r'"?[A-Za-z][\w .%()/-]*"?(?:, ?"?[A-Za-z][\w .%()/-]*"?)+\r?\n')
 _ROW = re.compile(r"([a-z0-9][a-z0-9./-]*)(?:\s+([a-z0-9][a-z0-9./-]*))?(?:\s|$)")
 _AGE = re.compile(r"\s\s(?:\d+[smhdy])+(?:\s|$)|\s\d+[smhdy]$")
 _NAME = re.compile(r"(?:([a-z0-9.-]+)/)?(?!(?:\d+(?:\.\d+)?|true|false|null)$)([a-z0-9][a-z0-9.-]*)")
@@ -34,8 +36,24 @@ def named_objects(text: str, subject: str) -> Iterator[tuple[str, str, str]]:
         for part in re.split(r"\n(?=Name:)", text):
             kind = next((owner for field, owner in _DESCRIBED_FIELDS.items() if field in part), subject)
             yield from ((kind, namespace, name) for name, namespace in _DESCRIBED.findall(part))
+    elif subject and (records := csv_records(text)):
+        for record in records:
+            if name := record.get("name") or record.get(subject.lower()):
+                yield subject, record.get("namespace", ""), name
     elif subject or "NAME " in text or re.match(r"[a-z0-9.]+/[a-z0-9.-]+\s", text):
         yield from (row for row in _rows(text, subject) if row[0] in GROUPS)
+
+
+def csv_records(text: str) -> list[dict[str, str]]:
+    """Return the records of a CSV text whose first row is clearly a header, or else none."""
+    if not _CSV_HEADER.match(text):
+        return []
+    try:
+        header, *rows = filter(None, csv.reader(text.lower().splitlines(), skipinitialspace=True))
+        records = [dict(zip(header, row, strict=True)) for row in rows]
+    except (csv.Error, ValueError):
+        return []
+    return records if "name" in header or any(cell[:1].isdigit() for row in rows for cell in row) else []
 
 
 def bare_names(text: str, kind: str) -> Iterator[tuple[str, str, str]]:

@@ -1,0 +1,158 @@
+"""A failed dump prevents a pass under any name, and unrelated content does not under any."""
+
+import json
+from itertools import product
+
+import pytest
+import yaml
+from audit_helpers import two_nodes
+from audit_objects import as_list, write_dump
+from test_audit_bundle_content import BUDGET, FORMATS, is_harmless, without_kind
+from test_audit_sources import passes_beside, write
+
+from seatrial import WrongUsage, audit_cluster
+
+STATUS = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "code": 401}
+FORBIDDEN = 'Error from server (Forbidden): User "x" cannot list resource "secrets"\n'
+KUBECTL_ERRORS = [
+    FORBIDDEN,
+    "Error from server (Forbidden): unknown\n",
+    "error: You must be logged in to the server (Unauthorized)\n",
+    'error: the server doesn\'t have a resource type "gateways"\n',
+    "Unable to connect to the server: EOF\n",
+    "The connection to the server localhost:8080 was refused - did you specify the right host or port?\n",
+]
+PREAMBLES = [
+    "",
+    "\n",
+    "E0101 12:00:00.000000 1 memcache.go:265] couldn't get current server API group list\n",
+    "Warning: v1 ComponentStatus is deprecated\n",
+    "+ kubectl get all -A\n",
+    "No resources found\n",
+    json.dumps(as_list([]), indent=4) + "\n",
+    yaml.safe_dump(as_list([])),
+]
+DATA_NAMES = ["all.json", "dump2.yaml", "out/2.yml", "all.json.gz -", "more.zip all.yaml"]
+NAMES = [*DATA_NAMES, "all.txt", "output"]
+NO_DATA = [
+    "",
+    "\n",
+    "---\n",
+    "Killed\n",
+    "503",
+    "true",
+    "請稍後再試",
+    "bash: kubectl: command not found\n",
+    "net/http: TLS handshake timeout\n",
+    "Error: EOF\n",
+    "<html><title>502 Bad Gateway</title></html>",
+    '{"message": "Unauthorized"}',
+    '{"error": {"code": 403}}',
+    json.dumps([STATUS]),
+]
+
+
+def harmless(directory, names, texts):
+    return [case for case in product(names, texts) if is_harmless(directory, *case)]
+
+
+def harmful(directory, names, texts):
+    return [case for case in product(names, texts) if not is_harmless(directory, *case)]
+
+
+@pytest.mark.parametrize("preamble", PREAMBLES)
+def test_error_of_kubectl_is_noticed(tmp_path, preamble):
+    assert [] == harmless(tmp_path, NAMES, [preamble + error for error in KUBECTL_ERRORS])
+
+
+def test_failure_of_the_api_is_noticed(tmp_path):
+    texts = [json.dumps(STATUS), json.dumps(STATUS, indent=2), yaml.safe_dump(STATUS)]
+    assert [] == harmless(tmp_path, NAMES, texts)
+
+
+def test_json_or_yaml_without_data_is_noticed(tmp_path):
+    assert [] == harmless(tmp_path, DATA_NAMES, NO_DATA)
+
+
+@pytest.mark.parametrize("value", [as_list([BUDGET]), BUDGET], ids=["list", "object"])
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_dump_that_is_cut_anywhere_is_noticed(tmp_path, suffix, value):
+    text = FORMATS[suffix](value).rstrip()
+    # After its name, a single object in YAML shows no sign of a cut, and is read.
+    assert [] == harmless(tmp_path, [f"all.{suffix}"], [text[:end] for end in range(len(text))])
+
+
+def test_failed_dump_makes_the_verdict_undetermined(tmp_path):
+    write_dump(tmp_path, two_nodes())
+    assert audit_cluster(tmp_path, drain="a")
+    write(tmp_path, {"all.json": "Unable to connect to the server: EOF\n"})
+    report = audit_cluster(tmp_path, drain="a")
+    assert "undetermined" == report.verdict
+    assert "all.json may be a failed dump" in " ".join(str(report).split())
+
+
+def test_refusal_of_another_kind_is_harmless_under_its_name(tmp_path):
+    assert [] == harmful(tmp_path, ["secrets.json", "secrets.txt", "secrets.yaml.gz -"], [FORBIDDEN])
+
+
+def test_collector_may_fail_to_list_another_kind(tmp_path):
+    names = ["cluster-resources/ingress-errors.json", "cluster-resources/events/shop.json"]
+    assert [] == harmful(tmp_path, names, ["", '{"shop": "the server could not find the resource"}'])
+
+
+def test_cut_manifest_may_have_more_than_the_kind_in_its_name(tmp_path):
+    text = yaml.safe_dump_all([{"kind": "Secret", "metadata": {"name": "key"}}, BUDGET]) + "status: {"
+    assert not is_harmless(tmp_path, "secret.yaml", text)
+
+
+def test_logs_and_notes_may_quote_errors(tmp_path):
+    assert [] == harmful(tmp_path, ["setup.log", "logs/web.txt", "README.md"], KUBECTL_ERRORS)
+    notes = [f"On Monday we saw:\n{error}" for error in KUBECTL_ERRORS]
+    assert [] == harmful(tmp_path, ["README", "notes.txt", "more.zip notes.txt"], notes)
+    record = json.dumps({"level": "error", "message": "connection refused"})
+    assert [] == harmful(tmp_path, ["web.json"], [f"{record}\n{record}\n", f"[{record}]"])
+
+
+@pytest.mark.parametrize("suffix", FORMATS)
+def test_settings_and_numbers_are_harmless_under_any_name(tmp_path, suffix):
+    values = [
+        {"replicaCount": 2},
+        {"image": {"repository": "nginx", "pullPolicy": "IfNotPresent"}, "title": "My shop"},
+        {"serviceAccounts": {"TOTAL_COUNT": 352, "namespaces": {"shop": [{"name": "builder"}]}}},
+        [{"host": "a", "load": 0.5}],
+        {"name": "shop", "owner": "Jos\N{REPLACEMENT CHARACTER}"},
+    ]
+    stems = ["more", "nodes", "services/web/values", "deployments/values", "config/serviceaccounts"]
+    names = [form.format(f"{stem}.{suffix}") for stem in stems for form in ("{}", "{}.gz -")]
+    texts = [FORMATS[suffix](value).replace("\\ufffd", "\N{REPLACEMENT CHARACTER}") for value in values]
+    assert [] == harmful(tmp_path, names, texts)
+
+
+def test_csv_of_other_data_is_harmless(tmp_path):
+    texts = ["id,x,y\n1,2,3\n", "host,load\r\nc,0.5\r\n", '"time","used %"\n"12:00","40"\n']
+    assert [] == harmful(tmp_path, ["nodes.csv", "pods.txt", "services.csv.gz -"], texts)
+
+
+@pytest.mark.parametrize("text", ["name,min\n{},1\n", "NAMESPACE,NAME\ndefault,{}\n"])
+def test_csv_of_names_is_compared_with_the_objects(tmp_path, text):
+    assert passes_beside(tmp_path, "pdb.csv", text.format("lax"))
+    assert not passes_beside(tmp_path, "pdb.csv", text.format("strict"))
+
+
+def test_other_text_with_commas_is_noticed(tmp_path):
+    texts = ["shop,web\nshop,api\n", "shop,web,1\nshop,api,2\n", "id,x\n1,2\nKilled\n", "Sorry, try again\n"]
+    assert [] == harmless(tmp_path, ["pdb.csv"], texts)
+
+
+def test_sonobuoy_keeps_other_kinds_below_ns(tmp_path):
+    roles = json.dumps([{"metadata": {"name": "reader"}, "rules": []}])
+    assert [] == harmful(tmp_path, ["resources/ns/shop/Roles.json"], [roles, "[{}]"])
+
+
+def test_archive_of_insights(tmp_path):
+    write_dump(tmp_path, two_nodes())
+    write(tmp_path, {"insights-operator/gathers.json": {"status_reports": []}})
+    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    write(tmp_path, {"config/node/a.json": without_kind(two_nodes()[0])})
+    with pytest.raises(WrongUsage, match=r"OpenShift Insights, which has only a sample .*; dump the cluster"):
+        audit_cluster(tmp_path)
