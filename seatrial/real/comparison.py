@@ -23,7 +23,6 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.real.response import Response
 from seatrial.real.server import (
-    Acknowledgment,
     Beat,
     InstallSnapshot,
     RealMessage,
@@ -117,9 +116,7 @@ def with_match_index(rules: Raft, step: Transition) -> tuple[Message, ...]:
 
 def _recording(message: Message, index: int) -> Message:
     is_success = omits_index(message) and getattr(message.payload, "success", False)
-    if not (isinstance(message, RealMessage) and is_success and index):
-        return message
-    return Acknowledgment(message.source, message.destination, message.payload, message.wire_, index)
+    return evolve(message, match_index_=index) if isinstance(message, RealMessage) and is_success else message
 
 
 def _paper_outcome(rules: Raft, step: Transition) -> Outcome | None:
@@ -132,7 +129,7 @@ def _paper_outcome(rules: Raft, step: Transition) -> Outcome | None:
             is_waiting = volatile is not None and volatile.role in {Role.CANDIDATE, Role.PRE_CANDIDATE}
             if is_current and is_waiting and not step.after.running().votes_refused:
                 return Outcome(step.before)
-        case Receive(Acknowledgment() as message):
+        case Receive(RealMessage() as message) if message.match_index_:
             event = Receive(_acknowledging(message, message.match_index_))
     outcome = _model_outcome(rules, step.before, event)
     if outcome is None:  # a node may ignore an event instead of refusing it

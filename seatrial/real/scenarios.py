@@ -36,7 +36,7 @@ from seatrial.real.driver import DriverClient, split_command
 from seatrial.real.forwarding import FORWARDING, ReadDescription, with_forwarding
 from seatrial.real.group import real_group, with_first_leader
 from seatrial.real.operations import BUDGETS, OPERATIONS, STEP_DOWN, Change
-from seatrial.real.server import Acknowledgment, InstallSnapshot, RealMessage, RealServer, TimeoutNow
+from seatrial.real.server import InstallSnapshot, RealMessage, RealServer, TimeoutNow
 from seatrial.real.verbs import RealVerbs
 from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
@@ -107,9 +107,9 @@ class RealScenario(Scenario):
     def as_released(self, system: System, action: Action) -> Action:
         """Return an action as in traces whose acknowledgments lack the model's match index."""
         sent = action.message
-        if not isinstance(sent, Acknowledgment):
-            return action
-        return evolve(action, message=RealMessage(sent.source, sent.destination, sent.payload, sent.wire_))
+        return (
+            evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
+        )
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""

@@ -7,8 +7,9 @@ that only the driver needs is kept in fields with a trailing underscore, which t
 import json
 from collections.abc import Hashable, Iterable, Mapping
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Event, Message, Receive
 from seatrial.model.raft.events import (
     ChangeRequest,
@@ -88,18 +89,14 @@ class RealServer(Server):
 
 @frozen(cache_hash=True)
 class RealMessage(Message):
-    """A message from a real node. `wire_` is its JSON, which is passed to the driver on delivery."""
+    """A message from a real node. `wire_` is its JSON, which is passed to the driver on delivery.
+
+    Only the model reads `match_index_`, the index that a successful response to AppendEntries omits. Messages
+    are ordered by class and then by field, so a subclass or an earlier field would change shortest traces.
+    """
 
     wire_: str = ""
-
-    __str__ = Message.__str__
-
-
-@frozen(cache_hash=True)
-class Acknowledgment(RealMessage):
-    """A successful response to AppendEntries without an index. Only the model reads `match_index_`."""
-
-    match_index_: int = 0
+    match_index_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
 
     __str__ = Message.__str__
 

@@ -16,6 +16,7 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.report import Report
+from seatrial.checker.trace.file import trace_id
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
@@ -181,10 +182,22 @@ def test_a_trace_replays_with_or_without_the_match_index_of_the_model(load, serv
     serve(load("rpc", ('response["call"]["index"])', "0)")))
     trace = check(SCENARIO, ONE_TERM, property="matches-model").trace
     *earlier, last = trace.actions
-    released = last["message"] | {"type": "RealMessage"}
+    released = dict(last["message"])
     assert 1 == released.pop("match_index_")
     assert trace.finding == replay(trace).finding
     assert trace.finding == replay(evolve(trace, actions=(*earlier, last | {"message": released}))).finding
+
+
+@pytest.mark.parametrize(
+    ("parameters", "released"),
+    [(ONE_TERM, "ST-C7DBOGOLO2"), ({**ONE_TERM, "servers": 3, "in-flight": 4}, "ST-T5D3YYUC5E")],
+)
+def test_responses_without_an_index_keep_their_released_trace(load, serve, parameters, released):
+    """Release 5a2424da gave these ids, once the view also had lead, votes and next."""
+    serve(load("rpc"))
+    trace = check(SCENARIO, parameters, property="entry-committed").trace
+    actions = json.loads(re.sub(r', "match_index_": \d+', "", json.dumps(trace.actions)))
+    assert released == trace_id(trace.scenario, trace.parameters, trace.mutant, actions)
 
 
 STEPWISE = ("self.commit = index\n", "self.commit = index\n                break\n")
