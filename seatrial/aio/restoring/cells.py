@@ -450,14 +450,14 @@ class CellFinder:
     Args:
         modules: Where the search starts.
         is_exempt: Tells by a variable's path that its object is left out, under any other name too.
-        is_skipped: Tells by a variable's path and value that only this name is left out.
+        is_skipped: Tells by a variable's path, value and holder that only this name is left out.
     """
 
     def __init__(
         self,
         modules: list[ModuleType],
         is_exempt: Callable[[str], bool],
-        is_skipped: Callable[[str, object], bool] = lambda _path, _value: False,
+        is_skipped: Callable[[str, object, object], bool] = lambda _path, _value, _holder: False,
     ) -> None:
         self._modules = modules
         self._names = {module.__name__ for module in modules}
@@ -511,7 +511,7 @@ class CellFinder:
         if cls is _CACHED_FUNCTION and self._is_searched(value) and value.cache_info().maxsize:
             yield BoundedCache(path, value)
         if self._has_variables(value):
-            yield Namespace(path, value, self._is_watched)
+            yield Namespace(path, value, partial(self._is_watched, value))
 
     def _has_variables(self, value: Any) -> bool:
         cls = type(value)
@@ -527,13 +527,13 @@ class CellFinder:
     def _is_searched(self, function: Any) -> bool:
         return function.__module__ in self._names
 
-    def _is_watched(self, path: str, name: object, value: object) -> bool:
+    def _is_watched(self, holder: object, path: str, name: object, value: object) -> bool:
         if not isinstance(name, str):
             return False
         if name.startswith("__") and name.endswith("__") and type(value) not in {FunctionType, staticmethod}:
             return False
         variable = f"{path}.{name}"
-        return not self._is_exempt(variable) and not self._is_skipped(variable, value)
+        return not self._is_exempt(variable) and not self._is_skipped(variable, value, holder)
 
     def _parts(self, value: Any) -> list[Any]:
         """Return the objects that a function or an immutable object holds."""

@@ -4,8 +4,10 @@ import ast
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
+from itertools import chain
 from linecache import getlines
 from types import CodeType, FunctionType, ModuleType
+from typing import Any
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in
@@ -18,7 +20,10 @@ _GLOBAL_ACCESSES = frozenset({Op.GLOBAL, Op.STORE_GLOBAL, Op.DELETE_GLOBAL})
 _MEMBER_ACCESSES = frozenset({Op.ATTRIBUTE, Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE})
 
 Variables = set[tuple[str, str]]
-"""The names of modules, each with that of one of its variables."""
+"""The names of variables and attributes, each after its owner: a module, a class, `_SELF` or `_UNKNOWN`."""
+
+_SELF = "<self>"
+_UNKNOWN = ""
 
 
 def split_path(path: str) -> tuple[str, str]:
@@ -45,29 +50,40 @@ def is_in_library(path: str) -> bool:
     return bool(module) and is_library(sys.modules[module])
 
 
-def variables_in(code: CodeType, module: str, *, is_deep: bool = True) -> Variables:
-    """Return the globals that code uses, also as ``module.name``. `is_deep` includes inner functions."""
+def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver: str = "") -> Variables:
+    """Return the globals and attributes that code uses. `receiver` is a method's name for ``self``."""
     found: Variables = set()
     imported = ""
-    owner = ""
+    owner = _UNKNOWN
+    value = None
     for instruction in instructions_of(code):
         name = str(instruction.value)
         if instruction.kind is Op.IMPORT:
             imported = name
             found.add((imported, ""))
-        elif instruction.kind in _GLOBAL_ACCESSES:
+            continue
+        if instruction.kind in _GLOBAL_ACCESSES:
             owner = module
         elif instruction.imports_name:
             owner = imported
         elif instruction.kind not in _MEMBER_ACCESSES:
-            owner = instruction.loaded if (instruction.loaded, "") in found else ""  # a local import
+            owner = instruction.loaded if (instruction.loaded, "") in found else _UNKNOWN  # a local import
+            owner = _SELF if receiver and instruction.loaded == receiver else owner
+            value = None
             continue
-        if owner in sys.modules:
-            found.add((owner, name))
-            value = vars(sys.modules[owner]).get(name)
-            owner = value.__name__ if type(value) is ModuleType else ""
+        elif issubclass(type(value), type):
+            owner = _class_with(name, value)
+        found.add((owner, name))
+        value = _value_of(owner, name)
+        owner = value.__name__ if type(value) is ModuleType else _UNKNOWN
     inner = [constant for constant in code.co_consts if is_deep and isinstance(constant, CodeType)]
     return found.union(*(variables_in(constant, module) for constant in inner))
+
+
+def _class_with(name: str, cls: Any) -> str:
+    """Return the owner of an attribute that is accessed through a class, which may inherit it."""
+    bases = cls.__mro__ if issubclass(type(cls), type) else ()
+    return next((type.__repr__(base) for base in bases if name in vars(base)), _UNKNOWN)
 
 
 def _leads_to(path: str, variables: Variables) -> bool:
@@ -88,38 +104,36 @@ class Records:
     Attributes:
         modules: The modules of the test's classes.
         used_by_checks: The variables that the checks and their helper functions use.
-        named_by_checks: The names of the variables and attributes in that code.
-        named_by_before_run: The same for ``before_run``, which usually resets them.
+        named_by_before_run: The names in ``before_run`` and its helper functions, which usually reset them.
     """
 
     def __init__(self, definition: Definition) -> None:
         cls = type(definition.test)
         self.modules = {base.__module__ for base in cls.__mro__} & sys.modules.keys()
         self.modules -= sys.stdlib_module_names
-        self.named_by_checks: set[str] = set()
         self.used_by_checks: Variables = set()
         self._used_by_others: Variables = set()
         self._used_by_set_up: Variables = set()
-        self._named_by_set_up: set[str] = set()
         self.named_by_before_run: set[str] = set()
-        self._named_by_tests: set[str] = set()
+        self._used_by_tests: Variables = set()
         self._listed = definition.shared_globals
+        self._methods = [*methods_of(cls)]
         for module in self.modules:
             for name, value in vars(sys.modules[module]).items():
                 if name.startswith("test") and type(value) is FunctionType:
-                    self._named_by_tests |= names_in(value.__code__)
+                    self._used_by_tests |= variables_in(value.__code__, value.__globals__["__name__"])
         checks = {check.name for check in (*definition.invariants, *definition.recovery_checks)}
-        for method in methods_of(cls):
+        for method in self._methods:
             code = method.__code__
-            self._named_by_tests |= names_in(code)
+            self._used_by_tests |= variables_in(code, method.__globals__["__name__"])
             if code.co_name == "before_run":
-                self.named_by_before_run |= self._follow(method, set())
+                self.named_by_before_run |= {name for _, name in self._follow(method, set())}
             if code.co_name in checks:
-                self.named_by_checks |= self._follow(method, self.used_by_checks)
+                self._follow(method, self.used_by_checks)
             elif code.co_name in definition.operations:
                 self._follow(method, self._used_by_others, is_deep=False)
             elif code.co_name in _SET_UP:
-                self._named_by_set_up |= self._follow(method, self._used_by_set_up)
+                self._follow(method, self._used_by_set_up)
             else:
                 self._used_by_others |= variables_in(code, method.__globals__["__name__"], is_deep=False)
 
@@ -131,6 +145,10 @@ class Records:
         is_own = module in self.modules and (module, name) in self._used_by_others
         return is_own or _leads_to(path, self.used_by_checks)
 
+    def may_check(self, attribute: str) -> bool:
+        """Return whether a check uses an attribute of an object that may be a ``host.app``."""
+        return not self.used_by_checks.isdisjoint({(_UNKNOWN, attribute), (_SELF, attribute)})
+
     def is_listed(self, path: str) -> bool:
         """Return whether ``shared_globals`` covers a variable."""
         return is_within(path, self._listed)
@@ -138,29 +156,32 @@ class Records:
     def is_fake(self, path: str, value: object = None) -> bool:
         """Return whether the test both defines and resets a variable, as for a fake database."""
         is_own = split_path(path)[0] in self.modules or type(value).__module__ in self.modules
-        is_reset = _leads_to(path, self._used_by_set_up) and path.rpartition(".")[2] in self._named_by_set_up
-        return is_own and not callable(value) and is_reset
+        parent, _, name = path.rpartition(".")
+        owners = (_UNKNOWN, _class_with(name, _value_of(*split_path(parent))))
+        is_named = parent in sys.modules or any((owner, name) in self._used_by_set_up for owner in owners)
+        return is_own and not callable(value) and is_named and _leads_to(path, self._used_by_set_up)
 
-    def result_filter(self, modules: list[ModuleType]) -> Callable[[str, object], bool]:
+    def result_filter(self, modules: list[ModuleType]) -> Callable[[str, object, object], bool]:
         """Return a function that tells whether a variable may collect results over all runs.
 
         Such a variable is data of the test's module that its tests name, or data that runs only write.
         One that ``boot`` or an operation reads, such as a cache, is not, unless the test's set-up names it.
         """
+        visible = {"abc", "argparse", "builtins", "types", *(module.__name__ for module in modules)}
         written: set[str] = set()
         read: set[str] = set()
         for module in modules:
             for name, is_write in _accesses(source_of(module), is_test=module.__name__ in self.modules):
                 (written if is_write else read).add(name)
 
-        def is_result(path: str, value: object) -> bool:
+        def is_result(path: str, value: object, holder: object) -> bool:
             owner, _, name = path.rpartition(".")
             origin = type(value).__module__
-            if callable(value):
-                return False
+            if callable(value) or type(holder).__module__ not in visible:
+                return False  # the methods of a library's object may read its attributes
             is_for_checks = (owner, name) in self.used_by_checks and (owner, name) not in self._used_by_others
             is_input = name in read and not is_for_checks and (owner, name) not in self._used_by_set_up
-            if owner in self.modules and name in self._named_by_tests and not is_input:
+            if owner in self.modules and not is_input and _leads_to(path, self._used_by_tests):
                 return origin in _DATA_MODULES or origin in self.modules
             return origin in _DATA_MODULES and name in written and name not in read
 
@@ -168,7 +189,14 @@ class Records:
 
     def named_by_fixtures(self) -> set[str]:
         """Return the names that the test's fixtures and set-up functions may assign."""
-        return self._named_in_tests(_is_set_up)
+        names: set[str] = set()
+        for node in chain.from_iterable(map(ast.walk, self._functions_of_tests(_is_set_up))):
+            match node:
+                case ast.Attribute(attr=name, ctx=ast.Store()) | ast.Constant(str(name)):
+                    names.add(name)
+                case ast.Global(declared):
+                    names.update(declared)
+        return names
 
     def named_after_test(self, modules: list[ModuleType]) -> set[str]:
         """Return the names that other tests and fixtures use, also through a function of some modules."""
@@ -178,26 +206,31 @@ class Records:
             for name, module in [*sys.modules.items()]
             if _is_test_module(name) and not used.isdisjoint(modules_used_by(module))
         ]
-        names = self._named_in_tests(_is_called_by_pytest, others)
+        functions = self._functions_of_tests(_is_called_by_pytest, others)
+        names = {name for function in functions for name, _ in _accesses_in(function)}
         values = (vars(module).get(name) for module in modules for name in names)
         return names.union(*(names_in(value.__code__) for value in values if type(value) is FunctionType))
 
-    def _named_in_tests(self, is_wanted: Callable[[ast.AST], bool], others: Iterable[str] = ()) -> set[str]:
+    def _functions_of_tests(
+        self, is_wanted: Callable[[ast.AST], bool], others: Iterable[str] = ()
+    ) -> list[ast.AST]:
         conftests = [name for name in [*sys.modules] if name.endswith("conftest")]
         sources = (source_of(sys.modules[name]) for name in {*self.modules, *conftests, *others})
         nodes = (node for source in sources for item in statements(source) for node in ast.walk(item))
-        return {name for node in nodes if is_wanted(node) for name, _ in _accesses_in(node)}
+        return [*filter(is_wanted, nodes)]
 
-    def _follow(self, function: FunctionType, found: Variables, *, is_deep: bool = True) -> set[str]:
-        """Add the variables that a function and its helpers use, and return the names in their code."""
-        names = names_in(function.__code__)
-        new = variables_in(function.__code__, function.__globals__["__name__"], is_deep=is_deep) - found
+    def _follow(self, function: FunctionType, found: Variables, *, is_deep: bool = True) -> Variables:
+        """Add the variables that a function and its helpers use to `found`, and return that set."""
+        code = function.__code__
+        is_method = code.co_argcount and function in self._methods
+        receiver = code.co_varnames[0] if is_method else ""
+        new = variables_in(code, function.__globals__["__name__"], is_deep=is_deep, receiver=receiver) - found
         found |= new
         for variable in new:
             helper = _value_of(*variable)
             if type(helper) is FunctionType and helper.__module__ in self.modules:
-                names |= self._follow(helper, found)
-        return names
+                self._follow(helper, found)
+        return found
 
 
 def source_of(module: ModuleType) -> str:
@@ -215,14 +248,19 @@ def statements(source: str) -> list[ast.AST]:
 
 @cache
 def _accesses(source: str, *, is_test: bool) -> set[tuple[str, bool]]:
-    """Return the names that the functions of a module use in a run, each with whether it is a write."""
+    """Return the names that the functions of a module use in a run, each with whether it is a write.
+
+    A function that the module calls belongs to runs even if it is named like a test, as ``test_and_set`` is.
+    """
     pending = statements(source)
+    nodes = chain.from_iterable(map(ast.walk, pending))
+    called = {variable_name(node.func) for node in nodes if isinstance(node, ast.Call)}
     found: set[tuple[str, bool]] = set()
     while pending:
         node = pending.pop()
         if not isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda):
             pending += ast.iter_child_nodes(node)
-        elif not (is_test and _is_called_by_pytest(node)):
+        elif not (is_test and _is_called_by_pytest(node)) or getattr(node, "name", "") in called:
             found.update(_accesses_in(node))
     return found
 
@@ -249,14 +287,14 @@ def _accesses_in(node: ast.AST, written: str = "") -> Iterator[tuple[str, bool]]
     """A statement such as ``counts[key] = counts.get(key, 0) + 1`` only writes ``counts``."""
     match node:
         case ast.Assign(targets=[target]) | ast.AugAssign(target=target):
-            written = variable_name(target)
+            written = _expression(target)
         case ast.Expr(ast.Call(ast.Attribute(target, method))) if method in _ADDING_METHODS:
-            written = variable_name(target)
+            written = _expression(target)
         case ast.If(ast.Compare(ops=[ast.Gt() | ast.Lt()]), [ast.Assign([target], value)], []):
             if ast.unparse(value) in map(ast.unparse, ast.walk(node.test)):
-                written = variable_name(target)  # a maximum or a minimum
+                written = _expression(target)  # a maximum or a minimum
         case ast.Name(name) | ast.Attribute(attr=name):
-            yield name, name == written
+            yield name, written.endswith(name) and ast.unparse(node) == written
         case ast.BoolOp() | ast.IfExp() | ast.Await():  # the old value may decide what happens
             written = ""
         case ast.Constant(str(name)):  # as for getattr
@@ -267,6 +305,9 @@ def _accesses_in(node: ast.AST, written: str = "") -> Iterator[tuple[str, bool]]
 
 def variable_name(target: ast.AST) -> str:
     """Return the variable or attribute that an assignment changes."""
-    while isinstance(target, ast.Subscript):
-        target = target.value
-    return target.attr if isinstance(target, ast.Attribute) else ast.unparse(target)
+    return _expression(target).rpartition(".")[2]
+
+
+def _expression(target: ast.AST) -> str:
+    """Return the source of that variable or attribute, with its owner."""
+    return _expression(target.value) if isinstance(target, ast.Subscript) else ast.unparse(target)

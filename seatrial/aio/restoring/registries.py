@@ -4,8 +4,9 @@ import builtins
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from inspect import unwrap
 from traceback import walk_tb
-from types import BuiltinMethodType, FunctionType, MethodType
+from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
 from seatrial.aio.checking.outcome import Result
@@ -21,7 +22,7 @@ from seatrial.aio.restoring.cells import (
     program_modules,
     write_changed,
 )
-from seatrial.aio.restoring.records import Records
+from seatrial.aio.restoring.records import Records, variables_in
 from seatrial.core.errors import WrongUsage
 
 Ending = tuple[Result, str | None]
@@ -101,7 +102,7 @@ class Registries:
                 is_method = type(value) in {MethodType, BuiltinMethodType} and id(value.__self__) in owners
                 if is_function or is_method or id(value) in owners:
                     yield f"{user} imports {name}"
-                elif user != "the test" and package in map(package_of, _names_in(value, module.__name__)):
+                elif user != "the test" and package in map(package_of, _modules_in(value, module)):
                     yield f"{user}.{name} imports"
         for owner, name in sorted(self._records.used_by_checks):
             if package_of(owner) == package:
@@ -133,9 +134,10 @@ class Registries:
         return module
 
 
-def _names_in(value: object, module: str) -> Iterator[str]:
-    """Yield the names, including those of imports, in a function of a module or in the methods of a class."""
-    members = vars(value).values() if issubclass(type(value), type) else [value]
+def _modules_in(value: object, module: ModuleType) -> Iterator[str]:
+    """Yield the modules that a function of a module uses, or that the methods of its class use."""
+    members: Any = vars(value).values() if issubclass(type(value), type) else [value]
     for member in members:
-        if type(member) is FunctionType and member.__module__ == module:
-            yield from member.__code__.co_names
+        function = unwrap(member) if type(member) in {FunctionType, staticmethod, classmethod} else None
+        if type(function) is FunctionType and function.__globals__ is vars(module):
+            yield from (owner for owner, _ in variables_in(function.__code__, module.__name__))

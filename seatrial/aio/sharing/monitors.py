@@ -29,7 +29,7 @@ class Observer:
     Attributes:
         changed: The paths of the cells that have changed, with those of their variables.
         writers: For each variable, the programs that were seen to change it.
-        aliases: The changed variables that are a ``host.app``, or an attribute of one, by that name.
+        aliases: The changed variables that are a ``host.app`` or an attribute, as (attribute or "", path).
         schedule: The times at which programs ran.
     """
 
@@ -42,7 +42,7 @@ class Observer:
         self._countdown = 0
         self.changed = defaultdict[str, set[str]](set)
         self.writers = defaultdict[str, set[int]](set)
-        self.aliases: dict[str, str] = {}
+        self.aliases: set[tuple[str, str]] = set()
         self.schedule: list[float] = []
 
     def start(self, world: World[HostLoop]) -> None:
@@ -65,10 +65,10 @@ class Observer:
             members = {
                 name: value for cls in reversed(type(app).__mro__) for name, value in vars(cls).items()
             }
-            for name, value in {**members, **attributes(app), "app": app}.items():
+            for name, value in {**members, **attributes(app), "": app}.items():
                 if id(value) in paths:
                     holders[name, paths[id(value)]] += 1
-        self.aliases = {name: path for (name, path), hosts in holders.items() if hosts > 1}
+        self.aliases = {alias for alias, hosts in holders.items() if hosts > 1}
         self._cells = []
         self._watched = {}
 

@@ -72,7 +72,7 @@ class SharedGlobals:
         self._written: set[str] = set()
         self._excused: set[str] = set()
         self._causes: set[str] = set()
-        self._aliases: dict[str, str] = {}
+        self._aliases: set[tuple[str, str]] = set()
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
         self._installed = module_state(definition).installed
@@ -233,10 +233,10 @@ class SharedGlobals:
         self._causes = {name for path in culprits for name in observer.changed[path]}
 
     def _judge(self) -> None:
-        for name, path in self._aliases.items():
-            is_compared = name in self._records.named_by_checks and not self._records.has(path)
+        for name, path in sorted(self._aliases):
+            is_compared = self._records.may_check(name or "app") and not self._records.has(path)
             if is_compared and self._changed[path] & self._shared and not is_within(path, self._excused):
-                subject = "host.app" if name == "app" else f"host.app.{name}"
+                subject = f"host.app.{name}" if name else "host.app"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
         are_records = [self._records.has(name) for names in self._changed.values() for name in names]
         if not are_records:
@@ -272,7 +272,7 @@ class SharedGlobals:
             if not (str(name).startswith("_") and is_library(module))
         }
 
-        def is_exported(_path: str, value: object) -> bool:
+        def is_exported(_path: str, value: object, _holder: object) -> bool:
             return id(value) in first_holders and is_library(first_holders[id(value)])
 
         modules = [module for module in self._direct_modules if not is_library(module)]

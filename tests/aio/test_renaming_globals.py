@@ -1,0 +1,256 @@
+"""The verdict on shared globals stays the same if something unrelated has the name of one."""
+
+import sys
+from importlib import import_module
+
+import pytest
+from simulated import fuzzed
+
+from seatrial import CheckFailed, ModelWarning, WrongUsage
+
+TEST = """
+import pytest
+from seatrial import *
+import renamed_program as program
+
+class Register:
+    value = None
+    def write(self, value): self.value = value
+    def read(self): return self.value
+
+class Test(FuzzAsyncio):
+    hosts = 2
+    faults = []
+    seconds = 2
+    never = ["message"]
+    async def boot(self, host): return object()
+"""
+
+
+@pytest.fixture
+def load(tmp_path, monkeypatch):
+    """Import a test and its program, with a name in the place of ``NAME``."""
+
+    def load(program, test, name="", **others):
+        for module, source in {"program": program, "test": TEST + test, **others}.items():
+            (tmp_path / f"renamed_{module}.py").write_text(source.replace("NAME", name))
+        monkeypatch.syspath_prepend(tmp_path)
+        monkeypatch.chdir(tmp_path)
+        return import_module("renamed_test")
+
+    yield load
+    for name in [*sys.modules]:
+        if name.startswith("renamed_"):
+            del sys.modules[name]
+
+
+def spellings(colliding):
+    return pytest.mark.parametrize("name", [colliding, pytest.param("other", marks=pytest.mark.slow)])
+
+
+COMPARING = """
+    async def boot(self, host): return program.Node()
+    @operation
+    async def write(self, host, value): host.app.NAME["x"] = value
+    @after_recovery
+    def copies_agree(self): assert self.cluster[0].app.NAME == self.cluster[1].app.NAME
+"""
+
+
+@pytest.mark.slow
+@spellings("app")
+def test_a_compared_attribute_may_be_called_app(load, name):
+    with pytest.raises(WrongUsage, match="one object on all hosts"):
+        fuzzed(load("class Node: NAME = {}", COMPARING, name).Test)
+
+
+@pytest.mark.slow
+@spellings("data")
+def test_an_attribute_of_other_hosts_does_not_hide_a_compared_one(load, name):
+    program = "class Node: data = {}\nclass Proxy: NAME = {}"
+    test = """
+    hosts = 4
+    async def boot(self, host):
+        if host.name in ("n3", "n4"):
+            program.Proxy.NAME[host.name] = object()
+            return program.Proxy()
+        program.Node.data[host.name] = 0
+        return program.Node()
+    @after_recovery
+    def copies_agree(self):
+        assert program.Proxy.NAME and self.cluster[0].app.data == self.cluster[1].app.data
+"""
+    with pytest.raises(WrongUsage, match=r"reads host\.app\.data"):
+        fuzzed(load(program, test, name).Test)
+
+
+@pytest.mark.slow
+@spellings("cache")
+@pytest.mark.parametrize("limit", ["NAME", "program.NAME"])
+def test_a_check_that_reads_a_global_does_not_read_an_attribute(load, name, limit):
+    program = "NAME = 2\nclass Node: cache = {}"
+    test = f"""
+    async def boot(self, host): return program.Node()
+    @operation
+    async def write(self, host, value): host.app.cache[host.name] = object()
+    @after_recovery
+    def all_are_up(self): assert {limit} == len(self.live)
+NAME = 2
+"""
+    assert "5 runs" in fuzzed(load(program, test, name).Test)
+
+
+STORING = """
+    specification = Register
+    def before_run(this):
+        Node.count = 0
+        {reset}
+    async def boot(self, host): return Node()
+    @operation
+    async def write(self, host, value): host.app.data["x"] = value
+    @operation
+    async def read(self, host): return host.app.data.get("x")
+class Node: data = dict()
+class Replica(Node): pass
+class Log: NAME = 0
+NAME = []
+"""
+
+
+@pytest.mark.slow
+@spellings("data")
+@pytest.mark.parametrize("reset", ["this.NAME = 0", "NAME.clear()", "program.NAME = 0", "Log.NAME = 0"])
+def test_a_store_is_no_fake_because_its_namesake_is_reset(load, name, reset):
+    with pytest.raises(WrongUsage, match=r"share renamed_test\.Node\.data"):
+        fuzzed(load("NAME = 0", STORING.format(reset=reset), name).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("reset", ["Node.data.clear()", "Replica.data.clear()", "n = Node; n.data.clear()"])
+def test_a_fake_may_be_reset_under_any_name(load, reset):
+    with pytest.warns(ModelWarning, match="which the test resets"):
+        fuzzed(load("", STORING.format(reset=reset), "other").Test)
+
+
+CALLING = """
+    hosts = 1
+    @after_recovery
+    def calls(self): program.Node().call()
+"""
+
+
+@spellings("seen")
+def test_a_variable_is_read_if_its_namesake_is_assigned(load, name):
+    program = """
+seen = []
+def visit(items):
+    assert not items
+    items.append(0)
+class Node:
+    def call(self): self.NAME = visit(seen)
+"""
+    assert "3 runs" in fuzzed(load(program, CALLING, name).Test, 3)
+
+
+@spellings("data")
+def test_an_attribute_of_a_library_is_restored_if_its_namesake_is_assigned(load, name):
+    program = """
+import collections
+seen = collections.UserList()
+class Node:
+    def call(self):
+        self.NAME = 0
+        seen.append(0)
+        assert 1 == len(seen)
+"""
+    assert "3 runs" in fuzzed(load(program, CALLING, name).Test, 3)
+
+
+@spellings("test_and_set")
+def test_a_method_of_the_program_may_be_named_like_a_test(load, name):
+    test = """
+    hosts = 1
+    async def boot(self, host):
+        assert Lock().NAME()
+        HOLDERS.append(host.name)
+    @after_recovery
+    def is_up(self): assert self.live
+HOLDERS = []
+class Lock:
+    def NAME(self): return not HOLDERS
+"""
+    assert "3 runs" in fuzzed(load("", test, name).Test, 3)
+
+
+@spellings("tickets")
+def test_a_variable_is_no_result_because_the_test_names_an_attribute(load, name):
+    test = """
+    @after_recovery
+    def counts(self): self.NAME = take()
+tickets = []
+def take():
+    tickets.append(0)
+    assert 1 == len(tickets)
+"""
+    assert "3 runs" in fuzzed(load("", test, name).Test, 3)
+
+
+@spellings("calls")
+def test_a_local_variable_of_a_fixture_keeps_no_total_of_an_earlier_test(load, name):
+    program = "calls = 0\ndef call():\n global calls\n calls += 1\n return calls"
+    test = """
+    @after_recovery
+    def counts(self): program.call()
+class Later(Test):
+    @after_recovery
+    def counts(self): assert program.call() > 1
+@pytest.fixture
+def unrelated():
+    NAME = []
+    return NAME
+"""
+    module = load(program, test, name)
+    fuzzed(module.Test, 2)
+    with pytest.raises(CheckFailed, match="counts fails"):
+        fuzzed(module.Later, 2)
+
+
+METRICS = """
+REGISTRY = set()
+def register(name):
+    assert name not in REGISTRY
+    REGISTRY.add(name)
+"""
+
+IMPORTING = """
+    async def boot(self, host): return host.import_private("renamed_service")
+    @after_recovery
+    def is_up(self): assert self.live
+"""
+
+SERVICE = "import renamed_metrics\nrenamed_metrics.register('calls')"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "helper",
+    [
+        "def names(): import renamed_metrics",
+        "def names():\n def inner(): from renamed_metrics import REGISTRY",
+        "class Reader:\n @staticmethod\n def names(): import renamed_metrics",
+        "import contextlib\n@contextlib.contextmanager\ndef names(): import renamed_metrics",
+    ],
+)
+def test_a_helper_must_not_read_the_unused_original_of_a_registry(load, helper):
+    module = load(helper, IMPORTING, metrics=METRICS, service=SERVICE)
+    import_module("renamed_metrics")
+    with pytest.raises(WrongUsage, match=r"from which renamed_program\.\w+ imports"):
+        fuzzed(module.Test)
+
+
+@pytest.mark.slow
+@spellings("renamed_metrics")
+def test_an_attribute_may_have_the_name_of_a_registry(load, name):
+    module = load("def read(node): return node.NAME", IMPORTING, name, metrics=METRICS, service=SERVICE)
+    import_module("renamed_metrics")
+    assert "each host has a copy: renamed_metrics" in fuzzed(module.Test)
