@@ -148,3 +148,14 @@ def stored_reference(name: str) -> str:
     """Return the ``module:name`` under which traces record a scenario, a mutant or a property."""
     module, colon, attribute = name.partition(":")
     return f"{_STORED_MODULE[module]}:{attribute}" if colon and module in _STORED_MODULE else name
+
+
+def without_match_index(action: Any) -> Any:
+    """Return an encoded action as a trace id covers it: without the index that only the model reads."""
+    match action:
+        case {"message": {"type": "RealMessage"} as message}:
+            return {
+                **action,
+                "message": {key: part for key, part in message.items() if key != "match_index_"},
+            }
+    return action

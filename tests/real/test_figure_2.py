@@ -16,7 +16,7 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.report import Report
-from seatrial.checker.trace.file import trace_id
+from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
@@ -196,8 +196,8 @@ def test_responses_without_an_index_keep_their_released_trace(load, serve, param
     """Release 5a2424da gave these ids, once the view also had lead, votes and next."""
     serve(load("rpc"))
     trace = check(SCENARIO, parameters, property="entry-committed").trace
-    actions = json.loads(re.sub(r', "match_index_": \d+', "", json.dumps(trace.actions)))
-    assert released == trace_id(trace.scenario, trace.parameters, trace.mutant, actions)
+    assert released == trace.id
+    assert trace.finding == replay(json.loads(serialize(trace)), driver="./in-process").finding
 
 
 STEPWISE = ("self.commit = index\n", "self.commit = index\n                break\n")

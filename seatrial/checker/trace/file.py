@@ -2,7 +2,7 @@
 
 A trace's id is ``ST-`` and the first 10 characters of base32(sha256(canonical JSON of scenario, parameters,
 mutant and actions)). Canonical JSON is UTF-8 with sorted keys and no whitespace. Step descriptions are not
-part of the id; a replay regenerates them.
+part of the id, because a replay regenerates them. Neither is the ``match_index_`` of a driver's message.
 """
 
 import json
@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, get_args
 import attrs
 from attrs import frozen
 
-from seatrial._compat.stored_names import swap_trace_property
+from seatrial._compat.stored_names import swap_trace_property, without_match_index
 from seatrial._compat.two_names import comparable
 from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
@@ -155,7 +155,7 @@ def trace_id(
         "scenario": scenario,
         "parameters": dict(parameters),
         "mutant": None if mutant is None else mutant.removeprefix("seatrial."),
-        "actions": list(actions),
+        "actions": [*map(without_match_index, actions)],
     }
     return "ST-" + b32encode(sha256(canonical(content).encode()).digest()).decode()[:10]
 
