@@ -29,6 +29,8 @@ class $Node:
         'Announce it.'
         $self.$debug('elected')
         $self.$elected.set()
+    def $reset($self): $self.$count = 0
+    def $flush($self): print($self.$items.pop())
     def $again($self): $self.$again()
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
@@ -53,7 +55,8 @@ PROGRAMS = {
     "logs through a method": ("warning", ACQUIRE, "$node.$debug('elected')"),
     "announces through two methods": ("warning", ACQUIRE, "$node.$won()"),
     "recurses": ("failure", ACQUIRE, "if $term: $node.$again()"),
-    "stores its number": ("warning", ACQUIRE, "$node.$leader = $node.$id"),
+    "resets in a method": ("failure", ACQUIRE, "$node.$reset()"),
+    "logs work in a method": ("failure", "$node.$items.append(1)", ACQUIRE, "$node.$flush()"),
     "sets an event": ("warning", ACQUIRE, "$node.$elected.set()"),
     "leads in a loop": ("warning", "async with $node.$lock:", "    while True: await $sleep(100)"),
     "leads at an event": ("warning", "async with $node.$lock:", "    await $Event().wait()"),
@@ -62,13 +65,12 @@ PROGRAMS = {
     "counts": ("failure", ACQUIRE, "$node.$count += 1"),
     "counts in a method": ("failure", ACQUIRE, "$node.$set()"),
     "returns a string": ("failure", "$node.$leader = 'data'", ACQUIRE, "return $node.$leader"),
-    "copies a field": ("failure", "$node.$count += 1", ACQUIRE, "$node.$leader = $node.$count"),
+    "copies a field": ("failure", ACQUIRE, "$node.$leader = $node.$count"),
     "returns a longer name": ("failure", "$node.$leader = 'n12'", ACQUIRE, "return $node.$leader"),
     "returns its name through a variable": ("warning", ACQUIRE, "$mine = $node.$name", "return $mine"),
     "reads a missing key": ("failure", ACQUIRE, "return {}.get($node.$name)"),
     "clears a list": ("failure", ACQUIRE, "$node.$items.clear()"),
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
-    "appends in a method": ("failure", ACQUIRE, "$node.$info($node.$count)"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
     "returns data": ("failure", ACQUIRE, "return $node.$count"),
     "returned data once": ("failure", ACQUIRE, "return 7 if $term == 1 else None"),
@@ -135,7 +137,7 @@ def test_a_number_that_differs_on_every_host_identifies_it(verdict, spell):
     assert "warning" == verdict(with_ports, spell, call, call)
 
 
-@pytest.mark.parametrize("statement", ["return $node.$id", "$node.$info('elected')"])
+@pytest.mark.parametrize("statement", ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)"])
 def test_an_unclear_program_passes_only_with_a_spelling_that_a_release_accepted(verdict, statement):
     source = FRAME.format(f"{ACQUIRE}; {statement}")
     for spell, expected in ((str, "warning"), (scrambled, "failure")):

@@ -79,16 +79,14 @@ class _Identity:
     def names(self, statement: ast.stmt) -> bool:
         """Return whether a statement is one of them. A local variable that it assigns is noted."""
         match statement:
-            case ast.Assign([ast.Name(name)], value) if self._is_in(value, is_stored=False):
+            case ast.Assign([ast.Name(name)], value) if self._is_in(value):
                 self._variables[name] = self._host
                 return True
-            case ast.Assign([ast.Name() | ast.Attribute()], value):
-                return self._is_in(value, is_stored=True)
-            case ast.Return(value) if value is not None:
-                return self._is_in(value, is_stored=False)
+            case ast.Assign([ast.Name() | ast.Attribute()], value) | ast.Return(value) if value is not None:
+                return self._is_in(value)
         return False
 
-    def _is_in(self, node: ast.expr, *, is_stored: bool) -> bool:
+    def _is_in(self, node: ast.expr) -> bool:
         if not _is_variable(node):
             return False
         value = _value_of(node, self._variables)
@@ -99,7 +97,7 @@ class _Identity:
         return (
             self._mentions_host(value)
             or (is_unique and isinstance(value, str | UUID))
-            or self._is_setting(node, value, is_enough=is_unique or is_stored)
+            or self._is_setting(node, value, is_unique=is_unique)
             or _RELEASED.fullmatch(ast.unparse(node)) is not None
         )
 
@@ -119,31 +117,39 @@ class _Identity:
             return [_value_of(node, {name: peer.app}) for peer in peers]
         return []
 
-    def _is_setting(self, node: ast.expr, value: object, *, is_enough: bool) -> bool:
-        """Return whether a variable is the host's index, or if that `is_enough`, unchanged since ``boot``."""
+    def _is_setting(self, node: ast.expr, value: object, *, is_unique: bool) -> bool:
+        """Return whether a variable is the host's index, or `is_unique` and unchanged since ``boot``."""
         if not isinstance(node, ast.Attribute) or value is None:
             return False
         owner = _value_of(node.value, self._variables)
         if owner is self._host:
             return node.attr == "index"
-        return is_enough and owner is self._host.app and self._settings.get(node.attr) is value
+        return is_unique and owner is self._host.app and self._settings.get(node.attr) is value
 
 
-def _is_announcement(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
+def _is_announcement(statement: ast.stmt, variables: Variables) -> bool:
     match statement:
         case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
             return True
-        case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name) as callee, arguments)):
+    return _logs_or_signals(statement, variables)
+
+
+def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
+    """Return whether a statement writes to a log or sets an event, also through functions of the user."""
+    match statement:
+        case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name) as callee, arguments, keywords)):
+            parts = (node for argument in (*arguments, *keywords) for node in ast.walk(argument))
+            if callers and any(isinstance(node, ast.Call) for node in parts):
+                return False
             function = _value_of(callee, variables)
             if not _is_users(function):
                 return name in _LOGGING or (name == "set" and not arguments)
-            is_released = name in _LOGGING and any(map(_is_message, arguments))
-            return is_released or _only_announces(function, callers)
+            is_released = name in _LOGGING and bool(arguments or keywords) and not callers
+            return is_released or _is_wrapper(function, callers)
     return False
 
 
-def _only_announces(function: Any, callers: tuple[CodeType, ...]) -> bool:
-    """Return whether calling one of the user's functions is the same as making announcements in place."""
+def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
     code = function.__code__
     variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
     if hasattr(function, "__self__") and code.co_argcount:
@@ -151,15 +157,11 @@ def _only_announces(function: Any, callers: tuple[CodeType, ...]) -> bool:
     body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
     if code in callers or not body:
         return False
-    return all(_is_announcement(node, variables, (*callers, code)) for node in body)
+    return all(_logs_or_signals(node, variables, (*callers, code)) for node in body)
 
 
 def _is_docstring(statement: ast.stmt) -> bool:
     return isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
-
-
-def _is_message(node: ast.expr) -> bool:
-    return any(isinstance(item, ast.Constant) and isinstance(item.value, str) for item in ast.walk(node))
 
 
 def _is_users(function: object) -> bool:
