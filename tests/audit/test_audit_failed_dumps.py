@@ -28,6 +28,7 @@ PREAMBLES = [
     "E0101 12:00:00.000000 1 memcache.go:265] couldn't get current server API group list\n",
     "Warning: v1 ComponentStatus is deprecated\n",
     "+ kubectl get all -A\n",
+    "Thu Dec 31 07:00:00 UTC 2026\n",
     "No resources found\n",
     json.dumps(as_list([]), indent=4) + "\n",
     yaml.safe_dump(as_list([])),
@@ -72,6 +73,7 @@ def test_failure_of_the_api_is_noticed(tmp_path):
 
 def test_json_or_yaml_without_data_is_noticed(tmp_path):
     assert [] == harmless(tmp_path, DATA_NAMES, NO_DATA)
+    assert [] == harmless(tmp_path, ["all.txt"], ["", "bash: kubectl: command not found\n"])
 
 
 @pytest.mark.parametrize("value", [as_list([BUDGET]), BUDGET], ids=["list", "object"])
@@ -93,6 +95,30 @@ def test_failed_dump_makes_the_verdict_undetermined(tmp_path):
 
 def test_refusal_of_another_kind_is_harmless_under_its_name(tmp_path):
     assert [] == harmful(tmp_path, ["secrets.json", "secrets.txt", "secrets.yaml.gz -"], [FORBIDDEN])
+
+
+def test_other_files_may_be_empty_invalid_or_errors(tmp_path):
+    names = ["events.json", "chart/templates/config.yaml", "redis/redis.json", "en.json.gz -", "top.txt"]
+    texts = ["", "# Defaults\n", "{{- toYaml .Values | nindent 2 }}", '{"error": "dial tcp: refused"}']
+    assert [] == harmful(tmp_path, names, [*texts, "error: Metrics API not available\n"])
+
+
+def test_failure_of_any_request_is_noticed_under_any_name(tmp_path):
+    texts = [*KUBECTL_ERRORS[1:3], *KUBECTL_ERRORS[4:], json.dumps(STATUS), yaml.safe_dump(STATUS)]
+    assert [] == harmless(tmp_path, ["prod.json", "monday.txt", "shop.yaml.gz -"], texts)
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("pdb.json", '{"name": "web", "namespace": "default", "minAvailable": 2}'),
+        ("pdb.json", '{"success": false}'),
+        ("pdb.csv", "NAMESPACE,PDB,ALLOWED\ndefault,web,0\n"),
+        ("quotas.yaml", "exit_code: 1\n"),
+    ],
+)
+def test_other_data_about_a_missing_kind_that_can_refuse_pods_prevents_a_pass(tmp_path, name, text):
+    assert [] == harmless(tmp_path, [name, f"{name}.gz -"], [text])
 
 
 def test_collector_may_fail_to_list_another_kind(tmp_path):

@@ -21,6 +21,10 @@ DUMP_AGAIN = "dump the cluster with the command in seatrial audit --help"
 
 WEBHOOK_KINDS = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 POLICY_KINDS = ("MutatingAdmissionPolicy", "ValidatingAdmissionPolicy")
+REFUSING_KINDS = frozenset(
+    {"PodDisruptionBudget", "ResourceQuota", "LimitRange", *WEBHOOK_KINDS, *POLICY_KINDS}
+)
+"""The kinds that can refuse an eviction or a new pod, and that a cluster need not have."""
 _ADMISSION_KINDS = (*WEBHOOK_KINDS, *POLICY_KINDS, *(f"{kind}Binding" for kind in POLICY_KINDS))
 
 GROUPS = {

@@ -15,7 +15,7 @@ from typing import IO, Any
 
 from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.objects import built_in_items
+from seatrial.audit.dump.objects import REFUSING_KINDS, built_in_items
 from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects
 from seatrial.core.errors import WrongUsage
@@ -62,7 +62,8 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
     kind = relevance.promised_kind(file)  # a table may have its kind only in its path
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
         return True
-    if may_replace_objects(file, text):
+    is_empty = relevance.is_null(text) or text.startswith("No resources found")
+    if may_replace_objects(file, text) or (kind in REFUSING_KINDS and not (is_empty or "items" in text)):
         return True
     is_collected = relevance.is_data(file) or (relevance.looks_collected(text) and (kind or text.strip()))
     if not is_collected or relevance.is_null(text):

@@ -52,13 +52,11 @@ _SIGN = re.compile("|".join(rf'\b{path.rpartition(".")[2]}"?:' for path in SIGNS
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
-_RESERVED = (
-    "cluster-resources/*/*",
-    "cluster-resources/*-errors.json",
-    "nodes/*/sensors.json",
-    "pod_network_connectivity_check/*",
+_GENERAL = re.compile(
+    r"(?:all|cluster|dumps?|everything|export|get|k8s|kubectl|kubernetes|more|objects|out|output|resources"
+    r"|state|workloads|[\W\d_])*"
 )
-"""Where collectors put one known thing, so an empty file or an error concerns no other kind."""
+"""A name that says nothing of a subject, so that a dump of several kinds may have it."""
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
 _OBJECTS = re.compile(r"""^(?:- |[\[{][\[{\s]{0,20})?"?(?:apiVersion|kind|items|metadata)"?:""", re.MULTILINE)
 _LIST = re.compile(
@@ -70,12 +68,19 @@ _FAILURE = re.compile(
     r'|deadline exceeded)\b(?!"?:\s*(?:0\b|null|false|\[\]|\{\}|""))',
     re.IGNORECASE,
 )
-_PREAMBLE = re.compile(r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]).*\n)*")
-"""What may precede the output of kubectl: its log and warnings, and a script's headings and commands."""
+_PREAMBLE = re.compile(r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]|[\w ,-]{0,20}\d\d:\d\d:\d\d).*\n)*")
+"""What may precede the output of kubectl: its log and warnings, and what a script prints."""
+_FAILED_REQUEST = re.compile(
+    r"""(?:error: |Error from server).*(?:Unauthorized|logged in|\): unknown$)|The connection to the server"""
+    r"""|Unable to connect to the server|(?s:\W*(?:apiVersion|kind|code)\b.*\bkind"?:\s*"?Status\b)"""
+    r"""|\W*kind"?:\s*"?Status\b""",
+    re.MULTILINE,
+)
+"""An error that any request may get, so that it does not show which kinds are missing."""
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
 """Where an event or an autoscaler names the kind of another object."""
-_REFUSED = re.compile(r'(?:cannot (?:list|get) (?:resource \\?")?|\(get )(\w+)')
+_REFUSED = re.compile(r'(?:cannot (?:list|get) (?:resource \\?")?|\(get )(\w+)\b(?!\.metrics)')
 
 
 def resource_name(path: PurePath) -> str:
@@ -177,12 +182,16 @@ def promises_objects(file: BundleFile) -> bool:
 
 
 def may_be_dump(file: BundleFile, text: str) -> bool:
-    """Return whether a file is meant to be JSON or YAML, or starts like the output of a request."""
-    if any(map(file.path.match, _RESERVED)) and not kind_in_path(file):
-        return False
+    """Return whether a file may be the answer to a request for objects, although its path promises none."""
     output = _PREAMBLE.sub("", text, count=1)
-    is_output = KUBECTL_ERROR.match(output) or _OBJECTS.match(output)
-    return bool(is_data(file) or is_output) and not is_of_other_kind(file, text)
+    if is_of_other_kind(file, text):
+        return False
+    if _GENERAL.fullmatch(file.path.name.partition(".")[0].lower()):
+        has_failed = KUBECTL_ERROR.search(text) or "kubectl: " in output.partition("\n")[0]
+        is_empty = not text.strip() and not file.path.name.startswith("out")  # many commands print nothing
+        return bool(is_data(file) or has_failed or is_empty or _OBJECTS.match(output))
+    is_named_failure = is_data(file) and kind_in_path(file) and reports_failure(text)
+    return bool(is_named_failure or _FAILED_REQUEST.match(output))
 
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:

@@ -5,15 +5,11 @@ from collections.abc import Iterator, Sequence
 
 from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.dump.jobs import DEFAULT_BACKOFF_LIMIT
-from seatrial.audit.dump.objects import POLICY_KINDS, WEBHOOK_KINDS
+from seatrial.audit.dump.objects import REFUSING_KINDS, WEBHOOK_KINDS
 from seatrial.audit.dump.pod_spec import PACKING_SCHEDULER
 from seatrial.audit.dump.sources import INITIAL_NAMESPACES, Dump, has_only_openshift
 from seatrial.audit.listing import some_of
 from seatrial.support.text import plural
-
-_REFUSING_KINDS = frozenset(
-    {"PodDisruptionBudget", "ResourceQuota", "LimitRange", "Namespace", *WEBHOOK_KINDS, *POLICY_KINDS}
-)
 
 
 def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) -> Iterator[str]:
@@ -68,7 +64,7 @@ def unrefuted_manifests(dump: Dump) -> Iterator[str]:
         name = item["metadata"].text("name")
         is_dumped = (item["metadata"].text("namespace"), name) in dump.objects[kind]
         has_status = any(item["status"].content.values())
-        can_refuse = kind.removesuffix("Binding") in _REFUSING_KINDS
+        can_refuse = kind.removesuffix("Binding") in {*REFUSING_KINDS, "Namespace"}
         if (has_status and not is_dumped) or (can_refuse and not dump.has(kind)):
             yield f"{kind} {name}"
 

@@ -12,6 +12,7 @@ from seatrial.audit.dump.documents import Source, name_of, parse_documents, read
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import (
     DUMP_AGAIN,
+    REFUSING_KINDS,
     Objects,
     add_objects,
     built_in_items,
@@ -41,6 +42,7 @@ class Dump:
         listed: The kinds of which it has a list, even an empty one.
         skipped: The files of its directories that are not part of it.
         described: For each kind, a file that is named after it but holds other text, such as a table.
+        promised: For each kind, a file that is named after it but holds data of an unknown form.
         warnings: Signs that it is incomplete.
         is_damaged: Whether they show that it lacks whole lists.
         has_manifests: Whether a file was skipped because its objects have no uid.
@@ -56,6 +58,7 @@ class Dump:
     listed: set[str] = Factory(set)
     skipped: list[str] = Factory(list)
     described: dict[str, str] = Factory(dict)
+    promised: dict[str, str] = Factory(dict)
     warnings: list[str] = Factory(list)
     is_damaged: bool = False
     has_manifests: bool = False
@@ -100,6 +103,9 @@ def read_dump(sources: Iterable[Source]) -> Dump:
                 f"{file} holds something other than Kubernetes objects, and no other file has a {kind}; "
                 f"{DUMP_AGAIN}, or remove the file if it is unrelated"
             )
+    for kind, file in dump.promised.items():
+        if kind in REFUSING_KINDS and not dump.has(kind):
+            dump.add_damage(f"{file} may describe a {kind}, but no file has one as JSON or YAML")
     _compare_tables(dump)
     _compare_inventories(dump)
     return dump
@@ -171,6 +177,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     for layer in (layers[number] for number in range(1, depth + 1)):
         dump.listed |= layer.listed
         dump.described |= layer.described
+        dump.promised |= layer.promised
         dump.mentioned |= layer.mentioned
         dump.running |= layer.running
         dump.empty_pod_lists += layer.empty_pod_lists
@@ -294,6 +301,7 @@ def _note_other_text(dump: Dump, file: BundleFile, text: str, subject: str) -> N
     is_failure = not rows and relevance.reports_failure(text)
     if not (rows or is_failure) and relevance.promised_kind(file):
         dump.mentioned |= dict.fromkeys(bare_names(text, subject), file.name)
+        dump.promised[subject] = file.name
     if is_failure or any(kind == subject for kind, _, _ in rows):
         dump.described[subject] = file.label
     if is_failure and (relevance.promised_kind(file) or relevance.is_data(file)):
