@@ -1,8 +1,9 @@
 """``seatrial simulate``: look for violations with random runs."""
 
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -20,6 +21,7 @@ from seatrial.cli.options import (
     WEIGHT,
     addition_options,
     case_options,
+    language_option,
     never_option,
     report_options,
 )
@@ -28,6 +30,10 @@ from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
+from seatrial.render.language import ENGLISH
+
+if TYPE_CHECKING:
+    from seatrial.checker.narration.narrative import Narrative
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
@@ -70,6 +76,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 @case_options
 @addition_options
 @verbose_report_option
+@language_option
 @report_options()
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
@@ -93,6 +100,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     open_checkpoint: CheckpointOpener | None,
     *,
     verbose: bool = False,
+    language: str | None = None,
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
@@ -151,14 +159,14 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             memory=max_memory and max_memory * 2**20,
         )
     step = after_simulation(report, is_saved=output is not None)
-    publish(
-        report.as_json(),
-        lambda narrative: with_next_step(render_simulation(report, narrative, verbose=verbose), step),
-        form,
-        output,
-        report.trace,
-        summary=None if verbose else lambda narrative: summarize_simulation(report, narrative, step=step),
-    )
+    chosen = language or ENGLISH
+
+    def text(narrative: "Narrative | None") -> str:
+        rendered = render_simulation(report, narrative, verbose=verbose, language=chosen)
+        return with_next_step(rendered, step, chosen)
+
+    summary = None if verbose else partial(summarize_simulation, report, step=step, language=chosen)
+    publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
     return report.exit_code
 
 

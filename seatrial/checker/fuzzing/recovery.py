@@ -24,6 +24,7 @@ from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 from seatrial.core.recovery import Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
+from seatrial.support.text import Identifier, joined, say
 
 
 @frozen
@@ -60,13 +61,16 @@ class Unmet:
 
     def __str__(self) -> str:
         if self.is_unsafe:
-            return f"{self.property}: {self.message}"
+            return say("{}: {}", Identifier(self.property), self.message)
         if self.failure is not None and self.is_violation:
             phases = [text for _, text in self.failure.captions]
-            return f"{self.property}: {'; '.join([*phases, self.message])}"
-        return (
-            f"{self.property} is still unmet {self.fair_steps:,} fair steps after all faults were repaired: "
-            f"{self.message} (bounded evidence, not a proof)"
+            return say("{}: {}", Identifier(self.property), joined("; ", [*phases, self.message]))
+        return say(
+            "{} is still unmet {} fair steps after all faults were repaired: {} "
+            "(bounded evidence, not a proof)",
+            Identifier(self.property),
+            f"{self.fair_steps:,}",
+            self.message,
         )
 
 

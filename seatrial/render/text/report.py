@@ -95,10 +95,13 @@ def _report_lines(
 
 def headline(report: Report, verdict: str | None = None) -> str:
     """Return the subject of a report and its verdict, or another wording of that."""
-    case = report.case
+    return say("{}: {}", subject_of(report.case), verdict or _verdict(report))
+
+
+def subject_of(case: Case) -> str:
+    """Return the name of a scenario, with its mutant."""
     name = Identifier(case.name)
-    subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
-    return say("{}: {}", subject, verdict or _verdict(report))
+    return say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
 
 
 def remarks(report: Report) -> list[str]:

@@ -1,6 +1,6 @@
 """Render the results of ``seatrial simulate`` and ``seatrial zoo --by simulation``."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
@@ -13,10 +13,11 @@ from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
-from seatrial.render.language import ENGLISH
+from seatrial.render.language import ENGLISH, Glossed, localize
 from seatrial.render.lines import (
     format_pairs,
     format_parameters,
+    grid_lines,
     itemized,
     label_of,
     paragraph,
@@ -24,71 +25,112 @@ from seatrial.render.lines import (
     terminal_width,
 )
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import scope_lines, suggest_never
+from seatrial.render.text.report import scope_lines, subject_of, suggest_never
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
-from seatrial.support.text import joined, listed, plural, say
+from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 
 def render_simulation(
-    report: SimulationReport, narrative: Narrative | None = None, *, verbose: bool = False
+    report: SimulationReport,
+    narrative: Narrative | None = None,
+    *,
+    verbose: bool = False,
+    language: str = ENGLISH,
 ) -> str:
     """Return a simulation report as text: the verdict, then the counterexample, then statistics."""
-    return "\n".join(_lines(report, narrative, verbose=verbose))
+    lines = [*_findings(report, narrative, language, verbose=verbose)]
+    if _has_failed(report):
+        lines += ["", localize(say("Statistics:"), language)]
+    for line in _statistics(report, verbose=verbose):
+        lines += paragraph(line, "  ", language=language)
+    return "\n".join(lines)
 
 
 def summarize_simulation(
-    report: SimulationReport, narrative: Narrative | None = None, *, step: str | None
+    report: SimulationReport,
+    narrative: Narrative | None = None,
+    *,
+    step: str | None,
+    language: str = ENGLISH,
 ) -> list[tuple[str, str | None]]:
     """Return the short form of a report, for a terminal. `step` says what to try next."""
-    simulation = report.simulation
-    verdict, *rest = _findings(report, narrative, verbose=False)
-    tried = []
-    if simulation.runs:
-        values = report.case.scenario.display_values(report.case.parameters)
-        labelled = {label_of(report.case.scenario, name): value for name, value in values.items()}
-        parameters = _in_words(labelled) or "no parameters"
-        runs = plural(simulation.runs, "random run")
-        length = plural(report.plan.steps, "step")
-        tried.append(f"{runs} of up to {length} (seed {report.plan.seed}), with {parameters}")
-    if report.wide is not None:
-        runs = plural(report.wide.simulation.runs, "more run")
-        tried.append(f"{runs} with larger bounds: {_in_words(size_bounds(report.wide.case))}")
-    if report.macro_searches:
-        tried.append("a search in which most messages arrive at once")
-    gaps = ["whether there are other bugs, because the runs stop at the first"]
+    verdict, *rest = _findings(report, narrative, language, verbose=False)
+    gaps: list[str] = [say("whether there are other bugs, because the runs stop at the first")]
     notes = [_describe_shrinking(report)] if report.shortened else []
-    if report.trace is None and simulation.unmet is None:
+    if not _has_failed(report):
         gaps = [*_gaps(report)]
         notes = [*_recoveries(report), *([describe_survivor(report.rule_calls)] if report.rule_calls else [])]
     if report.verdict is Verdict.VACUOUS:
-        step = joined(
-            "; ", ("run seatrial check to see which bounds are too small", suggest_never(report.unexercised))
-        )
+        advice = say("run seatrial check to see which bounds are too small")
+        step = joined("; ", (advice, suggest_never(report.unexercised)))
     details = [
-        *itemized(say("tried: {}", joined("; ", tried)), ENGLISH),
-        *(line for note in notes for line in paragraph(note, "  ")),
+        *itemized(say("tried: {}", joined("; ", _tried(report))), language),
+        *(line for note in notes for line in paragraph(note, "  ", language=language)),
     ]
-    caveats = itemized(say("not checked: {}", joined("; ", gaps)), ENGLISH)
-    steps = itemized(say("next: {}", step or "add --verbose for the full report"), ENGLISH)
+    caveats = itemized(say("not checked: {}", joined("; ", gaps)), language)
+    steps = itemized(say("next: {}", step or say("add --verbose for the full report")), language)
     return [
         (verdict, "red" if report.verdict is Verdict.VIOLATED else "yellow"),
-        *((line, None) for line in (*rest, "", *details)),
+        *((line, None) for line in (*rest, *_bounds_table(report, language), "", *details)),
         *((line, "yellow") for line in caveats),
         *((line, "cyan") for line in steps),
     ]
 
 
-def _in_words(bounds: Mapping[str, int | str | None]) -> str:
-    return format_pairs({name: "unlimited" if value is None else value for name, value in bounds.items()})
+def _has_failed(report: SimulationReport) -> bool:
+    return report.trace is not None or report.simulation.unmet is not None
+
+
+def _runs_in_words(count: int) -> str:
+    return say("{} run" if count == 1 else "{} runs", f"{count:,}")
+
+
+def _steps_in_words(count: int) -> str:
+    return say("{} step" if count == 1 else "{} steps", f"{count:,}")
+
+
+def _more_runs(count: int) -> str:
+    return say("{} more run" if count == 1 else "{} more runs", f"{count:,}")
+
+
+def _seconds(seconds: float) -> str:
+    return say("{} s", f"{seconds:.2f}")
+
+
+def _names(names: Iterable[str]) -> str:
+    return joined(", ", map(Identifier, names))
+
+
+def _tried(report: SimulationReport) -> Iterator[str]:
+    if count := report.simulation.runs:
+        runs = say("{} random run" if count == 1 else "{} random runs", f"{count:,}")
+        yield say("{} of up to {} (seed {})", runs, _steps_in_words(report.plan.steps), report.plan.seed)
+    if report.wide is not None:
+        yield say("{} with the larger bounds", _more_runs(report.wide.simulation.runs))
+    if report.macro_searches:
+        yield say("a search in which most messages arrive at once")
+
+
+def _bounds_table(report: SimulationReport, language: str) -> list[str]:
+    """Return each parameter with its meaning, and with its value in the wide runs if there were any."""
+    scenario = report.case.scenario
+    meanings = {parameter.name: parameter.description for parameter in scenario.parameters}
+    cases = [report.case, *([report.wide.case] if report.wide else [])]
+    columns = [scenario.display_values(case.parameters) for case in cases]
+    rows = [[say("parameter"), say("value"), *([say("larger")] if report.wide else []), say("meaning")]]
+    for name in columns[0]:
+        values = (say("any") if column.get(name) is None else Identifier(column[name]) for column in columns)
+        rows.append([Identifier(label_of(scenario, name)), *values, meanings.get(name, "")])
+    return ["", *grid_lines(rows, language)] if columns[0] else []
 
 
 def _gaps(report: SimulationReport) -> Iterator[str]:
-    yield "the runs that chance did not choose, so a bug may remain"
+    yield say("the runs that chance did not choose, so a bug may remain")
     if off := faults_never_taken(report.case, report.plan.weights):
-        yield f"these faults, which were off: {', '.join(off)}"
+        yield say("these faults, which were off: {}", _names(off))
     if missed := _missed_witnesses(report):
-        yield f"these situations, which no run reached: {', '.join(missed)}"
+        yield say("these situations, which no run reached: {}", _names(missed))
 
 
 def _missed_witnesses(report: SimulationReport) -> list[str]:
@@ -96,45 +138,43 @@ def _missed_witnesses(report: SimulationReport) -> list[str]:
     return [name for name, count in report.simulation.witnesses.items() if not count and not wide.get(name)]
 
 
-def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
-    yield from _findings(report, narrative, verbose=verbose)
-    if report.trace is not None or report.simulation.unmet is not None:
-        yield "\nStatistics:"
-    for line in _statistics(report, verbose=verbose):
-        yield from paragraph(line, "  ")
-
-
-def _findings(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
+def _findings(
+    report: SimulationReport, narrative: Narrative | None, language: str, *, verbose: bool
+) -> Iterator[str]:
     simulation = report.simulation
-    with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
-    yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
+    yield from paragraph(
+        say("{}: {}", subject_of(report.case), _verdict(report)), "", "  ", language=language
+    )
     for remark in report.case.remarks():
-        yield from paragraph(remark, "  ")
+        yield from paragraph(remark, "  ", language=language)
     checks_availability = simulation.recovery is not None and simulation.recovery.procedure.settle is not None
-    yield from scope_lines(report.case, has_trace=report.trace is not None or checks_availability)
+    yield from scope_lines(report.case, language, has_trace=report.trace is not None or checks_availability)
     if simulation.unmet is not None and report.trace is None:
-        yield f"\n{render_unmet(simulation.unmet)}"
+        yield f"\n{render_unmet(simulation.unmet, language)}"
     if report.trace is not None:
-        trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
+        trace = render_trace(report.trace, report.case.scenario, narrative, language, verbose=verbose)
         yield f"\n{trace}"
 
 
 def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
-    simulation = report.simulation
-    yield f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}"
-    if simulation.runs:
+    yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters))
+    if report.simulation.runs:
         yield from _runs(report, verbose=verbose)
     for search in report.macro_searches:
-        end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
-        yield (
-            f"macro-step search, delayed messages: {search.late}; {search.states:,} states, "
-            f"depth {search.depth}, "
-            f"{search.seconds:.2f} s{end}"
+        yield say(
+            "macro-step search, delayed messages: {}; {} states, depth {}, {}{}",
+            search.late,
+            f"{search.states:,}",
+            search.depth,
+            _seconds(search.seconds),
+            say(" (stopped at {})", search.stopped_by) if search.stopped_by else "",
         )
     yield from _scope(report)
     if report.verdict is Verdict.VACUOUS:
-        yield f"run seatrial check to see which bounds may be too small; {suggest_never(report.unexercised)}"
-    if report.trace is None and simulation.unmet is None:
+        yield say(
+            "run seatrial check to see which bounds may be too small; {}", suggest_never(report.unexercised)
+        )
+    if not _has_failed(report):
         yield from _recoveries(report)
     if report.shortened is not None:
         yield _describe_shrinking(report)
@@ -148,33 +188,36 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
     goals = [prop.name for prop in report.case.liveness]
     goals += own.get("met", recovery.goals if recovery else ())
     if goals:
-        status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
+        status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
         if report.plan.recovery_steps:
             checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
             met = checks - simulation.inconclusive
-            status = f"met after {met:,} of {checks:,} recoveries (bounded evidence, not a proof)"
-            status += ", and the others were inconclusive" if simulation.inconclusive else ""
-        yield f"{status}: {', '.join(dict.fromkeys(goals))}"
+            status = say(
+                "met after {} of {} recoveries (bounded evidence, not a proof)", f"{met:,}", f"{checks:,}"
+            )
+            status = (
+                say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
+            )
+        yield say("{}: {}", status, _names(dict.fromkeys(goals)))
     if unchecked := own.get("never_owed"):
-        yield f"recovery goals that were never checked: {', '.join(unchecked)}"
+        yield say("recovery goals that were never checked: {}", _names(unchecked))
     if violated := own.get("violated_beyond_bounds"):
-        yield f"violated only in recoveries beyond the bounds: {', '.join(violated)}"
+        yield say("violated only in recoveries beyond the bounds: {}", _names(violated))
 
 
 def _scope(report: SimulationReport) -> Iterator[str]:
     """Describe the wide runs and, if no run failed, what the runs could not have found."""
     if report.wide is not None:
         wide = report.wide.simulation
-        runs = plural(wide.runs, "more run")
-        bounds = format_pairs(size_bounds(report.wide.case))
-        end = f" (stopped: {wide.stopped_by})" if wide.stopped_by else ""
-        yield f"wide bounds: {bounds}; {runs}, {plural(wide.steps, 'step')}, {wide.seconds:.2f} s{end}"
+        sizes = clauses(_more_runs(wide.runs), _steps_in_words(wide.steps), _seconds(wide.seconds))
+        end = say(" (stopped: {})", wide.stopped_by) if wide.stopped_by else ""
+        yield say("wide bounds: {}; {}{}", format_pairs(size_bounds(report.wide.case)), sizes, end)
         first = report.simulation.witnesses
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
-            yield f"witnesses reached only with wide bounds: {', '.join(reached)}"
-    if report.trace is None and report.simulation.unmet is None:
+            yield say("witnesses reached only with wide bounds: {}", _names(reached))
+    if not _has_failed(report):
         if off := faults_never_taken(report.case, report.plan.weights):
-            yield f"faults that were off: {', '.join(off)}"
+            yield say("faults that were off: {}", _names(off))
         if calls := report.rule_calls:
             yield describe_survivor(calls)
 
@@ -182,56 +225,66 @@ def _scope(report: SimulationReport) -> Iterator[str]:
 def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
     """Describe the number and coverage of the random runs. `verbose` adds the speed and the frequencies."""
     simulation = report.simulation
-    rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if verbose and simulation.seconds else ""
-    runs = plural(simulation.runs, "run")
-    yield (
-        f"{runs} of up to {plural(report.plan.steps, 'step')}, "
-        f"{plural(simulation.steps, 'step')} in all, "
-        f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})"
+    time = _seconds(simulation.seconds)
+    if verbose and simulation.seconds:
+        time = say("{}, {} steps/s", time, f"{simulation.steps / simulation.seconds:,.0f}")
+    yield say(
+        "{} of up to {}, {} in all, {} ({})",
+        _runs_in_words(simulation.runs),
+        _steps_in_words(report.plan.steps),
+        _steps_in_words(simulation.steps),
+        time,
+        _describe_sampling(report),
     )
     if verbose:
-        taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
-        yield f"actions taken: {taken}"
+        yield say(
+            "actions taken: {}", _names(f"{name} {count:,}" for name, count in simulation.kinds.items())
+        )
     reached = {name: count / simulation.runs for name, count in simulation.witnesses.items() if count}
     if reached:
-        shares = ", ".join(f"{name} in {share:.1%}" for name, share in reached.items())
-        names = f"{shares} of the runs" if verbose else ", ".join(reached)
-        yield f"witnesses reached: {names}"
+        shares = (say("{} in {}", Identifier(name), f"{share:.1%}") for name, share in reached.items())
+        names = say("{} of the runs", joined(", ", shares)) if verbose else _names(reached)
+        yield say("witnesses reached: {}", names)
     missed = _missed_witnesses(report)
     if missed and report.trace is None:
-        yield f"witnesses not reached: {', '.join(missed)}"
+        yield say("witnesses not reached: {}", _names(missed))
 
 
 def _describe_sampling(report: SimulationReport) -> str:
     """Describe the strategy, seed and weights used to choose actions."""
-    text = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
+    parts = [say("strategy {}, seed {}", Identifier(report.plan.strategy.value), report.plan.seed)]
     alternate = {} if report.plan.strategy is Strategy.FAILURES else report.default_weights
-    for when, weights in (("weights", report.plan.weights), ("in every other run", alternate)):
+    for when, weights in ((say("weights"), report.plan.weights), (say("in every other run"), alternate)):
         if weights:
-            text += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
-    return text
+            parts.append(
+                say("{}: {}", when, _names(f"{kind} {factor:g}" for kind, factor in weights.items()))
+            )
+    return joined("; ", parts)
 
 
 def _verdict(report: SimulationReport) -> str:
     unmet = report.simulation.unmet
+    run = report.simulation.failed_run
     if unmet is not None and report.verdict is Verdict.VIOLATED:
-        return f"VIOLATED: {unmet} (in the recovery after run {report.simulation.failed_run})."
+        return say("VIOLATED: {} (in the recovery after run {}).", unmet, run)
     if report.trace is not None:
-        run = report.simulation.failed_run
-        where = "a short search after the runs" if run is None else f"run {run}"
+        where = say("a short search after the runs") if run is None else say("run {}", run)
         if report.found_by_macro_steps:
-            where = "the macro-step search"
+            where = say("the macro-step search")
         elif report.wide is not None:
-            where = f"run {report.wide.simulation.failed_run} with wide bounds"
-        return f"VIOLATED: {report.trace.property}, in {where}."
-    if report.simulation.unmet is not None:
-        return f"INCOMPLETE. In run {report.simulation.failed_run}, {report.simulation.unmet}."
+            where = say("run {} with wide bounds", report.wide.simulation.failed_run)
+        return say("VIOLATED: {}, in {}.", Glossed(report.trace.property), where)
+    if unmet is not None:
+        return say("INCOMPLETE. In run {}, {}.", run, unmet)
+    missing = listed(map(Identifier, report.unexercised))
     if report.verdict is Verdict.VACUOUS:
-        return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.unexercised)}."
+        return say("VACUOUS. No run violated a property, but this never occurred: {}.", missing)
     last = report.wide.simulation if report.wide and report.interrupted else report.simulation
-    reason = f" ({last.stopped_by})" if last.stopped_by else ""
-    missing = f" Never occurred: {listed(report.unexercised)}." if report.unexercised else ""
-    return f"INCOMPLETE{reason}. No run violated a property, but random runs are not exhaustive.{missing}"
+    return say(
+        "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.{}",
+        say(" ({})", last.stopped_by) if last.stopped_by else "",
+        say(" Never occurred: {}.", missing) if missing else "",
+    )
 
 
 def _describe_shrinking(report: SimulationReport) -> str:
@@ -239,13 +292,13 @@ def _describe_shrinking(report: SimulationReport) -> str:
     shortened = report.shortened
     assert shortened is not None
     assert report.trace is not None
-    text = f"the run failed after {plural(shortened.found, 'step')}; shrunk to {shortened.shrunk}"
+    text = say("the run failed after {}; shrunk to {}", _steps_in_words(shortened.found), shortened.shrunk)
     if not shortened.shortest:
-        reason = f"the search for a shorter run stopped at {shortened.stopped_by}"
-        return f"{text}, which may not be the shortest: {reason}"
+        reason = say("the search for a shorter run stopped at {}", shortened.stopped_by)
+        return say("{}, which may not be the shortest: {}", text, reason)
     if len(report.trace.actions) < shortened.shrunk:
-        return f"{text}; a search found {len(report.trace.actions)}, the shortest within the bounds"
-    return f"{text}, which a search proved the shortest within the bounds"
+        return say("{}; a search found {}, the shortest within the bounds", text, len(report.trace.actions))
+    return say("{}, which a search proved the shortest within the bounds", text)
 
 
 TABLE_WIDTH = 250

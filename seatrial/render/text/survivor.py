@@ -2,18 +2,24 @@
 
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.render.phrases import describe_deviation
+from seatrial.support.text import Identifier, joined, say
 
 
 def describe_survivor(calls: RuleCalls) -> str:
     """Say whether each mutated rule ever disagreed with the correct one."""
     if calls.parts:
-        return "; ".join(map(describe_survivor, calls.parts))
-    subject = f"the mutated rule {calls.rule}"
+        return joined("; ", map(describe_survivor, calls.parts))
+    rule = Identifier(calls.rule)
     if not calls.calls:
-        return f"{subject} was never called, so the runs did not test it"
+        return say("the mutated rule {} was never called, so the runs did not test it", rule)
     if calls.first is None:
-        return f"{subject} always agreed with the correct rule, so the runs did not test the change"
-    return (
-        f"{subject} differed from the correct rule, but no run violated a property; "
-        f"first difference: {describe_deviation(calls.first)}"
+        return say(
+            "the mutated rule {} always agreed with the correct rule, so the runs did not test the change",
+            rule,
+        )
+    return say(
+        "the mutated rule {} differed from the correct rule, but no run violated a property; "
+        "first difference: {}",
+        rule,
+        describe_deviation(calls.first),
     )
