@@ -60,6 +60,7 @@ def test_examples(path, monkeypatch, tmp_path):
     assert not failures, failures
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*The scenario has no properties:seatrial.ModelWarning")
 def test_examples_of_the_semantics_page(monkeypatch):
     page = Path(__file__).parents[1] / "docs/reference/semantics.md"

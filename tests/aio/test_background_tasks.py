@@ -130,9 +130,7 @@ def from_a_timer(host):
     asyncio.get_running_loop().call_later(0.2, forgotten, host)
 
 
-@pytest.mark.slow_except(
-    "heartbeat", "in_a_group", "swallowed", "forgotten", "logged_by_a_callback", "from_a_timer"
-)
+@pytest.mark.slow_except("in_a_group")
 @pytest.mark.parametrize(
     "start",
     [
@@ -218,6 +216,7 @@ async def awaited_and_handled(host):
     await asyncio.Future()
 
 
+@pytest.mark.slow_except("beat")
 @pytest.mark.parametrize(
     "start",
     [
@@ -480,6 +479,7 @@ def logging_with(report, error=AttributeError, **settings):
     return program(loop, **settings)
 
 
+@pytest.mark.slow_except("debug")
 @pytest.mark.parametrize(
     "report",
     [LOG.exception, LOG.debug, print, traceback.print_exception, lambda error: LOG.warning("failed")],

@@ -32,6 +32,7 @@ class Transfers(FuzzAsyncio):
 CROSSING = Call(1, "transfer", "n1", {"source": "0"}), Call(1.001, "transfer", "n1", {"source": "1"})
 
 
+@pytest.mark.slow
 def test_a_deadlock_fails_and_shows_where_each_task_waits(tmp_path):
     with pytest.raises(CheckFailed, match="The operation transfer never finishes") as failed:
         fuzzed(Transfers, 100, traces=tmp_path)
@@ -330,6 +331,7 @@ def test_a_cycle_of_tasks_fails_after_a_lost_message(name):
     assert "tasks wait for each other in a cycle" == run(test, WRITES[0], LOSS).failure.title
 
 
+@pytest.mark.slow_except("relock-Condition")
 @pytest.mark.parametrize("kind", [asyncio.Lock, asyncio.Condition, lambda: asyncio.BoundedSemaphore(2)])
 @pytest.mark.parametrize("function", [relock, lock_in_a_subtask])
 def test_a_cycle_through_a_lock_fails_after_a_lost_message(function, kind):

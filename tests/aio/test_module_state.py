@@ -236,6 +236,7 @@ def test_a_fake_does_not_excuse_the_programs_store(load):
         fuzzed(load("STORE = {}", test).Test)
 
 
+@pytest.mark.slow_except("program.N")
 @pytest.mark.parametrize("expression", ["program.N", "program.total()"])
 def test_an_inspected_variable_adds_up_but_no_verdict_depends_on_that(load, expression):
     program = COUNTERS["global"] + "\ndef total(): return N"
@@ -274,6 +275,7 @@ def test_a_program_that_pip_installed_from_a_directory_is_restored(load, tmp_pat
     assert "3 runs" in fuzzed(load("from state_installed import count", COUNTING).Test, 3)
 
 
+@pytest.mark.slow
 def test_totals_are_left_for_any_reader_but_not_for_later_runs(load):
     program = """
 LOG = []

@@ -124,6 +124,7 @@ def test_a_stream_is_disturbed_but_complete(fault):
         assert not [time for time, _ in reads if fault.at < time < fault.at + fault.seconds]
 
 
+@pytest.mark.slow_except("split+loss")
 @pytest.mark.parametrize("kinds", [*combinations(["split", "delay", "loss", "partition"], 2)], ids="+".join)
 def test_a_busy_stream_catches_up_soon_after_the_repair(kinds):
     async def boot(self, host):

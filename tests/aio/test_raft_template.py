@@ -77,6 +77,7 @@ def test_a_planted_bug_violates_a_property(bug):
         assert any(failure and failure.moments for failure in failures)
 
 
+@pytest.mark.slow_except("election")
 @pytest.mark.parametrize("trigger", TRIGGERS)
 def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
     definition = define(planted_test(like=LIKE)())

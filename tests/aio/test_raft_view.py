@@ -242,6 +242,7 @@ def test_json_does_not_make_entries_differ():
     assert failure_of(CORRECT, view) is None
 
 
+@pytest.mark.slow_except("restarted0")
 @pytest.mark.parametrize("restarted", [(1, F, [], 0, None), (0, F, [], 0, None), (1, F, [], 0, "n4")])
 def test_a_crash_may_erase_a_vote_that_no_election_needs(restarted):
     """The server may have died before it stored and sent the vote."""
@@ -307,6 +308,7 @@ REFUSALS = {
 }
 
 
+@pytest.mark.slow_except("its vote is a bool", "which is -1 while there is none")
 @pytest.mark.parametrize("message", REFUSALS)
 def test_an_invalid_or_ambiguous_view_is_refused(message):
     with pytest.raises(WrongUsage, match=re.escape(message)):
@@ -360,6 +362,7 @@ VACUOUS = {
 }
 
 
+@pytest.mark.slow_except("raft_view always returned None")
 @pytest.mark.parametrize("message", VACUOUS)
 def test_a_pass_is_not_vacuous(message):
     script, notation = VACUOUS[message]

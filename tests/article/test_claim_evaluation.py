@@ -97,6 +97,7 @@ def test_trials_decide_the_verdict_and_report_the_measurement() -> None:
         assert (result.message or "").startswith("it won 3 of 3, 100 %")
 
 
+@pytest.mark.slow
 def test_incomplete_search_gives_no_verdict() -> None:
     result = ClaimEvaluator(limits=Limits(states=5)).evaluate(BY_ID["majority-leads"])
     assert (result.verdict, exit_code([result])) == (ClaimVerdict.UNSETTLED, 20)

@@ -41,6 +41,7 @@ def test_single_claim_report(run: Run) -> None:
     assert (result.code, result.err) == (0, "")
 
 
+@pytest.mark.slow
 def test_claim_refuted_by_lemma_shows_counterexample(run: Run) -> None:
     output = " ".join(run("claims", "external-double-cost").out.split())
     counterexample = "✗ 2 control-plane nodes and 3 etcd members tolerate any one failure: 5 hosts"
@@ -83,6 +84,7 @@ def test_traditional_chinese_aliases(run: Run) -> None:
     assert {chinese} == {*others}
 
 
+@pytest.mark.slow
 def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ctrl-C reports the claims evaluated so far, and exits with 130."""
     evaluate = ClaimEvaluator.evaluate

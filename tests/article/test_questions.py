@@ -227,6 +227,7 @@ def test_no_arguments_lists_questions(run: Run) -> None:
     assert [question["id"] for question in run("ask", "--format", "json").json["questions"]] == list(BY_ID)
 
 
+@pytest.mark.slow
 def test_answer_layout(run: Run) -> None:
     """The answer comes first, then the evidence, the trace and the command to play it."""
     result = run("ask", "deposed", "read")
@@ -296,6 +297,7 @@ def test_the_nearest_questions_are_offered_but_not_answered(run, query, question
     assert formatter(BY_ID[question].question) in result.err
 
 
+@pytest.mark.slow
 def test_a_question_selected_by_keywords_is_named(run):
     """A diagram does not quote the question, so the reader could take it for the answer to another."""
     result = run("ask", "deposed", "read", "--format", "mermaid")

@@ -71,6 +71,7 @@ def test_unrelated_evidence_leaves_a_claim_unsettled(court):
     assert correction_json(result)["correct_holds"] is None
 
 
+@pytest.mark.slow_except("evidence0-subject0-True", "evidence9-subject9-False")
 @pytest.mark.parametrize(
     ("evidence", "subject", "is_present"),
     [

@@ -53,6 +53,7 @@ def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[s
     assert any(server.leads() for server in state.locals[1 : len(row.system.processes) - 1])
 
 
+@pytest.mark.slow
 def test_time_is_monotonic() -> None:
     times = [time for time, _, _ in run(experiment(150, 151))]
     assert times == sorted(times)

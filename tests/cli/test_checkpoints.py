@@ -242,6 +242,7 @@ def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) 
     assert expected.out == run(*args, "--resume", tmp_path / "run").out
 
 
+@pytest.mark.slow
 def test_liveness_graph_exceeds_memory_limit(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Liveness analysis needs every transition in memory."""
     monkeypatch.setattr("seatrial.checker.search.graph.BYTES_PER_TRANSITION", 2**40)

@@ -603,7 +603,7 @@ def test_output_option_is_consistent_across_commands(run: Run) -> None:
         assert expected in output, command
 
 
-@pytest.mark.slow_except("list raft", "prove majorities-intersect")
+@pytest.mark.slow_except("list raft")
 @pytest.mark.parametrize(
     "args", ["list raft", "prove majorities-intersect", "cite {}", "replay {}", "show {}"]
 )
@@ -1202,6 +1202,7 @@ def test_unknown_lemma_or_table(run: Run, args: str, message: str) -> None:
 # In a subprocess
 
 
+@pytest.mark.slow
 def test_subprocess() -> None:
     """The program imports from its working directory, and exits with the verdict's code.
 

@@ -13,6 +13,7 @@ from seatrial.cli.streams import configure_streams
 X, Y = z3.Ints("x y")
 
 
+@pytest.mark.slow_except("x + y")
 @pytest.mark.parametrize("members", [X, z3.Sum(X, Y), z3.If(X > Y, X, Y)], ids=str)
 def test_python_cannot_drop_a_branch_on_a_z3_term(members):
     @lemma()

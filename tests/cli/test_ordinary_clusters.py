@@ -78,6 +78,7 @@ def test_toleration_needs_events(command, capsys):
     assert_usage_error(result, "--toleration", "--events")
 
 
+@pytest.mark.slow
 def test_a_toleration_may_have_a_unit(capsys):
     tiny = ("--control-planes=1", "--worker-nodes=1", "--cuts=0")
     result = run_in_process(capsys, "check", "kubernetes-stacked", *tiny, "--events=1", "--toleration=2m")

@@ -67,6 +67,7 @@ def test_notation(term, expected):
     assert expected == Notation(tuple(definitions)).write(term)
 
 
+@pytest.mark.slow
 def test_report_and_lesson_show_why(prove):
     _, report = prove("even-member-adds-nothing", "--lang", "zh-TW")
     assert "多出的成員" in report
@@ -104,6 +105,7 @@ def test_cvc5_agrees(prove, claim):
     assert {"proved": "unsat", "refuted": "sat"}[claim.expected] == answer.strip()
 
 
+@pytest.mark.slow_except("my_lemmas.py:witnes-2-did you mean witness")
 @pytest.mark.parametrize(
     ("arguments", "expected_code", "expected"),
     [

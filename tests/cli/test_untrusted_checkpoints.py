@@ -65,6 +65,7 @@ def test_invalid_header(keys, value, message, path, capsys):
     assert_harmless(capsys, path, message)
 
 
+@pytest.mark.slow_except("buckets-uint16-3-4096")
 @pytest.mark.parametrize(
     ("name", "dtype", "index", "value"),
     [
@@ -84,6 +85,7 @@ def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
     assert_harmless(capsys, path, "is damaged")
 
 
+@pytest.mark.slow_except("edits0-a level is missing")
 @pytest.mark.parametrize(
     ("edits", "message"),
     [
@@ -121,6 +123,7 @@ def test_a_hard_link_backup_stays_unchanged(path, capsys):
     assert contents(backup) == before
 
 
+@pytest.mark.slow_except("lock-link")
 @pytest.mark.parametrize(
     ("name", "link"),
     [

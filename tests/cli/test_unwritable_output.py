@@ -6,6 +6,7 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 
+@pytest.mark.slow_except("check")
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_counterexample_is_printed_if_the_disk_is_full(command, capsys):

@@ -203,6 +203,7 @@ def test_resuming_keeps_files_inside_a_checkpoint(edits, run, tmp_path, monkeypa
     assert all(MINE == Path("out", name).read_bytes() for name in names)
 
 
+@pytest.mark.slow_except("checkpoint.json---resume")
 @pytest.mark.parametrize("option", ["--checkpoint", "--resume"])
 @pytest.mark.parametrize("name", ["lock", "checkpoint.json.new", "checkpoint.json", "prints"])
 def test_a_directory_with_one_file_is_no_checkpoint(name, option, run):

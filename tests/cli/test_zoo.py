@@ -427,6 +427,7 @@ def test_usage_errors(run: Run) -> None:
     )
 
 
+@pytest.mark.slow
 def test_surviving_user_mutant_reports_parameters_and_bounds(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -27,6 +27,7 @@ def python(*arguments, cwd=ROOT, codes=(0,)):
     return done.stdout
 
 
+@pytest.mark.slow_except("scenario0")
 @pytest.mark.parametrize("scenario", [figure_7, FIGURE_7, "seatrial.scenarios.raft.figures:figure_7"])
 def test_each_name_of_a_moved_scenario_gives_the_released_id(scenario):
     cluster = Cluster(scenario)
@@ -125,11 +126,13 @@ for name, module in [*sys.modules.items()]:
 """
 
 
+@pytest.mark.slow
 @needs_links
 def test_the_links_of_a_clone_import_our_modules():
     python("-c", THROUGH_THE_LINKS)
 
 
+@pytest.mark.slow
 @needs_links
 def test_python_m_checker_runs_the_command_line():
     assert python("-m", "seatrial", "--version") == python("-m", "checker", "--version")

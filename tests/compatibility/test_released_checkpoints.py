@@ -127,7 +127,7 @@ def test_released_simulation_keeps_its_strategy(tmp_path, run):
     assert outcome(run(command, "--strategy", "kinds")) == outcome(run(command, "--resume", path))
 
 
-@pytest.mark.slow_except("transition-process", "property-process")
+@pytest.mark.slow_except("transition-process")
 @pytest.mark.parametrize("name", ["process", "simulation"])
 @pytest.mark.parametrize("change", CHANGES)
 def test_changed_behaviour_is_refused(name, change, tmp_path, run, edit):

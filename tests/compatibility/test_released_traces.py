@@ -61,6 +61,7 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 
 
+@pytest.mark.slow_except("5a2424da-raft-ST-6EDGF234TA")
 @pytest.mark.parametrize(
     "trace",
     [*stored("-stories", ["c1399734", "9f2ad9a3", "5a2424da"]), *stored("-removed-leaders", ["c1399734"])],

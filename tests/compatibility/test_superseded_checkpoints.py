@@ -65,6 +65,7 @@ def assert_starts_again(run, command, path):
     return expected[0]
 
 
+@pytest.mark.slow_except("gap-finished-check gap:gap-12")
 @pytest.mark.parametrize(("name", "command", "code"), CORRECTED)
 def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run):
     path = copy_released_checkpoint(name, tmp_path)
@@ -72,6 +73,7 @@ def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run
     assert ("violated" if code else "holds") == run("status", path).json["verdict"]
 
 
+@pytest.mark.slow_except("gap")
 @pytest.mark.parametrize("name", ["gap", "2a64200/gap-rebuilding"])
 def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, run):
     """The stored part is the same in both releases, and the violation lies beyond it."""

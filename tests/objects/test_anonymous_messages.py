@@ -73,6 +73,7 @@ def plain_states(losses=0, duplicates=0, *, merge_messages=False):
     return seen
 
 
+@pytest.mark.slow_except("options0-False-engine0")
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("reads_messages", [False, True])
 @pytest.mark.parametrize(

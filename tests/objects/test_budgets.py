@@ -89,6 +89,7 @@ def test_processes_with_different_budgets_are_not_symmetric():
     assert () == make_case(model(crashes={"server2": 1}), {}).system.symmetries
 
 
+@pytest.mark.slow_except("crashes1")
 @pytest.mark.parametrize("crashes", [inf, {"server2": 4}, {"servers": inf}])
 def test_fuzzing_and_replay(crashes, tmp_path):
     members = {

@@ -74,7 +74,7 @@ def marks_of(result: str) -> list[pytest.MarkDecorator]:
     return marks_for(int(states[1].replace(",", "")), quick=400, slow=20_000) if states else []
 
 
-@pytest.mark.slow_except("die_hard.py", "two_phase.py", "token_ring.py --nodes 4 --values 2")
+@pytest.mark.slow_except("two_phase.py")
 @pytest.mark.parametrize(
     "arguments",
     [pytest.param(name, marks=marks_of(result)) for name, result in (SMALL | SCALED_DOWN | LARGE).items()],

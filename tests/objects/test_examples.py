@@ -45,14 +45,14 @@ def marks_of(name: str) -> list[pytest.MarkDecorator]:
     return marks_for(EXAMPLES[name][2], quick=500)
 
 
-@pytest.mark.slow_except("peterson", "two_phase_commit", "saga")
+@pytest.mark.slow_except("peterson")
 @pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in EXAMPLES])
 def test_example_holds(name: str) -> None:
     """Every property holds and every witness is reached."""
     assert EXAMPLES[name][2] == check(load_scenario(name)).result.states
 
 
-@pytest.mark.slow_except("peterson", "lease_lock", "idempotent_consumer")
+@pytest.mark.slow_except("idempotent_consumer")
 @pytest.mark.parametrize(
     "name",
     [pytest.param(name, marks=marks_for(counts[0], quick=300)) for name, (_, counts, _) in EXAMPLES.items()],

@@ -58,6 +58,7 @@ def greeters(**options):
     return lambda: System(a=Greeter(), b=Greeter(), **options)
 
 
+@pytest.mark.slow_except("options1")
 @pytest.mark.parametrize("options", [(2,), (2, 2), (1, 2), (0, 1, 2)])
 def test_choosing_an_initial_state_is_not_counted(options):
     assert (3, 2) == counts(search(countdown(*options)))

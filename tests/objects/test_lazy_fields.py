@@ -179,36 +179,20 @@ def assert_like_plain_python(load, **parts):
     assert (None, (len(expected), transitions)) == (steps(report), counts(report))
 
 
-@pytest.mark.slow_except("self.b", "self.raw(self, 'b')", "self.final()")
+@pytest.mark.slow_except("self.b")
 @pytest.mark.parametrize("expression", READS)
 def test_a_step_reads_the_current_value(load, expression):
     assert_like_plain_python(load, probe=f"self.out = {expression}", members=READS[expression])
 
 
-@pytest.mark.slow_except(
-    "self.b = 0",
-    "self.items[1] = [0]",
-    "self.table.clear()",
-    "require(self.a == self.b); self.out = len(self.table)",
-    "setattr(self, chr(98), 0)",
-    "del self.b; self.b = 0",
-)
+@pytest.mark.slow_except("self.b = 0")
 @pytest.mark.parametrize("probe", WRITES)
 def test_a_write_takes_effect_in_every_state(load, probe):
     """That includes a write that changes nothing in the state in which it first runs."""
     assert_like_plain_python(load, probe=probe)
 
 
-@pytest.mark.slow_except(
-    "self.b-always",
-    "getattr(self, '__di' + 'ct__')['b']-always",
-    "getattr(object, '__getattr' + 'ibute__')(self, 'b')-always",
-    "self.raw()-always",
-    "'{0.b}'.format(self)-always",
-    "self.matched()-always",
-    "self.items[1][0]-always",
-    "copy.copy(self.items)[1][0]-always",
-)
+@pytest.mark.slow_except("self.b-always")
 @pytest.mark.parametrize("kind", ["always", pytest.param("each_step", marks=pytest.mark.deep)])
 @pytest.mark.parametrize("expression", READS)
 def test_a_property_reads_the_current_value(load, expression, kind):

@@ -395,6 +395,7 @@ def test_a_generator_without_side_effects_runs_in_one_order(runs):
     assert 1 <= runs.count("act") <= 2
 
 
+@pytest.mark.slow_except("Counting")
 @pytest.mark.parametrize(
     "cls", [Counting, Consuming, Capturing, Intersecting, Catching, Unpacking, CountingLikeAnEnum]
 )

@@ -180,6 +180,7 @@ def test_a_history_without_returns_is_vacuous():
     assert "vacuous" == played([("call", "x", "read")]).verdict
 
 
+@pytest.mark.slow_except("before0")
 @pytest.mark.parametrize("before", [[], [("call", "x", "read"), ("returns", "x")]])
 def test_a_return_without_a_call_is_a_failure(before):
     violation = played([*before, ("returns", "x")]).result.violation
@@ -221,6 +222,7 @@ def pushing(*arguments):
     return lambda: seatrial.System(history=History(), pusher=Pusher())
 
 
+@pytest.mark.slow
 def test_a_list_in_the_class_body_is_copied():
     assert "holds" == search(pushing("a"), always=linearizable(Stack)).verdict
     assert [] == Stack.items

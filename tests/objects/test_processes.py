@@ -82,7 +82,7 @@ DECLARATIONS = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_except("mixin first", "dataclass mixin", "dataclass", "post init", "cached")
+@pytest.mark.slow_except("mixin first")
 @pytest.mark.parametrize("head", DECLARATIONS.values(), ids=DECLARATIONS)
 def test_each_process_has_its_own_field(head):
     """However a field is declared, it is private state that properties see."""
@@ -238,6 +238,7 @@ def test_unsupported_statements_are_rejected(statement, reason):
         run(STATEMENT.format(statement), PAIR)
 
 
+@pytest.mark.slow_except("n: Durable = 0")
 @pytest.mark.parametrize(
     "declaration",
     [

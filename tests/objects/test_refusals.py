@@ -289,16 +289,7 @@ def test_exception_in_a_method_is_a_violation(
     assert re.search(rf"Trace ST-\w+, {steps} steps?: ", report)
 
 
-@pytest.mark.slow_except(
-    "clock",
-    "global list",
-    "remote field is read",
-    "async",
-    "property without return",
-    "scenario returns None",
-    "ambiguous reference",
-    "no processes",
-)
+@pytest.mark.slow_except("clock")
 @pytest.mark.parametrize(("changes", "expected"), USAGE_ERRORS.values(), ids=USAGE_ERRORS)
 def test_unsupported_usage_is_rejected(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, expected: str

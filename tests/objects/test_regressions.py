@@ -291,16 +291,7 @@ REJECTED = {
 """The same for unsupported usage, with part of the error message."""
 
 
-@pytest.mark.slow_except(
-    "alias-compiled",
-    "alias after its list-reference",
-    "alias in a step-reference",
-    "step changes-compiled",
-    "True-reference",
-    "first in a dict-compiled",
-    "name of a process-reference",
-    "will and may-reference",
-)
+@pytest.mark.slow_except("alias-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize(("make", "kind", "predicate", "expected"), SYSTEMS.values(), ids=SYSTEMS)
 def test_verdict(
@@ -313,16 +304,7 @@ def test_verdict(
     assert report.trace is None or expected in report.trace.finding
 
 
-@pytest.mark.slow_except(
-    "singleton-reference",
-    "class-compiled",
-    "counter-reference",
-    "set difference order-reference",
-    "frozenset order-reference",
-    "message result-reference",
-    "swallowed error-reference",
-    "private message-reference",
-)
+@pytest.mark.slow_except("class-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize(("make", "kind", "predicate", "message"), REJECTED.values(), ids=REJECTED)
 def test_unsupported_usage_is_rejected(make, kind, predicate, message, engine):

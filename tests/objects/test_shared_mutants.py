@@ -69,6 +69,7 @@ def at_most_one(counter: Counter):
     return counter.value <= 1
 
 
+@pytest.mark.slow_except("Overshoots-False")
 @pytest.mark.parametrize("named", [False, True])
 @pytest.mark.parametrize("mutant", [Overshoots, Larger])
 def test_check_and_replay(mutant, named):

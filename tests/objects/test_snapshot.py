@@ -75,6 +75,7 @@ def typed_key(value: Any) -> Any:
     return type(value), repr(value)
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(VALUES)
 def test_round_trip(value: Any) -> None:

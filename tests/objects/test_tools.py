@@ -175,9 +175,7 @@ def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
     assert (12, True) == (result.code, "reproduced after 11 steps" in result.out)
 
 
-@pytest.mark.slow_except(
-    "text-lock gets acquire(client1) from client1", 'json-"method": "acquire"', "pytest-def test_st_"
-)
+@pytest.mark.slow_except("pytest-def test_st_")
 @pytest.mark.parametrize(
     ("output_format", "expected"),
     [

@@ -122,6 +122,7 @@ def s():
 GO = "@may\ndef go(self, peer: 'Node'): self.n = 1\n"
 
 
+@pytest.mark.slow_except("--any-action")
 @pytest.mark.parametrize(
     ("members", "options", "missing"),
     [

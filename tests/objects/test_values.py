@@ -264,15 +264,7 @@ class Grower(Process):
         self.alias = self.box.value
 
 
-@pytest.mark.slow_except(
-    "0.0-0.25-1-5-Grower.alias",
-    "0.0-0.25-0.6-3-Grower.alias",
-    "value2-increment2-1-3-Grower.alias",
-    "0-inf-1-1-Grower.alias",
-    "value4-increment4-1-4-Grower.alias",
-    "value5-increment5-2-3-Grower.alias",
-    "value6-increment6-2-3-Grower.alias",
-)
+@pytest.mark.slow_except("0-inf-1-1-Grower.alias")
 @pytest.mark.parametrize("name", ["p.box.value", "Grower.alias"])
 @pytest.mark.parametrize(
     ("value", "increment", "limit", "count"),

@@ -124,7 +124,7 @@ def reachable(initial):
     return list(found.values())
 
 
-@pytest.mark.slow_except("vars", "own", "deleted")
+@pytest.mark.slow_except("own")
 @pytest.mark.parametrize("case", CASES)
 def test_states_are_those_of_plain_python(load, case):
     expected = reachable(load(source(CASES[case], "object")).Node())
@@ -233,6 +233,7 @@ def test_messages_that_differ_only_in_order_are_refused(engine):
         search(lambda: System(node=Node()), engines=[engine])
 
 
+@pytest.mark.slow_except("DirectPath-always")
 @pytest.mark.parametrize("kind", ["always", "eventually"])
 @pytest.mark.parametrize("shortcut", [DirectPath, CachedViews])
 def test_only_the_compiled_engine_takes_the_direct_path(load, monkeypatch, shortcut, kind):

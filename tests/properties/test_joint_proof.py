@@ -45,6 +45,7 @@ def test_quorums_intersect_for_every_size() -> None:
     assert {ProofOutcome.PROVED} == lemma_outcomes()
 
 
+@pytest.mark.slow_except("only-new")
 @pytest.mark.parametrize(
     "counted",
     [lambda new, old: new | old, lambda new, _: new, lambda new, old: old or new],

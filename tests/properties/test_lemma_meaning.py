@@ -151,7 +151,7 @@ TRUE = {
 }
 
 
-@pytest.mark.slow_except("set-of-numbers", "text", "rounding", "negative-modulus", "type", "hashed-outside")
+@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("name", FALSE)
 def test_a_false_claim_is_refuted_or_refused(name):
     case, reason = FALSE[name]
@@ -169,6 +169,7 @@ def test_a_true_claim_passes_with_at_most_a_warning(name):
     assert warning is None or warning in str(caught[0].message)
 
 
+@pytest.mark.slow
 def test_samples_leave_no_trace(capsys):
     module = load("""
         seen = []
@@ -255,6 +256,7 @@ LATE = {
 }
 
 
+@pytest.mark.slow_except("global")
 @pytest.mark.parametrize("name", LATE)
 def test_a_later_change_cannot_make_a_lemma_pass(name):
     before, extra, after = LATE[name]
@@ -279,6 +281,7 @@ FALSE_LEMMA = "@lemma()\ndef claim(): return n < 7\n"
 TRUE_LEMMA = "@lemma()\ndef claim(): return n < n + 1\n"
 
 
+@pytest.mark.slow_except("three-times")
 @pytest.mark.parametrize(
     "source",
     [
@@ -344,6 +347,7 @@ def lemma_with_names(name):
     return lemma()(lambda: z3.And(total + 1 > total, z3.Real(name) + number > z3.Real(name) + number - 1))
 
 
+@pytest.mark.slow_except("2f", "true")
 @pytest.mark.parametrize("name", NAMES)
 def test_z3_reads_the_query_whatever_the_names(name):
     solver = z3.Solver(ctx=z3.Context())

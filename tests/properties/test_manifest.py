@@ -77,6 +77,7 @@ def controls() -> Controls:
     return Controls()
 
 
+@pytest.mark.slow_except("kubernetes-tainted-node", "kubernetes-balancer stick-to-last")
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
 def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: str | None) -> None:
     """A mutant's trace must also match the committed trace file."""
@@ -91,6 +92,7 @@ def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: s
         )
 
 
+@pytest.mark.slow_except("leader-grants-prevote")
 @pytest.mark.parametrize("entry", CONTROLS)
 def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
     """The correct protocol holds with the parameters that kill the mutant.

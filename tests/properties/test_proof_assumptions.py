@@ -39,6 +39,7 @@ def test_half_as_a_majority_breaks_the_proof(proof: Induction, monkeypatch: pyte
     assert "quorums-intersect" not in " ".join(report["every_size"])
 
 
+@pytest.mark.slow
 def test_report_separates_proof_from_bounded_checks_and_prose() -> None:
     result = prove_induction(only_assumptions(find_induction("raft-single-change")))
     report = induction_json(result)

@@ -94,6 +94,7 @@ def test_term_bound_makes_liveness_undetermined() -> None:
     assert replay(report.trace).undetermined
 
 
+@pytest.mark.slow_except("parameters1")
 @pytest.mark.parametrize("parameters", [{"crashes": 1, "requests": 0}, {"down": 1}, {"servers": 2}])
 def test_remaining_servers_make_progress(parameters: dict[str, int]) -> None:
     """Liveness holds with two servers, and with one of three down or crashing."""
@@ -109,6 +110,7 @@ def test_lost_heartbeat_does_not_depose_leader_with_prevote() -> None:
     }
 
 
+@pytest.mark.slow
 def test_too_few_terms_to_depose() -> None:
     """With one term no leader can be deposed, so leader stability is undetermined."""
     report = check("raft-partial", {"terms": 1})

@@ -132,6 +132,7 @@ def check_refinement(
     return mismatches, taken
 
 
+@pytest.mark.slow
 def test_model_refines_the_proof() -> None:
     """Every transition of a small cluster maps to steps of the proof, and every step is used."""
     assert ([], set(STEPS)) == check_refinement(servers=2, terms=1, requests=1)

@@ -81,6 +81,7 @@ def test_failure_classes_cover_all_failure_sets(topology: Topology) -> None:
     assert set(classes) == set(map(counts, failure_sets(topology)))
 
 
+@pytest.mark.slow_except("stacked-tolerates")
 @pytest.mark.parametrize("lemma", lemmas_in(topology_lemmas), ids=lambda lemma: lemma.name)
 def test_lemma_is_proved(lemma: object) -> None:
     assert prove(lemma).outcome is ProofOutcome.PROVED  # type: ignore[arg-type]

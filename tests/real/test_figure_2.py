@@ -89,6 +89,7 @@ def assert_conforms(report: Report) -> None:
     assert {"leader-elected", "split-vote"} <= set(report.result.witnesses)
 
 
+@pytest.mark.slow_except("tally-None")
 @pytest.mark.parametrize("mutant", [None, pytest.param(Patient, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("name", DRIVERS)
 def test_a_rejected_candidate_may_wait(load, serve, name, mutant):
@@ -231,6 +232,7 @@ def test_unreported_votes_are_counted_by_the_model(load, serve):
     assert "role is leader, the model's candidate" in trace.finding
 
 
+@pytest.mark.slow
 def test_reported_refusals_are_compared(load, serve):
     """A candidate that records refusals must give up, unless `Patient` says that it waits."""
     recording = 'node["votes"][str(message["from"])] = False\n        case "MsgAppResp", "leader"'
@@ -356,6 +358,7 @@ def test_a_panic_without_a_message_is_a_panic(load, serve):
     assert "n1 gave up: no message" == check(SCENARIO, ONE_TERM).trace.finding
 
 
+@pytest.mark.slow
 def test_driver_check_ends_with_a_warning_about_panics(load, serve):
     serve(panicking(load("tally"), "crash"))
     result = CliRunner().invoke(driver, ["check", "in-process"], standalone_mode=False)

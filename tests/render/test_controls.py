@@ -62,7 +62,7 @@ def test_scripts_and_emoji_are_unchanged():
     assert text == printable(text)
 
 
-@pytest.mark.slow_except("text", "html", "json", "dot")
+@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", ["text", "json", *TRACE_FORMATS])
 def test_every_format(form, trace_file, tmp_path, capsys):
     arguments = ["show", trace_file, "--import", MODULE, "--format", form]
@@ -84,6 +84,7 @@ def test_a_saved_trace_is_unchanged(failure, trace_file):
     assert ("ST-KPSYFG52BR", f"the box has {CONTROLS}") == (load(trace_file).id, load(trace_file).finding)
 
 
+@pytest.mark.slow_except("command3")
 @pytest.mark.parametrize(
     "command",
     [

@@ -350,6 +350,7 @@ def test_markdown_escaping_round_trips(text: str) -> None:
         assert [f"x {plain}".strip()] == inline_texts(tokens)
 
 
+@pytest.mark.slow
 @given(st.text(st.sampled_from("`ab -"), max_size=12))
 def test_markdown_code_span_preserves_backticks(text: str) -> None:
     if text.strip():
@@ -634,6 +635,7 @@ def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> 
     )
 
 
+@pytest.mark.slow_except("zoo vote-twice-0")
 @pytest.mark.parametrize(
     ("args", "code"),
     [
@@ -745,16 +747,7 @@ STALE_TRACES = {
 """For each case: a function that returns a trace, the length to truncate it to, and the resulting outcome."""
 
 
-@pytest.mark.slow_except(
-    "violation-markdown",
-    "violation-dot",
-    "deadlock-markdown",
-    "deadlock-dot",
-    "witness-markdown",
-    "witness-dot",
-    "lasso-text",
-    "lasso-shiviz",
-)
+@pytest.mark.slow_except("violation-dot")
 @pytest.mark.parametrize("format_name", ["text", *TRACE_FORMATS])
 @pytest.mark.parametrize("name", STALE_TRACES)
 def test_stale_trace_is_not_presented_as_a_violation(
@@ -792,6 +785,7 @@ def strip_participants(diagram: str) -> str:
 # Witnesses, nested state and partitions
 
 
+@pytest.mark.slow
 def test_witness_is_not_presented_as_a_violation(run: Run, tmp_path: Path) -> None:
     file = write_trace(tmp_path, trace_of("raft", property_name="leader-elected"))
     for format_name in ("text", *TRACE_FORMATS):

@@ -72,6 +72,7 @@ def test_seven_server_page_is_under_300_kb() -> None:
     assert len(trace_html(long_narrative(30)).encode()) < 300_000
 
 
+@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_well_formed(name: str) -> None:
     """Elements are closed, ids are unique, and links and ARIA references resolve."""
@@ -85,6 +86,7 @@ def test_page_is_well_formed(name: str) -> None:
             assert target[1:] in parsed.ids
 
 
+@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_self_contained(name: str) -> None:
     """The page references no other file, and its CSP allows only its own inline script and style."""

@@ -115,6 +115,7 @@ def panels_of(name: str, language: str = "en") -> str:
     return summary_svg(summarize(zoo_replay(name)), zoo_narrative(name), language)
 
 
+@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", SAMPLES)
 def test_figure_has_every_step_and_the_trace_id(name: str) -> None:
     narrative = zoo_narrative(name)

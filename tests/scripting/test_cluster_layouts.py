@@ -11,6 +11,7 @@ STACKED, EXTERNAL = FULL_CLUSTERS
 NAMED = {"control_plane_zones": "dc1,dc2,witness", "worker_zones": "dc1,dc2,dc1"}
 
 
+@pytest.mark.slow_except("compact")
 @pytest.mark.parametrize(
     "layout",
     [{"workers": 0}, NAMED, {"control_plane_zones": "a,a,b,b,c", "worker_zones": "a,b"}],

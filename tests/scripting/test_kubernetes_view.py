@@ -148,6 +148,7 @@ def test_repr_and_lookup():
         cluster["w1"].is_up = True
 
 
+@pytest.mark.slow
 def test_a_search_checks_a_property_of_the_view():
     def the_api_is_available(cluster):
         return cluster.outage or True

@@ -254,6 +254,7 @@ def in_a_weak_dict():
     return lambda server: memo.setdefault(server, _matches(server))
 
 
+@pytest.mark.slow_except("False-CachedCall", "True-CachedCall")
 @pytest.mark.parametrize(
     "make_helper", [lambda: lru_cache(_matches), CachedCall, in_a_box, in_two_caches, in_a_weak_dict]
 )

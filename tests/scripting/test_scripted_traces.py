@@ -40,6 +40,7 @@ def test_a_title_and_captions_are_stored_but_not_part_of_the_id(story, saved):
     assert 3 == json.loads(serialize(replay("ST-2PAWDJDPDQ").trace))["format_version"]
 
 
+@pytest.mark.slow_except("-en", "--format svg-zh-TW")
 @pytest.mark.parametrize("language", ["en", "zh-TW"])
 @pytest.mark.parametrize(
     "options",
@@ -72,6 +73,7 @@ def test_replay_and_cite(story, saved, capsys):
     assert f"seatrial replay {saved.name}" in cited.out
 
 
+@pytest.mark.slow
 def test_jupyter_shows_a_panel_for_each_phase_that_changes_the_state(story):
     assert 2 == story._repr_svg_().count('class="panel"')
     story.crash("n2")
@@ -166,6 +168,7 @@ def test_a_run_that_does_not_fit_is_refused(story, arguments, message):
         check(**{"scenario": "raft", "start_from": story, **arguments})
 
 
+@pytest.mark.slow
 def test_the_command_line(saved, tmp_path, capsys):
     start, checkpoint = ("raft", "--start-from", saved), tmp_path / "run"
     assert 20 == run_in_process(capsys, "simulate", *start, "--runs", "5").code

@@ -92,6 +92,7 @@ def fuzz(tmp_path, **members):
     type("TestJob", (Fuzz,), shared | members)().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_the_added_properties_of_a_run_are_inherited(tmp_path):
     cluster = after("ask", "serve", properties=[never_ticks])
     trace = check(job, start_from=cluster, violates="never-ticks").trace

@@ -37,10 +37,7 @@ def members(cluster):
     return [member.name for member in cluster.etcd.members]
 
 
-@pytest.mark.slow_except(
-    "test_a_restore_leaves_a_phantom_pod",
-    "test_a_health_check_that_ignores_etcd_strands_a_third_of_the_nodes",
-)
+@pytest.mark.slow_except("test_a_restore_leaves_a_phantom_pod")
 @pytest.mark.parametrize("name", [name for name in INCIDENTS if name.startswith("test_")])
 def test_an_incident(name):
     INCIDENTS[name]()
@@ -162,6 +159,7 @@ def test_a_cached_read_is_stale_at_first_and_then_refused():
     assert "refused" == cluster.read("cp3", cached=True)
 
 
+@pytest.mark.slow_except("readyz-0")
 @pytest.mark.parametrize(("check", "failures"), [("readyz", 0), ("tcp", 2)])
 def test_only_a_tcp_check_keeps_an_isolated_api_server_in_the_pool(check, failures):
     cluster = settled(health_check=check)

@@ -60,6 +60,7 @@ def distributed_search(
     ).run()
 
 
+@pytest.mark.slow
 def test_faults_do_not_mask_a_deadlock() -> None:
     case, limits = make_case(hearsay(crashes=1, losses=1), {}), Limits(deadlock=True)
     result = distributed_search(Problem(case.system, case.checked, symmetric=False), limits)
@@ -85,6 +86,7 @@ def test_matches_single_process_with_several_initial_states() -> None:
     assert comparable(expected) == comparable(distributed_search(Problem(case.system, case.checked)))
 
 
+@pytest.mark.slow
 def test_matches_single_process_with_symmetry() -> None:
     system, properties = build_from_catalogue("raft", "vote-twice")
     expected = comparable(compiled.search(system, properties, symmetric=True))
@@ -206,6 +208,7 @@ def test_agrees_with_the_manifest(
     assert expected == manifest.outcome_of(report)
 
 
+@pytest.mark.slow
 def test_a_cluster_takes_parameters_but_no_starting_run(monkeypatch):
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
     on_cluster = partial(check, "raft", {"terms": 1}, engine=Engine(cluster="here"))

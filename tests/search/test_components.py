@@ -28,6 +28,7 @@ def test_every_graph_of_four_states():
         assert_agrees_with_scipy(4, list(compress(edges, chosen)))
 
 
+@pytest.mark.slow_except("7")
 @pytest.mark.parametrize("size", [1, 7, 40, 1000])
 def test_random_graphs(size):
     """The edges are unsorted, and include self-loops and duplicates."""

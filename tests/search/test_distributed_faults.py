@@ -181,7 +181,7 @@ def test_every_future_of_every_method_is_fetched(tmp_path):
     assert [] == [future.method for future in cluster.futures if not future.was_fetched]
 
 
-@pytest.mark.slow_except("object-lost-before", "call-skipped")
+@pytest.mark.slow_except("object-lost-before")
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_in_the_delivery_of_successors(fault):
     def deliveries(methods):

@@ -106,6 +106,7 @@ SEARCHES = [
 ]
 
 
+@pytest.mark.slow_except("kubernetes-all-silent", "kubernetes-topology first-endpoint-only")
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
 def test_reference_search_agrees_with_the_manifest(
     scenario: str, mutant: str | None, killed_by: str | None

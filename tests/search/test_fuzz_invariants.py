@@ -152,6 +152,7 @@ def test_pytest_fail_keeps_the_trace():
     assert "somebody leads" == failure_of(no_leader=invariant()(no_leader)).trace.finding
 
 
+@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_precondition_selects_the_states(order):
     def leader_has_voted(self):
@@ -173,6 +174,7 @@ def test_an_invariant_that_is_never_evaluated_is_vacuous():
     assert "own properties" not in run(Never, never=["in_large_groups", "entry-overwritten"])
 
 
+@pytest.mark.slow
 def test_the_remedy_for_a_vacuous_test_is_complete():
     """It lists everything that is missing, and keeps what the class already excuses."""
     members = {"parameters": {"servers": 1, "terms": 1}, "settings": QUICK}
@@ -199,6 +201,7 @@ def holds(self):
     assert self.cluster.servers
 
 
+@pytest.mark.slow_except("members3-takes only self", "members9-missing.json cannot be read")
 @pytest.mark.parametrize(
     ("members", "message"),
     [
@@ -250,6 +253,7 @@ def test_every_run_continues_the_starting_run(start):
     assert len(prefix) + 5 == replay(f"seatrial-traces/{trace.id}.json").seen_after  # a time-out, two votes
 
 
+@pytest.mark.slow
 def test_reaches_counts_only_what_happens_from_the_start():
     assert run(start_from=elected(), reaches=["entry-committed"])["steps"]
     failure = failure_of(

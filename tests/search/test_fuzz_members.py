@@ -75,6 +75,7 @@ def test_unchecked_property_is_refused(name, value):
             test.test_keeps_its_properties()
 
 
+@pytest.mark.slow_except("value2")
 @pytest.mark.parametrize(
     "value",
     [[false], (false,), {"mine": false}, {"mine": false}.values(), property(lambda self: [false])],

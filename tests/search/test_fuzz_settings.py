@@ -154,12 +154,7 @@ class TestIt(seatrial.Fuzz):
     assert "Violated: election-safety" in result.stdout
 
 
-@pytest.mark.slow_except(
-    'crash-2-{"crashes": 2}',
-    "trace-output-did you mean traces",
-    'SERVERS-5-{"servers": 5}',
-    "traces-value0-traces has no effect, because",
-)
+@pytest.mark.slow_except("trace-output-did you mean traces")
 @pytest.mark.parametrize(
     ("name", "value", "message"),
     [
@@ -212,6 +207,7 @@ def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
         Ignores().test_keeps_its_properties()
 
 
+@pytest.mark.slow_except("parameters-value0")
 @pytest.mark.parametrize(
     ("name", "value"),
     [

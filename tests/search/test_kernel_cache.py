@@ -98,6 +98,7 @@ REAL_COMPILE = compiler.compile_kernel
 WITHOUT_GENERATED_IR = "from seatrial.checker.jit import loader; loader.GENERATED /= 'missing'\n"
 
 
+@pytest.mark.slow
 def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert compiles(total, *ARGUMENTS)
     assert compiles(total, Pair(np.array([1, 2, 3], np.int64), 10), *ARGUMENTS[1:]), (

@@ -155,7 +155,7 @@ def test_two_phase_commit_with_partial_symmetry() -> None:
     assert count_depth_first(two_phase_commit(5), by_all_fields=True) == SYMMETRIC[5]
 
 
-@pytest.mark.slow_except("1 servers, 3 terms", "2 servers, 2 terms0", "2 servers, 1 terms3")
+@pytest.mark.slow_except("1 servers, 3 terms")
 @pytest.mark.parametrize(
     "bounds",
     [

@@ -51,6 +51,7 @@ def fuzz(directory, **members):
     return test.fuzzed
 
 
+@pytest.mark.slow
 def test_a_fair_loop_is_a_counterexample(tmp_path):
     fuzz(tmp_path, scenario=saga, recovery_steps=100)
     assert "it-ends" in fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"])["not checked"]

@@ -285,9 +285,7 @@ FAST_MUTANTS = {
 """The mutants tested by default. `make deep` tests every mutant with every strategy."""
 
 
-@pytest.mark.slow_except(
-    "failures-quorum-half", "failures-vote-twice", "kinds-vote-twice", "uniform-vote-twice"
-)
+@pytest.mark.slow_except("failures-quorum-half")
 @pytest.mark.parametrize(
     ("strategy", "mutation"),
     [

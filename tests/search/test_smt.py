@@ -90,6 +90,7 @@ def test_vacuous(claim: object, premise: str) -> None:
 EMPTY = z3.ForAll([X], z3.Implies(X > X + 1, X == 7))
 
 
+@pytest.mark.slow_except("claim2-vacuous", "claim7-vacuous")
 @pytest.mark.parametrize(
     ("claim", "outcome"),
     [

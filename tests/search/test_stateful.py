@@ -149,6 +149,7 @@ def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
     assert not {*weights} & {*statistics(tmp_path, settings=longer, weights=weights)["taken"]}
 
 
+@pytest.mark.slow
 def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
     assert "leader-elected" in statistics(tmp_path, reaches=["leader-elected"])["reached"]
     with pytest.raises(CheckFailed, match="no run reached leader-elected"):
@@ -263,6 +264,7 @@ def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
     assert trace.finding == observations[0].message == replay(trace).finding
 
 
+@pytest.mark.slow
 def test_passing_test_writes_no_trace(tmp_path: Path) -> None:
     fuzz(tmp_path, scenario=RAFT, parameters=large_bounds(3), settings=QUICK)().test_keeps_its_properties()
     assert [] == list(tmp_path.iterdir())

@@ -68,6 +68,7 @@ def test_exhausted_beyond_tolerance() -> None:
         ]
 
 
+@pytest.mark.slow
 def test_rows_are_confirmed_lazily() -> None:
     impossible = evolve(TABLE.rows[1], searches=((RAFT, {"servers": 0}, "entry-committed", True),))
     rows = confirm(Table("a-table", "A description.", (), (TABLE.rows[0], impossible)))
@@ -98,6 +99,7 @@ def test_understated_tolerance_is_refuted() -> None:
     assert "entry-committed should be unreachable, but: n" in outcome.mismatches[1]
 
 
+@pytest.mark.slow_except("9-4")
 @pytest.mark.parametrize(("members", "quorum"), [(9, 4), (9, 6), (8, 4), (8, 6), (1, 0), (2, 1)])
 def test_wrong_quorum_is_refuted(members: int, quorum: int) -> None:
     """An off-by-one quorum is refuted even in rows that have no search."""
@@ -143,6 +145,7 @@ def test_unknown_parameter_is_rejected() -> None:
 # Command line
 
 
+@pytest.mark.slow
 def test_progress_shows_the_row_and_the_state_count(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -156,6 +159,7 @@ def test_progress_shows_the_row_and_the_state_count(
     assert any(line.startswith("2 (2 of 2): depth ") for line in lines)
 
 
+@pytest.mark.slow
 def test_output_file(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

@@ -107,6 +107,7 @@ def test_a_wide_value_that_the_scenario_refuses_is_dropped():
     assert "wide" not in fuzz(scenario=strict)
 
 
+@pytest.mark.slow
 def test_the_summary_has_the_bounds_and_the_faults_that_were_off():
     statistics = fuzz(scenario=SAFE_COUNTER)
     _, *details = summary([statistics])

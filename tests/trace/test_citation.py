@@ -160,6 +160,7 @@ def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
         assert outcome in test
 
 
+@pytest.mark.slow
 def test_edited_witness_name_is_rejected(run: Run, tmp_path: Path) -> None:
     content = {**witness(), "property": "split-vote"}
     assert_usage_error(
@@ -222,9 +223,7 @@ def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
         )
 
 
-@pytest.mark.slow_except(
-    "edit0-loop: the file has 0, the replay 2", "edit2-its loop returns to step 6, outside the range 0 to 5"
-)
+@pytest.mark.slow_except("edit0-loop: the file has 0, the replay 2")
 @pytest.mark.parametrize(
     ("edit", "message"),
     [
@@ -256,6 +255,7 @@ def test_edited_lasso_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any]
             assert_usage_error(run(command, file), message)
 
 
+@pytest.mark.slow
 def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_path: Path) -> None:
     """A run cut off by a bound can be cited. A lasso that is no longer fair only replays."""
     file = tmp_path / "trace.json"
@@ -292,6 +292,7 @@ def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None
     assert "step 2" not in result.err
 
 
+@pytest.mark.slow_except("servers")
 @pytest.mark.parametrize(
     ("trace", "options"),
     [

@@ -41,6 +41,7 @@ def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
     assert 1 == counts["vote_quorum"], "the rule takes no arguments"
 
 
+@pytest.mark.slow
 def test_uncalled_rules() -> None:
     """Crash rules are called only if crashes are enabled, with or without call counting."""
     for parameters in ({}, {"crashes": 1}):

@@ -53,6 +53,7 @@ def test_link_holds_any_other_trace_of_a_built_in_model(run, story):
     assert link == link_of(run, link)
 
 
+@pytest.mark.slow
 def test_trace_of_a_users_mutant_becomes_a_page_instead(run, tmp_path):
     (tmp_path / "careless.py").write_text(
         "from seatrial.model.raft.rules import Raft\n"
@@ -133,6 +134,7 @@ def test_link_starts_no_driver(story):
     assert "only the models" in opened(link)["refusal"][0]
 
 
+@pytest.mark.slow_except("cite-a.txt-ST-2PAWDJDPDQ")
 @pytest.mark.parametrize(
     ("command", "name", "beginning"),
     [

@@ -265,6 +265,7 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
     assert_usage_error(run(command, "raft", "--mutant", name, *SMALL, *options), message, PURITY_HINT)
 
 
+@pytest.mark.slow_except("late")
 @pytest.mark.parametrize(
     ("method", "message"),
     [

@@ -48,6 +48,7 @@ def load_json(path: Path) -> TraceJson:
     return content
 
 
+@pytest.mark.slow_except("raft-quorum-half")
 @pytest.mark.parametrize(
     ("scenario", "mutant"),
     [

@@ -23,6 +23,7 @@ def output_of(result: CliResult) -> str:
     return " ".join(result.out.split())
 
 
+@pytest.mark.slow
 def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     """Tight bounds can hide the bug, so the report suggests which to raise."""
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
@@ -40,6 +41,7 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert run(*arguments, "--in-flight", 3).code == 12, "a larger bound does kill the mutant"
 
 
+@pytest.mark.slow
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def persisted_state(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)
@@ -50,6 +52,7 @@ def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None
     assert message in output_of(result)
 
 
+@pytest.mark.slow
 def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> None:
     """The report shows the first deviation."""
     name = write_mutant("def role_after_term_update(self, role): return role")
@@ -72,6 +75,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
     assert expected == run(*arguments, "--format", "json").json["mutant_rule"]
 
 
+@pytest.mark.slow_except("size")
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
