@@ -13,6 +13,17 @@ FUZZED = r"(?P<part>raft: [^;]*)|  faults that were off|\d+ passed"
 VERDICT = r"\S+: HOLDS|(?P<part>  [\d,]+ distinct states)"
 ANSWER = r"  (It takes|The cluster survives) |  one failure, at worst.*(\n  .+)*"
 
+CONCLUSION = """
+All five steps gave the expected result. The only bug was the one that step 4 planted.
+
+What they did not check:
+  - Step 1 tried only some runs, and no lost or duplicated messages or cut links.
+  - Steps 2 and 3 tried every state, but only of small models. No real cluster was involved.
+  - Step 5 holds for every cluster size, but is only about arithmetic.
+
+Next, run source .venv/bin/activate. Then repeat a command above for its full report, or follow
+docs/start/walkthrough.md to check a model of your own."""
+
 
 def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> str:
     """Return a command and the lines of its output that match `keep`. Exit with all of them if it fails."""
@@ -69,10 +80,7 @@ def main() -> None:
             print(f"\n{number}. {title}", flush=True)
             for command in commands:
                 print(command.result(), flush=True)
-    print("\nOnly the proof covers every size. HOLDS covers a small cluster, and fuzzing only some runs.")
-    print(
-        "These are excerpts. For a full report, run source .venv/bin/activate and then one of the commands."
-    )
+    print(CONCLUSION)
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from console import assert_usage_error, run_in_process
-from prerequisites import require_build_backend
+from prerequisites import missing, require_build_backend
 
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
@@ -33,16 +33,28 @@ def assert_is_excerpt(excerpt, output):
         assert re.sub(r"\d[\d, ]*|… ?", "", line).strip() in printed, output
 
 
-def install_wheel(directory):
-    """Build the wheel and install it in a new environment that borrows this one's libraries."""
-    require_build_backend()
-    source, environment = directory / "source", directory / "venv"
+def copy_of_source(directory):
+    source = directory / "source"
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_pytest.py"):
         shutil.copy(ROOT / name, source)
+    return source
+
+
+def git_url(_directory):
+    if not ((ROOT / ".git").exists() and shutil.which("git")):
+        missing("this needs git and a clone")
+    return f"git+{ROOT.as_uri()}"
+
+
+def install_wheel(directory, origin):
+    """Build the wheel and install it in a new environment that borrows this one's libraries."""
+    require_build_backend()
+    source = origin(directory)
+    environment = directory / "venv"
     pip = [sys.executable, "-m", "pip", "--quiet"]
     subprocess.run([*pip, "wheel", "--no-deps", "--no-build-isolation", "-w", directory, source], check=True)
-    shutil.rmtree(source)
+    shutil.rmtree(directory / "source", ignore_errors=True)
     venv.create(environment)
     (wheel,) = directory.glob("*.whl")
     subprocess.run([*pip, "--python", environment, "install", "--no-deps", "--no-index", wheel], check=True)
@@ -51,9 +63,13 @@ def install_wheel(directory):
     return environment / "bin"
 
 
-@pytest.mark.slow
-def test_commands_work_in_an_empty_directory(tmp_path):
-    programs, empty = install_wheel(tmp_path), tmp_path / "empty"
+@pytest.mark.parametrize(
+    "origin",
+    [pytest.param(copy_of_source, marks=pytest.mark.slow), pytest.param(git_url, marks=pytest.mark.deep)],
+)
+def test_commands_work_in_an_empty_directory(tmp_path, origin):
+    programs = install_wheel(tmp_path, origin)
+    empty = tmp_path / "empty"
     empty.mkdir()
     environment = {
         name: value for name, value in os.environ.items() if not name.startswith(("PYTHONPATH", "PYTEST"))

@@ -13,6 +13,7 @@ from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, Ve
 from seatrial.core.errors import unknown_name
 from seatrial.core.lemma import Row, Table
 from seatrial.core.scenario import Scenario
+from seatrial.support.text import plural
 
 
 @frozen
@@ -88,9 +89,10 @@ def _mismatch(result: Result, witness: str, *, reached: bool) -> str | None:
         return f"{result.violation.property} is violated: {result.violation.message}"
     if witness in result.witnesses:
         return None if reached else f"{witness} should be unreachable, but: {result.witnesses[witness]}"
+    states = plural(result.states, "state")
     if result.verdict is not Verdict.HOLDS:
-        return f"{witness} is undecided: {result.stopped_by} stopped the search at {result.states:,} states"
-    return f"{witness} should be reachable, but is in none of {result.states:,} states" if reached else None
+        return f"{witness} is undecided: {result.stopped_by} stopped the search at {states}"
+    return f"{witness} should be reachable, but is in none of {states}" if reached else None
 
 
 def _command(scenario: Scenario, given: Mapping[str, int | None]) -> str:

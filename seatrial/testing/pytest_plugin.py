@@ -31,6 +31,11 @@ from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
 MAX_GAPS = 3
 
+_NEXT_STEPS = (
+    "Random runs can miss a bug. To try more of them, add --fuzz-time 10m.",
+    "Add -v for details. To cover a fault, turn it on in the test's parameters or faults.",
+)
+
 _GAPS = frozenset(
     {
         *("faults that were off", "faults that are off", "never injected", "never taken", "not reached"),
@@ -175,7 +180,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         lines = _full_lines(fuzzed)
     else:
         lines = [line for test, values in by_test.items() for line in short_lines(test, _full_lines(values))]
-        lines.append("Add -v for details. To cover a fault, turn it on in the test's parameters or faults.")
+        lines += _NEXT_STEPS
     for line in lines:
         terminalreporter.write_line(printable(line))
 

@@ -38,7 +38,11 @@ def test_a_caveat_keeps_its_line(caveat):
 @pytest.mark.parametrize(
     ("is_terminal", "verbosity", "expected"),
     [
-        (True, 0, ["TestRaft: 2 runs. Not covered: power.", "Add -v for details."]),
+        (
+            True,
+            0,
+            ["TestRaft: 2 runs. Not covered: power.", "Random runs can miss a bug.", "Add -v for details."],
+        ),
         (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power"]),
         (False, 0, ["TestRaft: 2 runs; 9 faults; faults that are off: power"]),
     ],
@@ -50,4 +54,4 @@ def test_only_a_terminal_gets_the_short_form(is_terminal, verbosity, expected):
     reporter.config.stash = pytest.Stash()
     pytest_terminal_summary(reporter)
     lines = [call.args[0] for call in reporter.write_line.call_args_list]
-    assert expected == [line.partition(" To cover")[0] for line in lines]
+    assert expected == [line.partition(" To ")[0] for line in lines]

@@ -43,7 +43,7 @@ def bounds_in_words(case: Case, search: SearchSummary) -> dict[str, str]:
         if (one_way := bounds.pop("one-way", 0)) and faults["cuts"]:  # it only qualifies the cuts
             faults["one-way"] = one_way
         network = {say("network faults"): _network(faults)}
-    return {**_labelled(case, bounds), **network}
+    return {**labelled(case, bounds), **network}
 
 
 def format_bounds(bounds: Mapping[str, str]) -> str:
@@ -51,7 +51,7 @@ def format_bounds(bounds: Mapping[str, str]) -> str:
     return clauses(*(say("{} {}", name, value) for name, value in bounds.items()))
 
 
-def _labelled(case: Case, bounds: Mapping[str, int | str | None]) -> dict[str, str]:
+def labelled(case: Case, bounds: Mapping[str, int | str | None]) -> dict[str, str]:
     return {
         as_typed(label_of(case.scenario, name)): say("any") if value is None else Identifier(str(value))
         for name, value in bounds.items()

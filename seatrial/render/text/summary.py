@@ -13,9 +13,16 @@ from attrs import frozen
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import Glossed
-from seatrial.render.lines import format_parameters, grid_lines, itemized, paragraph
+from seatrial.render.lines import grid_lines, itemized, paragraph
 from seatrial.render.text import report as full
-from seatrial.render.text.further import all_searches, count_unfinished, doubt_line, method_lines
+from seatrial.render.text.further import (
+    all_searches,
+    count_unfinished,
+    doubt_line,
+    format_bounds,
+    labelled,
+    method_lines,
+)
 from seatrial.render.text.next_step import restored_defaults
 from seatrial.render.text.search_table import search_table
 from seatrial.render.text.survival import (
@@ -174,7 +181,8 @@ def _covered(report: Report) -> Iterator[str]:
     )
     yield say("covered: {}", size)
     if report.survival is None and report.case.parameters:
-        yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters))
+        values = report.case.scenario.display_values(report.case.parameters)
+        yield say("parameters: {}", format_bounds(labelled(report.case, values)))
 
 
 def _abridged(line: str) -> str:
