@@ -8,6 +8,7 @@ from attrs import evolve
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster
 from seatrial.core.errors import unknown_name
+from seatrial.support.text import Identifier, say
 
 
 def check_accepted(cluster: Cluster) -> None:
@@ -27,8 +28,8 @@ def with_option(cause: Cause) -> Cause:
     """Add to the remedy of a named doubt how to accept it."""
     if not (isinstance(cause, Doubt) and cause.name):
         return cause
-    option = f"if it is harmless, pass --accept {quote(cause.name)}"
-    return evolve(cause, remedy=f"{cause.remedy}; {option}" if cause.remedy else option)
+    option = say("if it is harmless, pass --accept {}", Identifier(quote(cause.name)))
+    return evolve(cause, remedy=say("{}; {}", cause.remedy, option) if cause.remedy else option)
 
 
 def _names(cluster: Cluster) -> Iterator[str]:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable
 from attrs import frozen
 
 MARK_OUT_OF_SERVICE = "once the node is off, mark it out of service (--out-of-service shows the result)"
+ABSENT_KINDS = "kinds that were not dumped stop no pod"
 
 
 @frozen

@@ -9,8 +9,9 @@ from attrs import evolve, frozen
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster, Node, Pod
 from seatrial.audit.dump.members import Member
+from seatrial.audit.listing import all_of, counted
 from seatrial.model.raft.quorum import is_quorum, majority
-from seatrial.support.text import plural
+from seatrial.support.text import Identifier, say
 
 _ROLE = "node-role.kubernetes.io/"
 _COMPONENTS = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
@@ -130,17 +131,22 @@ class ControlPlane:
         remaining = len(self.remaining_voters(lost))
         if self.voters and not is_quorum(remaining, len(self.voters)):
             return Cause(
-                f"{self.store} has {remaining} of {plural(len(self.voters), 'voter')} left, "
-                f"and needs {self.quorum}",
+                say(
+                    "{} has {} of {} left, and needs {}",
+                    Identifier(self.store),
+                    remaining,
+                    counted(len(self.voters), "{} voter"),
+                    self.quorum,
+                ),
                 spread,
-                f"{self.store} loses its quorum",
+                say("{} loses its quorum", Identifier(self.store)),
             )
         for component in self.servers:
             if not self.runs(component, lost):
-                return Cause(f"no {component} is left", spread)
+                return Cause(say("no {} is left", Identifier(component)), spread)
         if writes is None and (stale := [voter.name for voter in self.voters if voter.may_be_stale]):
             return Doubt(
-                f"the quorum depends on etcd members without a pod of their own: {', '.join(stale)}",
+                say("the quorum depends on etcd members without a pod of their own: {}", all_of(stale)),
                 "check them with etcdctl endpoint health, and remove any that are dead",
             )
         if writes is None and self.servers and self.voters:

@@ -15,6 +15,7 @@ from seatrial.audit.translation.doubts import stuck_terminating
 from seatrial.audit.translation.replicas import Translation
 from seatrial.audit.translation.situation import Situation
 from seatrial.audit.translation.webhooks import WebhookOutages
+from seatrial.support.text import Identifier, as_typed, say
 
 
 def drain_result(
@@ -61,13 +62,19 @@ def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
     for pod in endless_pods(situation):
         if pod.has_finalizer:
             yield Doubt(
-                reason.format(pod.full_name), "check that its controller removes it", reason.format("a pod")
+                say(reason, Identifier(pod.full_name)),
+                "check that its controller removes it",
+                say(reason, "a pod"),
             )
         else:
             yield stuck_terminating(pod)
     for budget in situation.index.cluster.budgets:
         if any(pod.workload and pod.workload.is_incomplete for pod in budget.pods):
-            yield Doubt(f"the budget {budget.name} covers pods that are not in the dump, on any node")
+            yield Doubt(
+                say(
+                    "the budget {} covers pods that are not in the dump, on any node", Identifier(budget.name)
+                )
+            )
     yield from WebhookOutages(situation).drain_doubts()
 
 
@@ -77,19 +84,24 @@ def _doubts_about_budgets(
     problem, remedy = translation.problem, "see how the operator handles a cordoned node"
     for managed in situation.index.cluster.budgets:
         if managed.name in situation.complications.relaxed and not situation.is_lifted(managed):
-            condition = f"blocks the drain unless {managed.operator} steps in"
+            condition = say("blocks the drain unless {} steps in", as_typed(managed.operator))
             yield Doubt(
-                f"the budget {managed.name} {condition}",
+                say("the budget {} {}", Identifier(managed.name), condition),
                 remedy,
-                f"a budget {condition}",
+                say("a budget {}", condition),
                 name=managed.doubt_name,
             )
     for budget in problem.budgets:
         if budget.is_uncertain:
-            yield Doubt(f"the number of pods that the budget {budget.name} expects is uncertain")
+            yield Doubt(
+                say("the number of pods that the budget {} expects is uncertain", Identifier(budget.name))
+            )
     for replica in problem.replicas:
         name = problem.workloads[replica.workload].name
         if problem.specs[replica.spec].budgets and (doubt := doubt_about(name, translation, solution)):
             yield evolve(
-                doubt, reason=f"{name}: {doubt.reason}", summary=doubt.summary or doubt.reason, subject=name
+                doubt,
+                reason=say("{}: {}", Identifier(name), doubt.reason),
+                summary=doubt.summary or doubt.reason,
+                subject=name,
             )

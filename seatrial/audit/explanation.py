@@ -5,11 +5,12 @@ from collections.abc import Iterator
 from attrs import evolve
 
 from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause
+from seatrial.audit.listing import counted
 from seatrial.audit.model import scheduler
 from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.problem import ATTACHMENTS_PREFIX, Obstacle, Phase, Replica, Spec
 from seatrial.audit.model.rules import Rules
-from seatrial.support.text import plural
+from seatrial.support.text import Identifier, joined, say
 
 NO_NODE_FITS = "no node fits"
 
@@ -124,9 +125,9 @@ def why_not_ready(rules: Rules, workload: str) -> Cause:
                     return cause
                 remedy = "add capacity, or raise its priority"
                 return Cause(
-                    f"it is preempted, and {cause.reason}",
+                    say("it is preempted, and {}", cause.reason),
                     remedy,
-                    f"{NO_NODE_FITS} once pods of higher priority have preempted it",
+                    say("{} once pods of higher priority have preempted it", NO_NODE_FITS),
                 )
     return TOLERATES_LOSS
 
@@ -154,7 +155,9 @@ def _why_in_phase(rules: Rules, index: int) -> Cause | None:
     if spec.attached_claim:
         reason = "the volume of {} stays attached to the lost node, so the new pod cannot start"
         return Cause(
-            reason.format(f"the claim {spec.attached_claim}"), MARK_OUT_OF_SERVICE, reason.format("a claim")
+            say(reason, say("the claim {}", Identifier(spec.attached_claim))),
+            MARK_OUT_OF_SERVICE,
+            say(reason, "a PVC"),
         )
     return None
 
@@ -163,11 +166,13 @@ def _cause_of_loss(rules: Rules, replica: Replica) -> Cause:
     spec = rules.problem.specs[replica.spec]
     if replica.is_stateful and not spec.eligible:
         stranded = _why_pending(rules, spec)
-        return evolve(stranded, reason=f"the old pod is not replaced, and even if it were, {stranded.reason}")
+        return evolve(
+            stranded, reason=say("the old pod is not replaced, and even if it were, {}", stranded.reason)
+        )
     if replica.obstacle in _OBSTACLES and not replica.refused_by:
         return _OBSTACLES[replica.obstacle]
     refusal = REFUSALS.get(replica.obstacle, BACKOFF)
-    return evolve(refusal, reason=refusal.reason.format(replica.refused_by))
+    return evolve(refusal, reason=say(refusal.reason, Identifier(replica.refused_by)))
 
 
 def _why_pending(rules: Rules, spec: Spec) -> Cause:
@@ -180,32 +185,32 @@ def _why_pending(rules: Rules, spec: Spec) -> Cause:
         if remaining & ~passing:
             failed[name] = failed.get(name, 0) | remaining & ~passing
         remaining &= passing
-    short = " or ".join(
-        problem.nodes.resources[resource]
+    lacking = (
+        Identifier(problem.nodes.resources[resource])
         for resource, amount in spec.requests
         if any(
             rules.scheduler.free(node, resource) < amount
             for node in nodes_in(failed.get(scheduler.RESOURCES, 0))
         )
     )
-    counts = ", ".join(
-        f"{nodes.bit_count()} {_filter(name).reason.format(short)}" for name, nodes in failed.items()
-    )
+    short = joined(" or ", lacking)
+    reasons = ((nodes.bit_count(), say(_filter(name).reason, short)) for name, nodes in failed.items())
+    counts = joined(", ", (say("{count} {state}", count=count, state=state) for count, state in reasons))
     last = next(reversed(failed), scheduler.DOWN)
     if last == scheduler.ANTI_AFFINITY and _is_repelled_by_lost_pod(rules, spec, failed[last]):
-        summary = f"{NO_NODE_FITS}: anti-affinity still counts the terminating pod on a lost node"
+        summary = say("{}: anti-affinity still counts the terminating pod on a lost node", NO_NODE_FITS)
         return Cause(
-            f"{NO_NODE_FITS}: {counts}; a terminating pod on a lost node still counts",
+            say("{}: {}; a terminating pod on a lost node still counts", NO_NODE_FITS, counts),
             MARK_OUT_OF_SERVICE,
             summary,
         )
     if last == scheduler.CORDONED and scheduler.VOLUME in failed:
         last = scheduler.VOLUME
-    phrase = "out of the volume's reach" if last == scheduler.VOLUME else _filter(last).reason.format(short)
-    summary = f"{NO_NODE_FITS}: the nodes that are otherwise suitable are {phrase}"
+    phrase = "out of the volume's reach" if last == scheduler.VOLUME else say(_filter(last).reason, short)
+    summary = say("{}: the otherwise suitable nodes are {}", NO_NODE_FITS, phrase)
     lacks_attachments = last == scheduler.RESOURCES and ATTACHMENTS_PREFIX in short
     remedy = "add a node, or use fewer volumes" if lacks_attachments else _filter(last).remedy
-    return Cause(f"{NO_NODE_FITS}: {counts}", remedy, summary)
+    return Cause(say("{}: {}", NO_NODE_FITS, counts), remedy, summary)
 
 
 def _filter(name: str) -> Cause:
@@ -227,13 +232,20 @@ def why_blocked(rules: Rules) -> Iterator[Cause]:
     problem, names = rules.problem, rules.problem.nodes.names
     for node in nodes_in(problem.stuck & problem.schedule[rules.state.stage].draining):
         reason = "{} is down, so its pods never finish terminating"
-        yield Cause(reason.format(names[node]), MARK_OUT_OF_SERVICE, reason.format("a drained node"))
+        yield Cause(say(reason, Identifier(names[node])), MARK_OUT_OF_SERVICE, say(reason, "a drained node"))
     for index, place in enumerate(rules.state.places):
         if place.listed:
             cause = _why_refused(rules, index)
             workload = problem.workloads[problem.replicas[index].workload].name
             yield evolve(
-                cause, reason=f"{workload} cannot leave {names[place.node]}: {cause.reason}", subject=workload
+                cause,
+                reason=say(
+                    "{} cannot leave {}: {}",
+                    Identifier(workload),
+                    Identifier(names[place.node]),
+                    cause.reason,
+                ),
+                subject=workload,
             )
 
 
@@ -241,24 +253,27 @@ def _why_refused(rules: Rules, index: int) -> Cause:
     problem, places = rules.problem, rules.state.places
     numbers = problem.spec_of(index).budgets
     if len(numbers) > 1:
-        names = " and ".join(problem.budgets[number].name for number in numbers)
+        names = joined(" and ", (Identifier(problem.budgets[number].name) for number in numbers))
         return Cause(
-            f"the eviction API refuses a pod with several budgets, {names}",
+            say("the eviction API refuses a pod with several budgets, {}", names),
             "keep only one of them",
             "a pod has several budgets",
         )
     budget = problem.budgets[numbers[0]]
     if budget.is_broken:
         return Cause(
-            f"the budget {budget.name} covers pods without a number of replicas, such as those of a Job",
+            say(
+                "the budget {} covers pods without a number of replicas, such as those of a Job",
+                Identifier(budget.name),
+            ),
             "narrow its selector, or use an integer minAvailable; kubectl describe pdb gives the error",
             "Kubernetes cannot compute a budget, for example because it covers the pods of a Job",
         )
-    reason = f"the budget {budget.name} needs {plural(budget.desired, 'ready pod')}"
+    reason = say("the budget {} needs {}", Identifier(budget.name), counted(budget.desired, "{} ready pod"))
     covered = [other for other in range(len(places)) if numbers[0] in problem.spec_of(other).budgets]
     if places[index].phase is not Phase.READY:
         return Cause(
-            f"{reason}, and has fewer",
+            say("{}, and has fewer", reason),
             "set unhealthyPodEvictionPolicy: AlwaysAllow",
             "a budget keeps a pod that is not ready",
         )
@@ -270,10 +285,11 @@ def _why_refused(rules: Rules, index: int) -> Cause:
                 if phase is Phase.PENDING
                 else _cause_of_loss(rules, problem.replicas[other])
             )
-            summary = f"a budget waits for a pod, but {cause.summary or cause.reason}"
-            return Cause(f"{reason}, and another is {phase} ({cause.reason})", cause.remedy, summary)
+            summary = say("a budget waits for a pod, but {}", cause.summary or cause.reason)
+            state = "another is pending" if phase is Phase.PENDING else "another is not replaced"
+            return Cause(say("{}, and {} ({})", reason, state, cause.reason), cause.remedy, summary)
     return Cause(
-        f"{reason}, and has none to spare",
+        say("{}, and has none to spare", reason),
         "add a replica, or relax the budget",
         "a budget has no pod to spare",
     )

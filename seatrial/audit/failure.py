@@ -6,10 +6,12 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from attrs import evolve, frozen
 
 from seatrial.audit.cluster import Cluster, Node
+from seatrial.audit.listing import counted
 from seatrial.audit.selectors import SURGE
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.lists import read_names
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.support.text import Identifier, joined, say
 
 ZONE_PREFIX = "zone="
 
@@ -52,16 +54,16 @@ def default_failures(cluster: Cluster, *, is_fenced: bool, hosts: Collection[str
     if len(cluster.nodes) == 1:
         of_nodes = [rolling(Failure(""), up, batch=1, has_surge=False)]
     else:
-        of_nodes = [Failure(f"lose {node}", (node,), is_fenced=is_fenced) for node in up]
-        of_nodes += (Failure(f"drain {node}", drained=(node,)) for node in up)
+        of_nodes = [Failure(say("lose {}", Identifier(node)), (node,), is_fenced=is_fenced) for node in up]
+        of_nodes += (Failure(say("drain {}", Identifier(node)), drained=(node,)) for node in up)
     return [
         *(
-            Failure(f"lose {ZONE_PREFIX}{zone}", nodes, has_zone=True, is_fenced=is_fenced)
+            Failure(say("lose {}", Identifier(ZONE_PREFIX + zone)), nodes, has_zone=True, is_fenced=is_fenced)
             for zone, nodes in cluster.zones.items()
             if zone != only_zone(cluster)
         ),
         *of_nodes,
-        *(Failure(f"lose {node}", (node,), is_fenced=is_fenced) for node in others),
+        *(Failure(say("lose {}", Identifier(node)), (node,), is_fenced=is_fenced) for node in others),
     ]
 
 
@@ -72,14 +74,15 @@ def only_zone(cluster: Cluster) -> str | None:
 
 def rolling(loss: Failure, nodes: Sequence[str], *, batch: int, has_surge: bool) -> Failure:
     """Return a rolling drain of some nodes, after a loss that may be empty."""
-    name = "rolling drain of " + (",".join(nodes) if len(nodes) <= 3 else f"{len(nodes):,} nodes")
+    drained = Identifier(",".join(nodes)) if len(nodes) <= 3 else counted(len(nodes), "{} node")
+    name = say("rolling drain of {}", drained)
     if batch > 1:
-        name += f", {batch} at a time"
+        name = say("{}, {} at a time", name, batch)
     if has_surge:
-        name += ", with surge"
+        name = say("{}, with surge", name)
     return evolve(
         loss,
-        name=", then ".join(filter(None, (loss.name, name))),
+        name=joined(", then ", filter(None, (loss.name, name))),
         drained=tuple(nodes),
         batch=min(batch, len(nodes)),
         has_surge=has_surge,
@@ -119,11 +122,9 @@ def named_failure(
     known = {*(node.name for node in cluster.nodes), *members}
     lose = _split("--lose", lose, known)
     drain = _split("--drain", drain, known)
-    name = ", then ".join(
-        f"{verb} {','.join(names)}" for verb, names in (("lose", lose), ("drain", drain)) if names
-    )
+    steps = {"lose {}": lose, "drain {}": drain}
     return Failure(
-        name,
+        joined(", then ", (say(step, Identifier(",".join(names))) for step, names in steps.items() if names)),
         tuple(dict.fromkeys(_expand(cluster, lose, members))),
         tuple(dict.fromkeys(_expand(cluster, drain, ()))),
         has_zone=any(item.startswith(ZONE_PREFIX) for item in lose),

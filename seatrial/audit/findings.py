@@ -9,10 +9,12 @@ from seatrial.audit.analysis.outcomes import Run
 from seatrial.audit.answers import Case, Drain, Impact, Recovery
 from seatrial.audit.cluster import Cluster
 from seatrial.audit.control_plane import ControlPlane
+from seatrial.audit.listing import all_of
 from seatrial.audit.notes import assumptions_of_verdict, notes_on
 from seatrial.audit.scenario import trace_of
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.encoding import Json
+from seatrial.support.text import say
 
 if TYPE_CHECKING:
     from seatrial.checker.trace.file import Trace
@@ -75,7 +77,7 @@ class Findings:
         """Yield the assumptions and gaps that a reader must know."""
         yield from notes_on(self.cluster, self.control_plane, self.cases, is_default=self.is_default)
         if self.unmatched:
-            yield f"--ignore matches no workload: {', '.join(self.unmatched)}."
+            yield say("--ignore matches no workload: {}.", all_of(self.unmatched))
 
     def as_json(self) -> Json:
         plane, order = self.control_plane, self.main_order()

@@ -7,6 +7,7 @@ from attrs import Factory, define
 from seatrial.audit import phrases
 from seatrial.audit.answers import Answer, Case, Drain, Impact
 from seatrial.audit.cause import Cause, Doubt
+from seatrial.support.text import say
 
 
 @define
@@ -58,14 +59,11 @@ def _harms(case: Case) -> Iterator[tuple[Impact, str, Cause, Answer | None]]:
             None,
         )
     is_blocked = case.drain in {Drain.BLOCKS, Drain.MAY_BLOCK}
-    prefix = f"{phrases.DRAINS[case.drain]}: " if case.drain and case.drain is not Drain.COMPLETES else ""
     for cause in case.drain_causes:
-        yield (
-            Impact.DOWN if is_blocked else Impact.UNKNOWN,
-            prefix + (cause.summary or cause.reason),
-            cause,
-            None,
-        )
+        summary = cause.summary or cause.reason
+        if case.drain and case.drain is not Drain.COMPLETES:
+            summary = say("{}, because {}", phrases.DRAINS[case.drain], summary)
+        yield Impact.DOWN if is_blocked else Impact.UNKNOWN, summary, cause, None
     for answer in () if case.control_plane else case.affected:  # they would only repeat its cause
         if answer.cause and answer.impact is not Impact.NONE:
             yield answer.impact, answer.cause.summary or answer.cause.reason, answer.cause, answer

@@ -16,6 +16,7 @@ from seatrial.audit.model.rules import Rules
 from seatrial.audit.model.state import Step, Verb
 from seatrial.audit.translation.replicas import Translation
 from seatrial.audit.translation.situation import Situation
+from seatrial.support.text import Identifier, say
 
 _MAY_BE_PREEMPTED = Cause(
     "pods of higher priority may preempt it, though they did not in the sampled orders",
@@ -159,5 +160,7 @@ def doubt_about(name: str, translation: Translation, solution: Solution) -> Doub
     if other is None:
         return Doubt("it is uncertain how many evictions its disruption budget allows")
     return Doubt(
-        f"it depends on {other}: {doubts[other].reason}", doubts[other].remedy, name=doubts[other].name
+        say("it depends on {}: {}", Identifier(other), doubts[other].reason),
+        doubts[other].remedy,
+        name=doubts[other].name,
     )

@@ -1,9 +1,23 @@
-"""Name a few of many things."""
+"""Count and list things, in a form that can be translated."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+
+from seatrial.support.text import Text, as_typed, joined, say
 
 
-def some_of(names: Sequence[str], limit: int = 4) -> str:
+def all_of(names: Iterable[str]) -> Text:
+    """Join names with commas. A plain string is the user's, and is never translated."""
+    return joined(", ", map(as_typed, names))
+
+
+def some_of(names: Sequence[str], limit: int = 4) -> Text:
     """Join the first few names, and count the others."""
-    shown = names if len(names) <= limit else names[: limit - 1]
-    return ", ".join(shown) + (f" and {len(names) - len(shown):,} more" if len(shown) < len(names) else "")
+    if len(names) <= limit:
+        return all_of(names)
+    return say("{} and {} more", all_of(names[: limit - 1]), f"{len(names) - limit + 1:,}")
+
+
+def counted(count: int, singular: str) -> Text:
+    """Fill a template such as ``{} node``, and add the plural's "s" in English."""
+    number = f"{count:,}"
+    return Text(singular.format(number) + ("" if count == 1 else "s"), singular, (number,))

@@ -8,9 +8,10 @@ from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.explanation import NO_NODE_FITS
 from seatrial.audit.failure import only_zone
-from seatrial.audit.listing import some_of
+from seatrial.audit.listing import all_of, some_of
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.selectors import UNREACHABLE, Taint, tolerated_seconds
+from seatrial.support.text import Identifier, say
 
 
 def notes_on(
@@ -22,14 +23,14 @@ def notes_on(
     if is_default and len(cluster.nodes) == 1:
         yield "Losing the only node loses everything, and is not counted. A rolling drain is tried instead."
     elif is_default and (zone := only_zone(cluster)):
-        yield f"Losing the only zone, {zone}, loses every node, and is not counted."
+        yield say("Losing the only zone, {}, loses every node, and is not counted.", Identifier(zone))
     yield from _on_rolling(cluster, plane, cases[0]) if cases[0].failure.batch else ()
     yield "Scheduler scoring is not modelled: a pod may go to any node that fits."
     for gap in cluster.gaps[:1]:
-        yield f"The dump is incomplete: {gap.reason}; {gap.remedy}."
+        yield say("The dump is incomplete: {}; {}.", gap.reason, gap.remedy)
     yield from _on_present_state(cluster)
     if ignored := [answer.name for answer in cases[0].workloads.values() if answer.is_ignored]:
-        yield f"Left out of the verdict: {some_of(ignored)}."
+        yield say("Left out of the verdict: {}.", some_of(ignored))
     if not cluster.budgets and any(case.drain for case in cases):
         yield "The dump has no disruption budgets. If the cluster has some, add kubectl get pdb -A -o json."
     yield from cluster.remarks
@@ -38,12 +39,16 @@ def notes_on(
 def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequence[Case]) -> Iterator[str]:
     """Yield what the dump cannot show, although the verdict rests on it."""
     if not plane.servers:
-        yield f"the control plane ({'managed' if plane.service else 'not found'}) keeps working"
+        yield say(
+            "the control plane (managed) keeps working"
+            if plane.service
+            else "the control plane (not found) keeps working"
+        )
     if not cluster.budgets and any(case.drain for case in cases):
         yield "there are no disruption budgets"
     yield from cluster.assumptions
     if cluster.accepted:
-        yield f"the accepted unknowns do no harm ({', '.join(sorted(cluster.accepted))})"
+        yield say("the accepted unknowns do no harm ({})", all_of(sorted(cluster.accepted)))
 
 
 def _on_named_unknowns(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
@@ -61,7 +66,9 @@ def _on_named_unknowns(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]
         if doubt.name and doubt.name not in cluster.accepted
     }
     if len(names) > 1:
-        yield f"The workloads with unknown answers have these names for --accept: {', '.join(sorted(names))}."
+        yield say(
+            "The workloads with unknown answers have these names for --accept: {}.", all_of(sorted(names))
+        )
 
 
 def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
@@ -81,10 +88,12 @@ def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
     }
     if delays:
         longest = max(delays)
-        span = (
-            f"{longest:,} s" if len(delays) == 1 else f"{min(delays):,} to {longest:,} s ({delays[longest]})"
+        span = say("{} s", f"{longest:,}")
+        if len(delays) > 1:
+            span = say("{} to {} s ({})", f"{min(delays):,}", f"{longest:,}", Identifier(delays[longest]))
+        yield say(
+            "A lost node is noticed in about 50 s. Recovery starts after an eviction delay of {}.", span
         )
-        yield f"A lost node is noticed in about 50 s. Recovery starts after an eviction delay of {span}."
 
 
 def _hints(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
@@ -100,16 +109,27 @@ def _hints(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
     )
     platform = cluster.platform
     pending = list({name: None for name, cause in causes if name and NO_NODE_FITS in cause.summary})
-    may_help = f"A new node may help {some_of(pending)}."
+    may_help = say("A new node may help {}.", some_of(pending))
     if pending and platform.autoscaler:
-        yield f"The nodes are autoscaled by {platform.autoscaler}, which is not modelled. {may_help}"
+        yield say(
+            "The nodes are autoscaled by {}, which is not modelled. {}",
+            platform.autoscaler,
+            may_help,
+        )
     elif pending and platform.service:
-        yield f"The dump does not tell if {platform.service} autoscales or repairs these nodes. {may_help}"
+        yield say(
+            "The dump does not tell if {} autoscales or repairs these nodes. {}",
+            Identifier(platform.service),
+            may_help,
+        )
     held = list({name: None for name, cause in causes if name and cause.remedy == MARK_OUT_OF_SERVICE})
     if held and platform.is_cloud:
         yield (
-            "If a lost node's machine is deleted, the cloud controller deletes the Node and its pods. "
-            f"That may let {some_of(held)} recover; --out-of-service shows the result."
+            say(
+                "If a lost node's machine is deleted, the cloud controller deletes the Node and its pods. "
+                "That may let {} recover; --out-of-service shows the result.",
+                some_of(held),
+            )
         )
 
 
@@ -119,7 +139,7 @@ def _on_rolling(cluster: Cluster, plane: ControlPlane, case: Case) -> Iterator[s
         for answer in case.affected
         if answer.recovery is Recovery.ALWAYS and answer.ready_before == 1
     ]:
-        yield f"Interrupted while their only ready pod moves: {some_of(interrupted)}."
+        yield say("Interrupted while their only ready pod moves: {}.", some_of(interrupted))
     guarded = {pod.workload.name for budget in cluster.budgets for pod in budget.pods if pod.workload}
     moved = (
         answer
@@ -127,7 +147,7 @@ def _on_rolling(cluster: Cluster, plane: ControlPlane, case: Case) -> Iterator[s
         if answer.recovery is Recovery.ALWAYS and answer.lost == answer.ready_before > 1
     )
     if unguarded := [answer.name for answer in moved if answer.name not in guarded]:
-        yield f"No budget keeps a pod ready while the others move: {some_of(unguarded)}."
+        yield say("No budget keeps a pod ready while the others move: {}.", some_of(unguarded))
     failure = case.failure
     batches = (
         failure.drained[start : start + failure.batch]
@@ -136,15 +156,15 @@ def _on_rolling(cluster: Cluster, plane: ControlPlane, case: Case) -> Iterator[s
     if case.writes and (
         fatal := next((nodes for nodes in batches if plane.writes({*failure.lost, *nodes}) is False), None)
     ):
-        yield f"No node is restarted. Writes would stop while {some_of(fatal)} restarted."
+        yield say("No node is restarted. Writes would stop while {} restarted.", some_of(fatal))
     failed = {*case.failure.drained, *case.failure.lost}
     if others := [node.name for node in cluster.nodes if node.name not in failed]:
-        yield f"Not drained: {some_of(others)}."
+        yield say("Not drained: {}.", some_of(others))
 
 
 def _on_present_state(cluster: Cluster) -> Iterator[str]:
     if down := [node.name for node in cluster.nodes if not node.is_ready]:
-        yield f"Already down: {some_of(down)}."
+        yield say("Already down: {}.", some_of(down))
     degraded = dict.fromkeys(
         pod.workload.name
         for pod in cluster.pods
@@ -156,12 +176,12 @@ def _on_present_state(cluster: Cluster) -> Iterator[str]:
         and pod.workload.kind != Kind.DAEMON_SET
     )
     if degraded:
-        yield f"Already short of ready pods, and judged against that level: {some_of(list(degraded))}."
+        yield say("Already short of ready pods, and judged against that level: {}.", some_of(list(degraded)))
     if overdue := [pod.full_name for pod in cluster.pods if pod.is_overdue]:
-        yield f"Still terminating after their grace period: {some_of(overdue)}."
+        yield say("Still terminating after their grace period: {}.", some_of(overdue))
     if ending := [
         pod.full_name
         for pod in cluster.pods
         if pod.phase is Phase.TERMINATING and not pod.takes_room and not pod.may_never_end
     ]:
-        yield f"Terminating, and assumed to end: {some_of(ending)}."
+        yield say("Terminating, and assumed to end: {}.", some_of(ending))

@@ -6,11 +6,12 @@ from collections.abc import Iterator, Sequence
 from seatrial.audit.answers import Answer, Case, Drain, Impact, Method, Recovery
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import PER_NODE_KINDS
+from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.findings import Findings
-from seatrial.audit.listing import some_of
+from seatrial.audit.listing import counted, some_of
 from seatrial.audit.model.problem import Phase
 from seatrial.checker.search.verdict import Verdict
-from seatrial.support.text import plural
+from seatrial.support.text import Identifier, joined, say
 
 _RECOVERIES = {
     Recovery.NEVER: "never",
@@ -19,6 +20,12 @@ _RECOVERIES = {
     Recovery.UNKNOWN: "unknown",
     Recovery.ALWAYS: "always",
     Recovery.UNAFFECTED: "unaffected",
+}
+_COUNTS = {
+    Impact.DOWN: "{} down",
+    Impact.DEGRADED: "{} degraded",
+    Impact.UNKNOWN: "{} unknown",
+    Impact.NONE: "{} survived",
 }
 DRAINS = {
     Drain.BLOCKS: "the drain blocks",
@@ -29,44 +36,44 @@ DRAINS = {
 
 
 def headline(findings: Findings) -> str:
-    """Return the verdict, and whether a list of assumptions follows."""
-    return short_headline(findings) + (", with assumptions" if stated_assumptions(findings) else "")
+    """Return the verdict line, whose form programs rely on, and whether a list of assumptions follows."""
+    line = say("{}: {}", Identifier(findings.verdict.name), _result(findings))
+    return say("{}, with assumptions", line) if stated_assumptions(findings) else line
 
 
 def stated_assumptions(findings: Findings) -> Sequence[str]:
     return () if findings.verdict is Verdict.VIOLATED else findings.assumptions()
 
 
-def short_headline(findings: Findings) -> str:
-    verdict = findings.verdict
-    cases = findings.cases
-    if len(cases) == 1:
-        outcome = {
-            Impact.DOWN: "does not survive",
-            Impact.DEGRADED: "is degraded",
-            Impact.UNKNOWN: "stays up, but may be degraded"
-            if verdict is Verdict.HOLDS
-            else "may not survive",
-            Impact.NONE: "survives",
-        }[cases[0].impact]
-        if cases[0].impact is Impact.DEGRADED and verdict is Verdict.UNDETERMINED:
-            outcome += ", and may not survive"
-        return f"{verdict.name}: the cluster {outcome}: {cases[0].name}"
-    threshold = "; only down fails" if findings.fail_on is Impact.DOWN else ""
-    counts = Counter(case.impact for case in cases)
-    parts = (
-        f"{counts[impact]:,} {'survived' if impact is Impact.NONE else impact}"
-        for impact in Impact
-        if counts[impact]
-    )
-    return f"{verdict.name}: {plural(len(cases), 'failure')} tried: {', '.join(parts)}{threshold}"
+def _result(findings: Findings) -> str:
+    worst, *others = findings.cases
+    if others:
+        counts = Counter(case.impact for case in findings.cases)
+        parts = (say(text, f"{counts[impact]:,}") for impact, text in _COUNTS.items() if counts[impact])
+        tally = say("{} failures tried: {}", f"{len(findings.cases):,}", joined(", ", parts))
+        return say("{}; only down fails", tally) if findings.fail_on is Impact.DOWN else tally
+    template = {
+        Impact.DOWN: "the cluster does not survive: {}",
+        Impact.DEGRADED: "the cluster is degraded, and may not survive: {}"
+        if findings.verdict is Verdict.UNDETERMINED
+        else "the cluster is degraded: {}",
+        Impact.UNKNOWN: "the cluster stays up, but may be degraded: {}"
+        if findings.verdict is Verdict.HOLDS
+        else "the cluster may not survive: {}",
+        Impact.NONE: "the cluster survives: {}",
+    }[worst.impact]
+    return say(template, worst.name)
 
 
 def size(findings: Findings) -> str:
     cluster = findings.cluster
-    counts = {"node": len(cluster.nodes), "zone": len(cluster.zones), "workload": len(cluster.workloads)}
-    counts["pod"] = sum(pod.phase is not Phase.MISSING for pod in cluster.pods)
-    return ", ".join(plural(count, noun) for noun, count in counts.items())
+    counts = {
+        "{} node": len(cluster.nodes),
+        "{} zone": len(cluster.zones),
+        "{} workload": len(cluster.workloads),
+        "{} pod": sum(pod.phase is not Phase.MISSING for pod in cluster.pods),
+    }
+    return joined(", ", (counted(count, noun) for noun, count in counts.items()))
 
 
 def control_plane(findings: Findings) -> str:
@@ -74,35 +81,37 @@ def control_plane(findings: Findings) -> str:
     plane = findings.control_plane
     if not plane.servers and not plane.voters:
         if plane.service:
-            return f"managed by {plane.service}, and not visible. The answers assume that it keeps working."
-        return (
+            managed = "managed by {}, and not visible. The answers assume that it keeps working."
+            return say(managed, Identifier(plane.service))
+        return say(
             "not found. The answers assume that it runs outside these nodes, and keeps working. "
             "If it runs on them, pass --etcd-members."
         )
-    sentences = ["etcd is not visible; if the cluster uses it, pass --etcd-members"]
+    sentences = [say("etcd is not visible. If the cluster uses it, pass --etcd-members.")]
     if plane.store == "dqlite":
-        sentences = ["dqlite, whose voters are not visible"]
+        sentences = [say("dqlite, whose voters are not visible.")]
     if plane.voters:
-        down = [voter.name for voter in plane.voters if not voter.is_up]
-        details = [
-            plural(len(plane.voters), "voter") + (f" ({some_of(down)} down or unstarted)" if down else "")
-        ]
-        details += [plural(len(plane.learners), "learner")] if plane.learners else []
-        sentences = [f"{plane.topology} {plane.store}, {', '.join(details)}, quorum {plane.quorum}"]
+        sentences = [say("{} {}, {}, quorum {}.", plane.topology, plane.store, _members(plane), plane.quorum)]
     nodes, zones = plane.fatal_nodes(), plane.fatal_zones(findings.cluster.zones)
+    fatal = {"{} node" if plane.topology == "stacked" else "{} host": nodes, "{} zone": zones}
     if nodes == ():
-        sentences.append("Writes have already stopped")
+        sentences.append(say("Writes have already stopped."))
     elif losses := [
-        f"{plural(len(names), noun)} ({some_of(names)})"
-        for names, noun in ((nodes, "node" if plane.topology == "stacked" else "host"), (zones, "zone"))
-        if names
+        say("{} ({})", counted(len(names), noun), some_of(names)) for noun, names in fatal.items() if names
     ]:
-        sentences.append(f"Writes stop after losing {' or '.join(losses)}")
+        sentences.append(say("Writes stop after losing {}.", joined(" or ", losses)))
     if plane.topology in {"external", "mixed"}:
-        sentences.append("Members that match no node are assumed to run elsewhere, in unknown zones")
+        sentences.append(say("Members that match no node are assumed to run elsewhere, in unknown zones."))
     if not plane.servers:
-        sentences.append("No apiserver is visible")
-    return ". ".join(sentences) + "."
+        sentences.append(say("No apiserver is visible."))
+    return joined(" ", sentences)
+
+
+def _members(plane: ControlPlane) -> str:
+    voters = counted(len(plane.voters), "{} voter")
+    if down := [voter.name for voter in plane.voters if not voter.is_up]:
+        voters = say("{} ({} down or unstarted)", voters, some_of(down))
+    return joined(", ", (voters, counted(len(plane.learners), "{} learner"))) if plane.learners else voters
 
 
 def writes(case: Case) -> str:
@@ -112,19 +121,19 @@ def writes(case: Case) -> str:
 
 
 def settled(answer: Answer) -> str:
-    """Return the ready pods once the cluster has settled, such as ``2-3/3``."""
+    """Return the ready pods once the cluster has settled, such as ``2-3 of 3``."""
     high = f"-{answer.ready_max}" if answer.ready_max > answer.ready_min else ""
-    return f"{answer.ready_min}{high}/{answer.wanted}"
+    return say("{ready} of {wanted}", ready=f"{answer.ready_min}{high}", wanted=answer.wanted)
 
 
 def lost_heading(case: Case) -> str:
     if not case.failure.lost:
-        return "to evict"
-    return "lost or to evict" if case.failure.drained else "lost at once"
+        return "pods to evict"
+    return "pods lost or to evict" if case.failure.drained else "pods lost at once"
 
 
 def lost(answer: Answer) -> str:
-    return f"{answer.lost} (all)" if 0 < answer.lost == answer.ready_before else str(answer.lost)
+    return say("{} (all)", answer.lost) if 0 < answer.lost == answer.ready_before else str(answer.lost)
 
 
 def recovery(answer: Answer) -> str:
@@ -137,15 +146,17 @@ def recovery(answer: Answer) -> str:
         "down": answer.impact is Impact.DOWN,
         "ignored": answer.is_ignored,
     }
-    return _RECOVERIES[answer.recovery] + "".join(
-        f" ({text})" for text, applies in remarks.items() if applies
-    )
+    text = _RECOVERIES[answer.recovery]
+    for remark in filter(remarks.get, remarks):
+        text = say("{} ({})", text, remark)
+    return text
 
 
 def marked(answer: Answer) -> str:
-    """Return a workload and its ready pods, with * if they are sampled."""
+    """Return a workload and its ready pods, and whether they are sampled."""
     is_sampled = answer.method is Method.SAMPLED and answer.recovery is not Recovery.UNKNOWN
-    return f"{answer.name} {settled(answer)}{'*' if is_sampled else ''}"
+    name = Identifier(answer.name)
+    return say("{} ({} pods ready, sampled)" if is_sampled else "{} ({} pods ready)", name, settled(answer))
 
 
 def harms(case: Case) -> Iterator[str]:

@@ -10,6 +10,7 @@ from attrs import evolve, frozen
 
 from seatrial.audit.analysis.outcomes import Run
 from seatrial.audit.explanation import why_blocked, why_not_ready
+from seatrial.audit.listing import all_of
 from seatrial.audit.model.masks import contains, nodes_in
 from seatrial.audit.model.problem import NOWHERE, Phase, Problem
 from seatrial.audit.model.rules import Rules
@@ -20,6 +21,7 @@ from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
     from seatrial.checker.trace.file import Trace
@@ -188,28 +190,30 @@ def _action(problem: Problem, event: Begin | Step) -> Action:
 
 
 def describe_step(problem: Problem, step: Step) -> str:
-    node = problem.nodes.names[step.node] if step.node != NOWHERE else ""
+    node = Identifier(problem.nodes.names[step.node] if step.node != NOWHERE else "")
     replica = problem.replicas[step.replica] if step.replica != NOWHERE else None
-    pod = replica.name if replica else ""
+    pod = Identifier(replica.name if replica else "")
     is_renamed = replica is not None and replica.node != NOWHERE and not replica.is_stateful
-    new = f"the replacement of {pod}" if is_renamed else pod
+    new = say("the replacement of {}", pod) if is_renamed else pod
     batch = next((stage.batch for stage in problem.schedule if step.node in stage.batch), ())
-    nodes = ", ".join(problem.nodes.names[member] for member in batch) + (" are" if len(batch) > 1 else " is")
-    victims = ", ".join(problem.replicas[victim].name for victim in step.victims)
-    return {
-        Verb.TAINT: f"{node} is tainted NoExecute before evictions stop",
-        Verb.CORDON: f"{nodes} cordoned",
-        Verb.UNCORDON: f"{nodes} {'removed' if problem.surge else 'uncordoned'}",
-        Verb.PREEMPT: f"{new} preempts {victims or 'a terminating pod'} on {node}",
-        Verb.WITHDRAW: f"{new} loses its nominated node",
-        Verb.EVICT: f"{pod} is evicted",
-        Verb.TERMINATE: f"the old pod {pod} ends",
-        Verb.CREATE: f"{pod} is created",
-        Verb.BIND: f"{new} is bound to {node}"
-        + (", which is down" if contains(problem.down, step.node) else ""),
-        Verb.START: f"{new} becomes ready",
-        Verb.FAIL: f"{new} starts, but is not ready",
+    members = all_of(problem.nodes.names[member] for member in batch)
+    nodes = say("{} are" if len(batch) > 1 else "{} is", members)
+    victims = all_of(problem.replicas[victim].name for victim in step.victims) or "a terminating pod"
+    is_down = step.verb is Verb.BIND and contains(problem.down, step.node)
+    template = {
+        Verb.TAINT: "{node} is tainted NoExecute before evictions stop",
+        Verb.CORDON: "{nodes} cordoned",
+        Verb.UNCORDON: "{nodes} removed" if problem.surge else "{nodes} uncordoned",
+        Verb.PREEMPT: "{new} preempts {victims} on {node}",
+        Verb.WITHDRAW: "{new} loses its nominated node",
+        Verb.EVICT: "{pod} is evicted",
+        Verb.TERMINATE: "the old pod {pod} ends",
+        Verb.CREATE: "{pod} is created",
+        Verb.BIND: "{new} is bound to {node}, which is down" if is_down else "{new} is bound to {node}",
+        Verb.START: "{new} becomes ready",
+        Verb.FAIL: "{new} starts, but is not ready",
     }[step.verb]
+    return say(template, node=node, nodes=nodes, pod=pod, new=new, victims=victims)
 
 
 def _decode(actions: Sequence[Json]) -> tuple[Begin, list[Step]]:

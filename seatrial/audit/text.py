@@ -1,19 +1,20 @@
 """Render an audit as text: a summary of many cases on one screen, or each case in full."""
 
-from collections.abc import Iterator, Sequence
-from shutil import get_terminal_size
-from textwrap import wrap
+from collections.abc import Iterable, Iterator, Sequence
 
-from seatrial.audit import phrases
+from attrs import frozen
+
+from seatrial.audit import phrases, summary
 from seatrial.audit.answers import Case, Impact, Recovery
 from seatrial.audit.cause import Cause
 from seatrial.audit.findings import BadOrder, Findings
 from seatrial.audit.grouping import CauseGroup, group_by_cause
-from seatrial.audit.listing import some_of
+from seatrial.audit.listing import counted, some_of
 from seatrial.audit.scenario import describe_step
-from seatrial.render.lines import WIDTH, terminal_width
+from seatrial.render.language import ENGLISH, localize
+from seatrial.render.lines import line_width, paragraph
 from seatrial.support.printable import printable
-from seatrial.support.text import plural
+from seatrial.support.text import Identifier, joined, say
 
 _MAX_GROUPS, _MAX_CAUSES, _MAX_ROWS, _MAX_STEPS = 3, 8, 12, 12
 """How much of each list is shown without ``--all``. The report counts what it leaves out."""
@@ -25,58 +26,154 @@ _HEADINGS = {
 }
 
 
-def render_text(findings: Findings, *, is_complete: bool = False) -> str:
-    """Return the report. Unless it `is_complete`, long lists are cut to fit a screen."""
-    cases = findings.cases
-    sections = [
-        [
-            phrases.headline(findings),
-            *(f"  - {item}" for item in phrases.stated_assumptions(findings)),
-            f"Cluster: {phrases.size(findings)}",
-            f"Control plane: {phrases.control_plane(findings)}",
+def render_text(
+    findings: Findings, *, is_complete: bool = False, is_terminal: bool = False, language: str = ENGLISH
+) -> str:
+    """Return the report. Unless it `is_complete`, long lists are cut to fit a screen.
+
+    Programs may read the text unless it `is_terminal`, so it then keeps the released verdict line and labels.
+    """
+    sections = map("\n".join, _Report(findings, language, is_complete, is_terminal).sections())
+    return "\n\n".join(filter(None, sections))
+
+
+@frozen
+class _Report:
+    findings: Findings
+    language: str
+    is_complete: bool
+    is_terminal: bool
+
+    def sections(self) -> Iterator[Iterable[str]]:
+        findings, cases = self.findings, self.findings.cases
+        yield self._verdict()
+        if len(cases) > 1:
+            yield self._table(summary.tally(findings))
+        yield self._wrap(
+            say("Cluster: {}", phrases.size(findings)),
+            say("Control plane: {}", phrases.control_plane(findings)),
+        )
+        if len(cases) > 1:
+            groups = group_by_cause(cases)
+            yield from (self._groups(groups, impact) for impact in _HEADINGS)
+        if self.is_complete or len(cases) == 1:
+            yield from map(self._case, cases)
+            if (order := findings.main_order()) and order.is_avoidable:
+                yield self._order(order)
+        yield self._wrap(*_interruptions(cases), *findings.notes())
+        yield [
+            *self._list(say("not checked:"), summary.not_checked(findings)),
+            *self._list(say("next:"), summary.next_steps(findings, is_complete=self.is_complete)),
         ]
-    ]
-    if len(cases) > 1:
-        groups, limit = group_by_cause(cases), None if is_complete else _MAX_GROUPS
-        sections += [list(_groups(groups, impact, limit)) for impact in _HEADINGS]
-        sections.append(list(_key(cases)))
-    if is_complete or len(cases) == 1:
-        sections += [list(_case(case, is_complete=is_complete)) for case in cases]
-        order = findings.main_order()
-        sections.append(list(_order(order)) if order and order.is_avoidable else [])
-    sections.append(list(findings.notes()))
-    if len(cases) > 1 and not is_complete:
-        sections[-1].append("For details, add --lose NODE, --drain NODE, --all or --format html.")
-    text = "\n\n".join("\n".join(line.replace("\n", "\\n") for line in lines) for lines in sections if lines)
-    headline, *body = printable(text).split("\n")
-    heading = _wrapped(headline) if terminal_width() else [headline]  # a pipeline may show that line alone
-    return "\n".join([*heading, *("\n".join(_wrapped(line)) for line in body)])
+
+    def _verdict(self) -> Iterator[str]:
+        first, *others = summary.answer(self.findings)
+        if self.is_terminal:
+            yield from self._wrap(say("{}. {}", Identifier(self.findings.verdict.name), first))
+            yield from self._wrap(*others, indent="  ")
+            if assumptions := summary.assumptions(self.findings):
+                yield from self._list(say("This result assumes that:"), assumptions)
+        else:
+            yield self._shown(phrases.headline(self.findings))  # a pipeline may show this line alone
+            yield from self._wrap(*phrases.stated_assumptions(self.findings), indent="  - ")
+            yield from self._wrap(first, *others)
+
+    def _groups(self, all_groups: Sequence[CauseGroup], impact: Impact) -> Iterator[str]:
+        groups = [group for group in all_groups if group.impact is impact]
+        shown = groups if self.is_complete else groups[:_MAX_GROUPS]
+        if groups:
+            yield from self._wrap(_HEADINGS[impact])
+        for group in shown:
+            yield from self._wrap(say("Cause: {}.", group.summary), indent="  ")
+            if group.workloads:
+                yield from self._fitted("Affects: {}", group.workloads)
+            yield from self._fitted(
+                "In these failures: {}" if self.is_terminal else "After: {}", [*group.cases]
+            )
+            yield from self._remedy(group.remedy)
+        yield from self._omitted(len(groups) - len(shown), "{} more cause")
+
+    def _case(self, case: Case) -> Iterator[str]:
+        outcomes = [say("control-plane {}", phrases.writes(case))]
+        outcomes += [say(phrases.DRAINS[case.drain])] if case.drain else []
+        yield from self._wrap(say("{}: {}", case.name, joined("; ", outcomes)))
+        answers = case.affected if self.is_complete else case.affected[:_MAX_ROWS]
+        rows = [
+            (Identifier(answer.name), phrases.lost(answer), phrases.settled(answer), phrases.recovery(answer))
+            for answer in answers
+        ]
+        if rows:
+            headings = (say("workload"), phrases.lost_heading(case), say("ready in the end"), say("recovers"))
+            yield from self._table([headings, *rows])
+        yield from self._omitted(len(case.affected) - len(answers), "{} more workload")
+        yield from self._causes(case)
+
+    def _causes(self, case: Case) -> Iterator[str]:
+        found: dict[Cause, list[str]] = {cause: [] for cause in case.causes}
+        for answer in case.affected:
+            if answer.cause and not answer.is_ignored:
+                found.setdefault(answer.cause, []).append(answer.name)
+        shown = [*found] if self.is_complete else [*found][:_MAX_CAUSES]
+        if found:
+            yield from self._wrap(say("Why:"))
+        for cause in shown:
+            reason = say("{}: {}", some_of(found[cause], 3), cause.reason) if found[cause] else cause.reason
+            yield from self._wrap(say("{}.", reason), indent="  ")
+            yield from self._remedy(cause.remedy)
+        yield from self._omitted(len(found) - len(shown), "{} more reason")
+
+    def _order(self, order: BadOrder) -> Iterator[str]:
+        steps = order.run.steps
+        subject = Identifier(order.workload) if order.workload else say("the drain")
+        yield from self._wrap(say("A bad order for {} (-o FILE saves it for seatrial replay):", subject))
+        for number, step in enumerate(steps[:_MAX_STEPS], start=1):
+            yield from self._wrap(describe_step(order.run.problem, step), indent=f"  {number:>2}. ")
+        if len(steps) > _MAX_STEPS:
+            yield from self._wrap(
+                say("and {}", counted(len(steps) - _MAX_STEPS, "{} more step")), indent="  "
+            )
+
+    def _remedy(self, remedy: str) -> list[str]:
+        return self._wrap(say("Remedy: {}.", remedy), indent="    ") if remedy else []
+
+    def _omitted(self, count: int, noun: str) -> list[str]:
+        return self._wrap(say("and {}: add --all", counted(count, noun)), indent="  ") if count else []
+
+    def _fitted(self, label: str, names: Sequence[str]) -> list[str]:
+        """Return a line with as many of some names as fit."""
+        limits = range(min(max(len(names), 2), 12), 1, -1)
+        choices = [self._wrap(say(label, some_of(names, limit)), indent="    ") for limit in limits]
+        return min(choices, key=len)
+
+    def _list(self, label: str, items: Iterable[str]) -> list[str]:
+        return [*self._wrap(label), *self._wrap(*items, indent="  - ")]
+
+    def _table(self, table: Sequence[Sequence[str]]) -> list[str]:
+        """Align the rows under their headings or, if that is too wide, put each heading before its value.
+
+        `grid_lines` would split a long name, and is too slow for a table of each failure in a large cluster.
+        """
+        from rich.cells import cell_len, set_cell_size  # noqa: PLC0415  # slow to import
+
+        headings, *rows = cells = [[self._shown(cell) for cell in row] for row in table]
+        widths = [max(map(cell_len, column)) for column in zip(*cells, strict=True)]
+        lines = ["  " + "  ".join(map(set_cell_size, row, widths)).rstrip() for row in cells]
+        if all(cell_len(line) <= line_width() for line in lines):
+            return lines
+        flat = (f"{name}: " + ", ".join(map("{} {}".format, headings[1:], values)) for name, *values in rows)
+        return self._wrap(*flat, indent="  ")
+
+    def _wrap(self, *texts: str, indent: str = "") -> list[str]:
+        """Wrap each text with a hanging indent."""
+        rest = " " * (len(indent) + (2 if not indent.strip() else 0))
+        return [line for text in texts for line in paragraph(self._shown(text), indent, rest)]
+
+    def _shown(self, text: str) -> str:
+        """Translate a text, and escape whatever in a name could forge a line."""
+        return printable(localize(text, self.language).replace("\n", "\\n"))
 
 
-def _groups(all_groups: Sequence[CauseGroup], impact: Impact, limit: int | None) -> Iterator[str]:
-    groups = [group for group in all_groups if group.impact is impact]
-    if groups:
-        yield _HEADINGS[impact]
-    for group in groups[:limit]:
-        yield f"  {group.summary}."
-        if group.workloads:
-            yield _fitted("    Affects: ", group.workloads)
-        yield _fitted("    After: ", list(group.cases))
-        if group.remedy:
-            yield f"    Remedy: {group.remedy}."
-    if limit is not None and len(groups) > limit:
-        yield f"  and {plural(len(groups) - limit, 'more cause')}: add --all"
-
-
-def _fitted(label: str, names: Sequence[str]) -> str:
-    """Return a line with as many of some names as fit."""
-    lines = [label + some_of(names, limit) for limit in range(min(max(len(names), 2), 12), 1, -1)]
-    return next((line for line in lines if len(line) <= _width()), lines[-1])
-
-
-def _key(cases: Sequence[Case]) -> Iterator[str]:
-    if any(answer.impact is not Impact.NONE for case in cases for answer in case.affected):
-        yield "Counts are ready/wanted pods once settled, in the worst case; * marks a range that is sampled."
+def _interruptions(cases: Sequence[Case]) -> Iterator[str]:
     interrupted = {
         answer.name: None
         for case in cases
@@ -84,64 +181,5 @@ def _key(cases: Sequence[Case]) -> Iterator[str]:
         for answer in case.affected
         if answer.recovery is Recovery.ALWAYS and answer.lost == answer.ready_before
     }
-    if interrupted:
-        yield f"Interrupted until replaced, if a single node is lost: {some_of(list(interrupted))}"
-
-
-def _causes(case: Case, limit: int | None) -> Iterator[str]:
-    found: dict[Cause, list[str]] = {cause: [] for cause in case.causes}
-    for answer in case.affected:
-        if answer.cause and not answer.is_ignored:
-            found.setdefault(answer.cause, []).append(answer.name)
-    if found:
-        yield "Why:"
-    for cause, names in list(found.items())[:limit]:
-        yield f"  {some_of(names, 3) + ': ' if names else ''}{cause.reason}."
-        if cause.remedy:
-            yield f"    Remedy: {cause.remedy}."
-    if limit is not None and len(found) > limit:
-        yield f"  and {plural(len(found) - limit, 'more reason')}: add --all"
-
-
-def _case(case: Case, *, is_complete: bool) -> Iterator[str]:
-    outcomes = [phrases.writes(case), *([phrases.DRAINS[case.drain]] if case.drain else [])]
-    yield f"{case.name}: {'; '.join(outcomes)}"
-    answers = case.affected if is_complete else case.affected[:_MAX_ROWS]
-    rows = [
-        (answer.name, phrases.lost(answer), phrases.settled(answer), phrases.recovery(answer))
-        for answer in answers
-    ]
-    if rows:
-        yield from _table(("workload", phrases.lost_heading(case), "ready once settled", "recovers"), rows)
-    if len(answers) < len(case.affected):
-        yield f"  and {len(case.affected) - len(answers):,} more: add --all"
-    yield from _causes(case, None if is_complete else _MAX_CAUSES)
-
-
-def _table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> list[str]:
-    """Align the rows under their headings or, if that is too wide, put each heading before its value."""
-    widths = [max(map(len, column)) for column in zip(headings, *rows, strict=True)]
-    lines = ["  " + "  ".join(map(str.ljust, row, widths)).rstrip() for row in (headings, *rows)]
-    if all(len(line) <= _width() for line in lines):
-        return lines
-    return [f"  {name}: " + ", ".join(map("{} {}".format, headings[1:], cells)) for name, *cells in rows]
-
-
-def _order(order: BadOrder) -> Iterator[str]:
-    steps = order.run.steps
-    yield f"A bad order for {order.workload or 'the drain'} (-o FILE saves it for seatrial replay):"
-    for number, step in enumerate(steps[:_MAX_STEPS], start=1):
-        yield f"  {number:>2}. {describe_step(order.run.problem, step)}"
-    if len(steps) > _MAX_STEPS:
-        yield f"  and {plural(len(steps) - _MAX_STEPS, 'more step')}"
-
-
-def _width() -> int:
-    """Return the width of the terminal, or the value of ``COLUMNS``, up to the usual maximum."""
-    return min(WIDTH, get_terminal_size((WIDTH, 0)).columns)
-
-
-def _wrapped(line: str) -> list[str]:
-    """Wrap a line with a hanging indent. A name is never split."""
-    indent = " " * (len(line) - len(line.lstrip(" ")) + 2)
-    return wrap(line, _width(), subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+    if interrupted and len(cases) > 1:
+        yield say("Interrupted until replaced, if a single node is lost: {}", some_of([*interrupted]))

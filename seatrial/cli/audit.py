@@ -3,28 +3,31 @@
 import json
 import re
 import sys
+from functools import partial
 from pathlib import Path
-from shlex import quote
 
 import click
 
 from seatrial.audit.dump.objects import DUMP_COMMAND
 from seatrial.audit.findings import Findings
+from seatrial.audit.summary import describe_saved
 from seatrial.audit.text import render_text
 from seatrial.checker.search.verdict import Progress
 from seatrial.checker.trace.file import serialize
-from seatrial.cli.options import COUNT, report_options
+from seatrial.cli.options import COUNT, language_option, report_options
 from seatrial.cli.output import save
 from seatrial.cli.screen import print_result, progress_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
+from seatrial.render.language import ENGLISH, localize
 from seatrial.support.files import is_among
 from seatrial.support.text import plural
 
 MAX_TRACES = 200
 """Each trace holds its whole problem, and a large cluster has a bad order for many workloads and cases."""
 
-_REPORT = re.compile(rb'\{\s*"format_version"|<!doctype html>|HOLDS:|VIOLATED:|UNDETERMINED:')
+_REPORT = re.compile(rb'\{\s*"format_version"|<!doctype html>|(HOLDS|VIOLATED|UNDETERMINED)(:|\xef\xbc\x9a)')
+"""The start of a report. In Chinese, the colon is a full-width one."""
 
 SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
 
@@ -71,6 +74,7 @@ SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
     help=f"Save the bad orders, at most {MAX_TRACES}, as trace files.",
 )
 @report_options(click.Choice(("text", "json", "html"), case_sensitive=False))
+@language_option
 def audit(  # noqa: PLR0917  # click passes every option by name
     dumps: tuple[str, ...],
     etcd_members: str | None,
@@ -90,6 +94,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     fail_on: str,
     out_of_service: bool,
     is_complete: bool,
+    language: str | None,
 ) -> int:
     """Predict what losing or draining nodes does to your Kubernetes cluster.
 
@@ -125,6 +130,13 @@ def audit(  # noqa: PLR0917  # click passes every option by name
             f"no dump is given; run {DUMP_COMMAND} > cluster.json, then seatrial audit cluster.json, "
             "or try seatrial audit --sample"
         )
+    language = language or ENGLISH
+    on_screen = "text" if output else form or "text"
+    in_file = form or ("html" if output and output.suffix.lower() == ".html" else "json")
+    if language != ENGLISH and (on_screen != "text" or in_file == "html"):
+        raise WrongUsage(
+            f"the {in_file.upper()} report is in English only; remove --lang, or use --format text"
+        )
     inputs = [Path(name) for name in (*(dumps or "-"), etcd_members) if name]
     if output and output.exists() and any(_is_read(output, path) for path in inputs):
         raise WrongUsage(f"{output} is an input, and would be overwritten; choose another --output")
@@ -146,14 +158,10 @@ def audit(  # noqa: PLR0917  # click passes every option by name
             fail_on=fail_on,
             on_progress=lambda done, total: on_progress(Progress(done, 0, 0, total, 0)),
         ).findings
-    on_screen = "text" if output else form or "text"
-    print_result(_render(findings, on_screen, is_complete=is_complete), is_document=on_screen == "html")
-    if output:
-        in_file = form or ("html" if output.suffix.lower() == ".html" else "json")
-        if save(output, _render(findings, in_file, is_complete=is_complete) + "\n"):
-            has_trace = in_file == "json" and findings.main_order()
-            hint = f"; to replay a bad order: seatrial replay {quote(output.as_posix())}" if has_trace else ""
-            print_result(f"\nThe report is in {output}{hint}")
+    render = partial(_render, findings, language=language, is_complete=is_complete)
+    print_result(render(on_screen, is_terminal=sys.stdout.isatty()), is_document=on_screen == "html")
+    if output and save(output, render(in_file, is_terminal=False) + "\n"):
+        print_result("\n" + localize(describe_saved(findings, output, in_file), language))
     if traces:
         _save_traces(findings, traces)
     return findings.verdict.exit_code
@@ -169,7 +177,7 @@ def _is_read(file: Path, source: Path) -> bool:
         return not _REPORT.match(content.read(100))
 
 
-def _render(findings: Findings, form: str, *, is_complete: bool) -> str:
+def _render(findings: Findings, form: str, *, language: str, is_complete: bool, is_terminal: bool) -> str:
     if form == "html":
         from seatrial.audit.html import render_html  # noqa: PLC0415  # slow to import
 
@@ -177,7 +185,7 @@ def _render(findings: Findings, form: str, *, is_complete: bool) -> str:
     if form == "json":  # indenting is several times slower, and a large report is not for reading
         is_large = len(findings.cases) * len(findings.cluster.workloads) > 10_000
         return json.dumps(findings.as_json(), indent=None if is_large else 2)
-    return render_text(findings, is_complete=is_complete)
+    return render_text(findings, is_complete=is_complete, is_terminal=is_terminal, language=language)
 
 
 def _save_traces(findings: Findings, directory: Path) -> None:

@@ -128,7 +128,8 @@ def test_first_screen_names_each_cause_once_and_outages_first(tmp_path):
     report = audit(tmp_path, [*one_per_node("abc"), *pinned])
     assert ["down"] * 2 + ["degraded"] * 4 == [case.impact for case in report.cases]
     text = str(report)
-    assert text.index("Affects: default/x 0/1, default/y 0/1") < text.index("Affects: default/web 2/3")
+    down = text.index("Affects: default/x (0 of 1 pods ready), default/y (0 of 1 pods ready)")
+    assert down < text.index("Affects: default/web (2 of 3 pods ready)")
     assert 1 == text.count("default/web")
 
 

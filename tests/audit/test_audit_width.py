@@ -5,6 +5,7 @@ import sys
 import pytest
 from audit_helpers import audit, two_nodes
 from console import run_in_process
+from rich.cells import cell_len
 
 from seatrial import audit_cluster
 from seatrial.audit.text import render_text
@@ -17,20 +18,22 @@ def reports():
     return [audit_cluster(SAMPLE, **failure).findings for failure in failures]
 
 
+@pytest.mark.parametrize("language", ["en", "zh-TW"])
 @pytest.mark.parametrize("width", [60, 80, 100])
-def test_report_fits_the_terminal(reports, monkeypatch, width):
+def test_report_fits_the_terminal(reports, monkeypatch, width, language):
     monkeypatch.setenv("COLUMNS", str(width))
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     for findings in reports:
         for is_complete in (False, True):
-            text = render_text(findings, is_complete=is_complete)
-            assert [] == [line for line in text.splitlines() if len(line) > width]
+            text = render_text(findings, is_complete=is_complete, is_terminal=True, language=language)
+            assert [] == [line for line in text.splitlines() if cell_len(line) > width]
 
 
 def test_table_that_is_too_wide_keeps_its_headings(reports, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     words = " ".join(render_text(reports[1]).split())
-    assert "default/web: to evict 2, ready once settled 5/6, recovers never" in words
+    assert "default/web: pods to evict 2, ready in the end 5 of 6, recovers never" in words
 
 
 def test_redirected_verdict_stays_on_one_line(tmp_path, monkeypatch):

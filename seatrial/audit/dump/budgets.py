@@ -13,6 +13,7 @@ from seatrial.audit.dump.workloads import Finished
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.pod_index import PodIndex
 from seatrial.audit.selectors import NOTHING, matches
+from seatrial.support.text import Identifier, say
 
 _PERCENTAGE = re.compile(r"(\d{1,10})%", re.ASCII)
 
@@ -57,7 +58,9 @@ def _doubts(name: str, budget: Fields) -> Iterator[Doubt]:
     if is_stale or _has_failed(budget):
         sign = "observedGeneration is behind" if is_stale else "SyncFailed"
         yield Doubt(
-            f"the budget {name} refuses evictions until its status is up to date ({sign})",
+            say(
+                "the budget {} refuses evictions until its status is up to date ({})", Identifier(name), sign
+            ),
             "dump the cluster again; if nothing changes, check kube-controller-manager",
         )
     yield from (doubt for doubt, _ in unread_fields(budget["spec"], "PodDisruptionBudgetSpec", "budget"))
@@ -77,7 +80,7 @@ def _operator(budget: Fields, pods: Sequence[Pod]) -> str:
             # With one instance there is no replica to switch over to.
             return "" if all(pod.workload and pod.workload.wanted == 1 for pod in pods) else "CloudNativePG"
         if not is_built_in(owner, owner.text("kind")):
-            return f"the operator of its {owner.text('kind')}"
+            return say("the operator of its {}", Identifier(owner.text("kind")))
     return ""
 
 

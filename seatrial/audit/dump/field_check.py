@@ -6,6 +6,7 @@ from typing import NamedTuple
 from seatrial.audit.cause import Doubt
 from seatrial.audit.dump.classification import Row, Treatment, entries
 from seatrial.audit.dump.fields import Fields
+from seatrial.support.text import Identifier, say
 
 
 class Unread(NamedTuple):
@@ -24,7 +25,7 @@ def unread_fields(item: Fields, type_name: str, path: str) -> Iterator[Unread]:
         entry = known.get(field)
         if entry is None:
             name = f"{path}.{field}".encode(errors="replace").decode()  # JSON can hold unpaired surrogates
-            yield Unread(Doubt(f"the field {name} is not known", name=name), None)
+            yield Unread(Doubt(say("the field {} is not known", Identifier(name)), name=name), None)
         elif entry.type:
             inner = "pod" if entry.type == "PodSpec" else f"{path}.{field}"
             for child in item.objects(field) if isinstance(value, list) else [item[field]]:
@@ -40,5 +41,6 @@ def unread_fields(item: Fields, type_name: str, path: str) -> Iterator[Unread]:
 
 def _unread(path: str, field: str, value: str, row: Row | None) -> Unread:
     name = f"{path}.{field}"
-    reason = row.reason.format(field=field, value=value) if row else f"the value of {name} is not known"
+    template = row.reason if row else "the value of {name} is not known"
+    reason = say(template, name=Identifier(name), field=Identifier(field), value=Identifier(value))
     return Unread(Doubt(reason, name=name), row)

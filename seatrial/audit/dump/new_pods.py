@@ -17,6 +17,7 @@ from seatrial.audit.dump.priorities import Priorities
 from seatrial.audit.dump.resources import read_requests
 from seatrial.audit.dump.webhook_rules import CREATE_POD, Hook
 from seatrial.audit.model.problem import Obstacle, Phase
+from seatrial.support.text import Identifier, say
 
 _MAX_RANGES = 4
 """The LimitRanges of a namespace apply in no fixed order. All orders of this many are tried."""
@@ -30,7 +31,7 @@ _TRY_IT = "create a pod from its template with kubectl create --dry-run=server"
 _REVIEW_IT = "check that its service account may use a security context constraint that allows it"
 _CLOSING = Doubt("its namespace is being deleted, and admits no new pod", "leave it out with --ignore")
 _MANY_RANGES = Doubt(
-    f"more than {_MAX_RANGES} LimitRanges in a namespace are not modelled",
+    say("more than {} LimitRanges in a namespace are not modelled", _MAX_RANGES),
     "merge them",
     name="plugin:LimitRanger",
 )
@@ -124,7 +125,9 @@ class NewPodReader:
         )
         doubts = () if refusal else tuple(self._doubts(pod.namespace, specs, verdicts))
         if not refusal and (field := ungranted_field(template, running)):
-            reason = f"its template asks for more than OpenShift granted its running pod ({field})"
+            reason = say(
+                "its template asks for more than OpenShift granted its running pod ({})", Identifier(field)
+            )
             doubts += (Doubt(reason, _REVIEW_IT, name="plugin:SecurityContextConstraint"),)
         return self._updated(pod, new, doubts), new
 
@@ -162,7 +165,7 @@ class NewPodReader:
         """Yield what may stop a pod of which some possible specs are admitted."""
         for obstacle, name in dict.fromkeys(refusal for refusals in verdicts for refusal in refusals):
             plugin, reason = _PLUGINS[obstacle]
-            yield Doubt(reason.format(name), _TRY_IT, name=f"plugin:{plugin}")
+            yield Doubt(say(reason, Identifier(name)), _TRY_IT, name=f"plugin:{plugin}")
         if len(self._ranges[namespace]) > _MAX_RANGES:
             yield _MANY_RANGES
         if self._priorities.are_dumped and len({spec.integer("priority") for spec in specs}) > 1:

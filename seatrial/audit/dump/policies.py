@@ -18,6 +18,7 @@ from seatrial.audit.dump.objects import POLICY_KINDS, Name, Objects
 from seatrial.audit.dump.sources import Dump
 from seatrial.audit.dump.webhook_rules import Hook
 from seatrial.audit.dump.webhooks import WebhookReader
+from seatrial.support.text import Identifier, say
 
 _SELECTORS = ("namespaceSelector", "objectSelector")
 _FEATURE_GATE = re.compile(r"\bMutatingAdmissionPolicy=true", re.IGNORECASE)
@@ -78,7 +79,11 @@ def _bindings(objects: Objects) -> Iterator[_Match]:
                 match |= {key: source[key].content for key in _SELECTORS if source[key]}
                 match["rules"] = source.content.get("resourceRules") or match["rules"]
             doubt = Doubt(
-                f"the {kind} {binding['spec'].text('policyName')} is not modelled",
+                say(
+                    "the {} {} is not modelled",
+                    Identifier(kind),
+                    Identifier(binding["spec"].text("policyName")),
+                ),
                 "try the request with --dry-run=server",
                 name=f"policy:{name}",
             )

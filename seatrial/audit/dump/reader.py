@@ -24,6 +24,7 @@ from seatrial.audit.dump.webhooks import WebhookReader
 from seatrial.audit.dump.workloads import WorkloadReader
 from seatrial.audit.selectors import CORDON, NODE_NAME, Taint
 from seatrial.core.errors import WrongUsage
+from seatrial.support.text import Identifier, say
 
 MAX_NODES = 10_000
 """Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
@@ -47,7 +48,9 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
         if not node["status"] or (
             nodes[name].is_ready and not (nodes[name].allocatable and node.condition("Ready"))
         ):
-            gaps.append(Doubt(f"the status of the node {name} is not in the dump", DUMP_AGAIN))
+            gaps.append(
+                Doubt(say("the status of the node {} is not in the dump", Identifier(name)), DUMP_AGAIN)
+            )
     if not objects["Pod"]:
         gaps.append(Doubt("the dump has no pods", DUMP_AGAIN))
     reader = WorkloadReader(objects, nodes, accepted)

@@ -3,36 +3,41 @@
 import re
 from collections.abc import Iterator, Sequence
 
+from seatrial.audit.cause import ABSENT_KINDS
 from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.dump.jobs import DEFAULT_BACKOFF_LIMIT
 from seatrial.audit.dump.objects import REFUSING_KINDS, WEBHOOK_KINDS
 from seatrial.audit.dump.pod_spec import PACKING_SCHEDULER
 from seatrial.audit.dump.sources import INITIAL_NAMESPACES, Dump, has_only_openshift
-from seatrial.audit.listing import some_of
-from seatrial.support.text import plural
+from seatrial.audit.listing import counted, some_of
+from seatrial.support.text import Identifier, joined, say
 
 
 def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) -> Iterator[str]:
     for warning in dict.fromkeys((*dump.warnings, *_signs_of_a_part(dump, cluster))):
-        yield f"The dump looks partial: {warning}."
+        yield say("The dump looks partial: {}.", warning)
     if manifests := list(unrefuted_manifests(dump)):
-        yield (
-            f"Skipped for want of a uid, but possibly in the cluster: {some_of(manifests)}. "
-            "Name their files after the directory to include them, or remove the files."
+        yield say(
+            "Skipped for want of a uid, but possibly in the cluster: {}. "
+            "Name their files after the directory to include them, or remove the files.",
+            some_of(manifests),
         )
     if absent := list(_absent_kinds(dump)):
-        yield f"Not in the dump, and assumed to stop no new pod: {', '.join(absent)}."
+        yield say("Not in the dump, and assumed to stop no new pod: {}.", joined(", ", absent))
     if _lacks_jobs(dump, cluster):
-        yield f"The dump has no Jobs, so each is assumed to have {DEFAULT_BACKOFF_LIMIT} retries left."
+        yield say("The dump has no Jobs, so each is assumed to have {} retries left.", DEFAULT_BACKOFF_LIMIT)
     if unlocated_webhooks:
-        yield f"Webhooks without known pods, assumed to keep answering: {some_of(unlocated_webhooks)}."
+        yield say("Webhooks without known pods, assumed to keep answering: {}.", some_of(unlocated_webhooks))
     if any(pod["spec"].text("schedulerName") == PACKING_SCHEDULER for pod in dump.objects["Pod"].values()):
-        yield f"{PACKING_SCHEDULER} is assumed to differ from the default scheduler only in scoring."
+        yield say(
+            "{} is assumed to differ from the default scheduler only in scoring.",
+            Identifier(PACKING_SCHEDULER),
+        )
     warnings = set(dump.warnings)
     if unrelated := [
         name for name in dump.skipped if not any(text.startswith(f"{name} ") for text in warnings)
     ]:
-        yield f"Skipped {plural(len(unrelated), 'unrelated file')}: {some_of(unrelated, 3)}."
+        yield say("Skipped {}: {}.", counted(len(unrelated), "{} unrelated file"), some_of(unrelated, 3))
 
 
 def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
@@ -41,11 +46,11 @@ def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
         yield "the cluster has only the nodes and pods that were dumped"
     if dump.has_manifests:
         names = [f"{kind} {item['metadata'].text('name')}" for kind, item in dump.manifests]
-        yield f"the skipped objects without a uid were not applied: {some_of(names, 3)}"
+        yield say("the skipped objects without a uid were not applied: {}", some_of(names, 3))
     # The documented command gives one list, which cannot show an empty kind. These two are never empty.
     is_other_format = "Pod" in dump.listed or not dump.has("Namespace") or not dump.has("PriorityClass")
     if is_other_format and any(_absent_kinds(dump)):
-        yield "kinds that were not dumped stop no pod"
+        yield ABSENT_KINDS
     if _lacks_jobs(dump, cluster):
         yield "Jobs have retries left"
     if _serves_mutating_policies(dump) and not dump.has("MutatingAdmissionPolicy"):
@@ -81,18 +86,23 @@ def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
     # Without -A, kubectl get gives one namespace. Only cluster-info dump, which writes PodLists, gives two.
     is_default_pair = namespaces == ["default", "kube-system"] and "Pod" in dump.listed
     if lacks_lists and (len(namespaces) == 1 or is_default_pair):
-        yield f"it has only the pods of {' and '.join(namespaces)}; if there are more, add -A to kubectl"
+        yield say(
+            "it has only the pods of {}; if there are more, add -A to kubectl",
+            joined(" and ", map(Identifier, namespaces)),
+        )
     elif dump.lacks_inventories() and not dump.is_damaged:
         yield "a must-gather has only selected namespaces"
     elif has_only_openshift(namespaces) and not dump.is_must_gather:
         yield "it has only OpenShift's own namespaces, like a must-gather"
     occupied = {pod.node for pod in cluster.pods}
     if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:
-        yield f"no pod runs on {some_of(empty)}"
+        yield say("no pod runs on {}", some_of(empty))
     if cluster.strays:
-        yield f"it has pods of {some_of(list(cluster.strays))} but not those nodes, so none is placed there"
+        yield say(
+            "it has pods of {} but not those nodes, so none is placed there", some_of(list(cluster.strays))
+        )
     if incomplete := [workload.name for workload in cluster.workloads if workload.is_incomplete]:
-        yield f"it lacks ready pods of {some_of(incomplete)}"
+        yield say("it lacks ready pods of {}", some_of(incomplete))
 
 
 def _absent_kinds(dump: Dump) -> Iterator[str]:

@@ -24,12 +24,15 @@ from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
+from seatrial.support.text import Identifier, say
 
 INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
 
 _COMPRESSED = frozenset({".gz", ".tgz", ".bz2", ".xz", ".zst", ".zip", ".7z", ".rar"})
 
-_INSIGHTS = f"it holds an archive of OpenShift Insights, which has only a sample of the objects; {DUMP_AGAIN}"
+_INSIGHTS = say(
+    "it holds an archive of OpenShift Insights, which has only a sample of the objects; {}", DUMP_AGAIN
+)
 
 _Items = list[tuple[str, Fields]]
 
@@ -105,7 +108,13 @@ def read_dump(sources: Iterable[Source]) -> Dump:
             )
     for kind, file in dump.promised.items():
         if kind in REFUSING_KINDS and not dump.has(kind):
-            dump.add_damage(f"{file} may describe a {kind}, but no file has one as JSON or YAML")
+            dump.add_damage(
+                say(
+                    "{} may describe a {}, but no file has one as JSON or YAML",
+                    Identifier(file),
+                    Identifier(kind),
+                )
+            )
     _compare_tables(dump)
     _compare_inventories(dump)
     return dump
@@ -115,16 +124,20 @@ def _compare_tables(dump: Dump) -> None:
     names = {(kind, name) for kind, objects in dump.objects.items() for _, name in objects}
     for (kind, namespace, name), file in dump.mentioned.items():
         if not ((namespace, name) in dump.objects[kind] if namespace else (kind, name) in names):
-            dump.add_damage(f"{file} lists a {kind} that no file has as JSON or YAML")
+            dump.add_damage(
+                say("{} lists a {} that no file has as JSON or YAML", Identifier(file), Identifier(kind))
+            )
 
 
 def _compare_inventories(dump: Dump) -> None:
     collected = {namespace for namespace, _ in dump.objects["Pod"]}
     # Single pods come and go in the minutes that a must-gather takes.
     if missing := sorted({namespace for _, namespace in dump.running} - collected):
-        dump.add_damage(f"its nodes run pods of {some_of(missing)}, which were not collected; {DUMP_AGAIN}")
+        dump.add_damage(
+            say("its nodes run pods of {}, which were not collected; {}", some_of(missing), DUMP_AGAIN)
+        )
     elif dump.lacks_inventories() and has_only_openshift(collected):
-        dump.add_damage(f"a must-gather omits the namespaces of applications; {DUMP_AGAIN}")
+        dump.add_damage(say("a must-gather omits the namespaces of applications; {}", DUMP_AGAIN))
 
 
 def has_only_openshift(namespaces: Iterable[str]) -> bool:
@@ -136,7 +149,9 @@ def has_only_openshift(namespaces: Iterable[str]) -> bool:
 def _parse(dump: Dump, text: str, file: str, implied_kind: str = "") -> list[object]:
     text, is_cut_short = without_logs(text)
     if is_cut_short:
-        dump.add_damage(f"{Path(file).name} ends inside a log, so later namespaces may be missing")
+        dump.add_damage(
+            say("{} ends inside a log, so later namespaces may be missing", Identifier(Path(file).name))
+        )
     parsed = parse_documents(text, file)
     dump.empty_pod_lists += sum(_is_empty_pod_list(document, implied_kind) for document in parsed)
     return parsed
@@ -227,15 +242,21 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
         if may_hold_objects(data, is_compressed=file.path.suffix.lower() in _COMPRESSED, name=file.name):
             if is_named:
                 raise
-            dump.add_damage(f"{file.name} may hold objects but is not text; unpack, convert or remove it")
+            dump.add_damage(
+                say(
+                    "{} may hold objects but is not text; unpack, convert or remove it", Identifier(file.name)
+                )
+            )
         return None
     if relevance.is_error_list(file):
         if text.strip() not in {"", "null", "[]", "{}"}:
-            dump.add_damage(f"its collector reported errors in {file.path.name}")
+            dump.add_damage(say("its collector reported errors in {}", Identifier(file.path.name)))
         return []
     items = _read_text(dump, file, text)
     if not items and may_replace_objects(file, text):
-        dump.add_damage(f"{file.name} may be a failed dump of objects; dump it again, or remove it")
+        dump.add_damage(
+            say("{} may be a failed dump of objects; dump it again, or remove it", Identifier(file.name))
+        )
     return items
 
 

@@ -13,6 +13,7 @@ from seatrial.audit.dump.new_pods import controller_of
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import claims_of
 from seatrial.audit.model.problem import Phase
+from seatrial.support.text import Identifier, say
 
 _EMPTY = Fields({}, "")
 _NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")
@@ -115,7 +116,7 @@ def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt 
         present = {f"{key}={value}" for key, value in spec.text_map("nodeSelector").items()}
         if not present.issuperset(annotations.text(annotation).replace(" ", "").split(",")):
             return Doubt(
-                f"its namespace has a node selector ({annotation}) that its pods lack",
+                say("its namespace has a node selector ({}) that its pods lack", Identifier(annotation)),
                 "restart its pods, and dump the cluster again",
                 name="plugin:PodNodeSelector",
             )
@@ -137,7 +138,7 @@ def _missing_account(objects: Objects, namespace: str, spec: Fields) -> Doubt | 
     if (namespace, "default") not in accounts or (namespace, name) in accounts:
         return None
     return Doubt(
-        f"its service account {name} is not in the dump, and a new pod needs it",
+        say("its service account {} is not in the dump, and a new pod needs it", Identifier(name)),
         "create the account",
         name="plugin:ServiceAccount",
     )

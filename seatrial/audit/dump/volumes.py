@@ -11,6 +11,7 @@ from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.selectors import read_node_selector
 from seatrial.audit.selectors import SURGE, NodeSelector, Requirement
+from seatrial.support.text import Identifier, say
 
 _TOPOLOGY_LABELS = tuple(
     prefix + name for prefix in (TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX) for name in ("zone", "region")
@@ -109,7 +110,7 @@ class VolumeReader:
 
 
 def _doubt(reason: str, claim: str, remedy: str = "") -> Doubt:
-    return Doubt(reason.format(f"the claim {claim}"), remedy, reason.format("a claim"))
+    return Doubt(say(reason, say("the claim {}", Identifier(claim))), remedy, say(reason, "a PVC"))
 
 
 def disk_name(volume: str) -> str:

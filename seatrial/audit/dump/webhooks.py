@@ -12,6 +12,7 @@ from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.webhook_rules import CREATE_POD, Hook, Request
 from seatrial.audit.pod_index import PodIndex
 from seatrial.audit.selectors import NOTHING, Selector, equals, matches
+from seatrial.support.text import Identifier, say
 
 _LOOPBACK = re.compile(r"https://(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(/.*)?")
 
@@ -63,7 +64,7 @@ class WebhookReader:
                 if (target := target_of(pod)) and hook.selects(*target) is not False:
                     needs[need].setdefault(pod, description)
         unlocated = Doubt(
-            f"the dump does not show what serves the webhook {name}",
+            say("the dump does not show what serves the webhook {}", Identifier(name)),
             "check that it does not depend on these nodes",
             name=f"webhook:{name}",
         )

@@ -21,6 +21,7 @@ from seatrial.audit.dump.pods import (
 )
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.selectors import NODE_NAME, equals
+from seatrial.support.text import Identifier, say
 
 MAX_MISSING = 1000
 """The number of uncreated replicas of a workload that are modelled, since ``replicas`` may be huge."""
@@ -239,7 +240,10 @@ def _controller_doubts(
     owners = [owner for pod in dumped[:1] for owner in pod["metadata"].objects("ownerReferences")]
     if kind == Kind.POD and owners:
         yield Doubt(
-            f"its owner, of the kind {owners[0].text('kind')}, is not its controller but may replace it",
+            say(
+                "its owner, of the kind {}, is not its controller but may replace it",
+                Identifier(owners[0].text("kind")),
+            ),
             "leave it out with --ignore",
         )
     versions = (owner.text("apiVersion", _ANY_GROUP.get(kind, "")) for owner in owners)
@@ -247,13 +251,13 @@ def _controller_doubts(
         kind in _ANY_GROUP and not any(version.startswith(_ANY_GROUP[kind]) for version in versions)
     ):
         yield Doubt(
-            f"its controller, of the kind {kind}, is not modelled",
+            say("its controller, of the kind {}, is not modelled", Identifier(kind)),
             "leave it out with --ignore",
             name=f"controller:{kind}",
         )
     if controller is None:
         if kind in _SCALED and kind != Kind.STATEFUL_SET:
-            yield Doubt(f"its {kind} is not in the dump", DUMP_AGAIN)
+            yield Doubt(say("its {} is not in the dump", Identifier(kind)), DUMP_AGAIN)
         return
     if kind != Kind.DAEMON_SET and "deletionTimestamp" in controller["metadata"]:
         yield Doubt("it is being deleted")

@@ -10,6 +10,7 @@ from seatrial.audit.explanation import REFUSALS
 from seatrial.audit.model.problem import Obstacle, Phase
 from seatrial.audit.translation.situation import Situation
 from seatrial.audit.translation.webhooks import WebhookOutages
+from seatrial.support.text import Identifier, say
 
 _Finding: TypeAlias = tuple[Pod, Refusal | Doubt]
 
@@ -75,7 +76,7 @@ def _on_surge_node(cause: Refusal | Doubt) -> Doubt:
     if isinstance(cause, Doubt):
         return cause
     refusal = REFUSALS[cause.obstacle]
-    return Doubt(f"on a new node, {refusal.reason.format(cause.name)}", refusal.remedy)
+    return Doubt(say("on a new node, {}", say(refusal.reason, Identifier(cause.name))), refusal.remedy)
 
 
 def _is_recreated(situation: Situation, pod: Pod) -> bool:
@@ -97,12 +98,16 @@ def _by_quota(
         if lacking and is_sure:
             yield pod, Refusal(Obstacle.QUOTA, f"{quota.name} (which requires {lacking})")
         elif lacking:
-            reason = f"the quota {quota.name} requires {lacking}, which it lacks unless admission adds it"
+            reason = say(
+                "the quota {} requires {}, which it lacks unless admission adds it",
+                Identifier(quota.name),
+                Identifier(lacking),
+            )
             yield (
                 pod,
                 Doubt(
                     reason,
-                    f"set {lacking}, or add limits,priorityclasses to kubectl get",
+                    say("set {}, or add limits,priorityclasses to kubectl get", Identifier(lacking)),
                     "a quota requires a request or limit that its pods lack",
                     name="plugin:ResourceQuota",
                 ),
@@ -113,7 +118,7 @@ def _by_quota(
             if amount and is_sure and least - maybe_freed[resource] + amount > hard:
                 yield pod, Refusal(Obstacle.QUOTA, name)
             elif amount and most - surely_freed[resource] + charged[resource] > hard:
-                reason = f"the quota {name} may not admit all new pods"
+                reason = say("the quota {} may not admit all new pods", Identifier(name))
                 yield (
                     pod,
                     Doubt(

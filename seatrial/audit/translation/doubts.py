@@ -7,6 +7,7 @@ from seatrial.audit.cluster import Kind, Pod
 from seatrial.audit.model.masks import contains, mask_of
 from seatrial.audit.selectors import NODE_NAME, matches, tolerates
 from seatrial.audit.translation.situation import Situation
+from seatrial.support.text import Identifier, say
 
 
 def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
@@ -45,7 +46,9 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     budget_labels = {wanted.key for budget in budgets for wanted in budget.selector}
     for key in sorted(pod.added_labels):
         if key in budget_labels or key in index.placement_labels:
-            yield Doubt(f"its replacement may lack the label {key}, which is not in its template")
+            yield Doubt(
+                say("its replacement may lack the label {}, which is not in its template", Identifier(key))
+            )
 
 
 def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
@@ -71,7 +74,7 @@ def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     for driver in sorted(spec.drivers) if situation.may_be_replaced(pod) else ():
         if usable & index.lacking(driver):
             yield Doubt(
-                f"it may be bound to a node without the CSI driver {driver}",
+                say("it may be bound to a node without the CSI driver {}", Identifier(driver)),
                 "run the driver on every node that it can use",
             )
 
@@ -129,7 +132,7 @@ def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
 
 def stuck_terminating(pod: Pod) -> Doubt:
     return Doubt(
-        f"{pod.full_name} is still terminating after its grace period",
+        say("{} is still terminating after its grace period", Identifier(pod.full_name)),
         "find out why its kubelet does not end it, or delete it with --force",
         "a pod is still terminating after its grace period",
     )
@@ -157,11 +160,13 @@ def _attachment_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
         if situation.is_cut_off(index.node_of(pod)) or holders & situation.down & ~situation.fenced:
             reason = "the volume of {} may stay attached to the lost node"
             yield Doubt(
-                reason.format(f"the claim {claim.name}"), MARK_OUT_OF_SERVICE, reason.format("a claim")
+                say(reason, say("the claim {}", Identifier(claim.name))),
+                MARK_OUT_OF_SERVICE,
+                say(reason, "a PVC"),
             )
         elif index.claim_users[pod.namespace, claim.name] > 1:
             reason = "several pods use {}, which one node at a time can mount"
-            yield Doubt(reason.format(f"the claim {claim.name}"), "", reason.format("a claim"))
+            yield Doubt(say(reason, say("the claim {}", Identifier(claim.name))), "", say(reason, "a PVC"))
 
 
 def _is_related_to_strays(pod: Pod, situation: Situation) -> bool:

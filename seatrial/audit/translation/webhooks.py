@@ -8,6 +8,7 @@ from seatrial.audit.explanation import REFUSALS
 from seatrial.audit.model.masks import contains
 from seatrial.audit.model.problem import Obstacle, Phase
 from seatrial.audit.translation.situation import Situation
+from seatrial.support.text import Identifier, say
 
 
 class WebhookOutages:
@@ -73,16 +74,24 @@ class WebhookOutages:
         """An outage that may last has no name to accept, unless conditions may spare the request."""
         if webhook.is_unserved:
             return Doubt(
-                f"the webhook {webhook.name} has no pod in the dump, and refuses {request} without one",
+                say(
+                    "the webhook {} has no pod in the dump, and refuses {} without one",
+                    Identifier(webhook.name),
+                    request,
+                ),
                 "start its pods, add them and its Service to the dump, or delete its configuration",
             )
         if webhook.doubt:
             return webhook.doubt
-        reason = f"the webhook {webhook.name} refuses {request} if none of its own pods is ready"
+        reason = say(
+            "the webhook {} refuses {} if none of its own pods is ready", Identifier(webhook.name), request
+        )
         remedy = REFUSALS[Obstacle.WEBHOOK].remedy
         name = f"webhook:{webhook.name}"
         if webhook in self._lasting and not webhook.has_conditions:
-            return Doubt(reason, f"{remedy}; it may stay down, so --accept {name} does not apply")
+            return Doubt(
+                reason, say("{}; it may stay down, so --accept {} does not apply", remedy, Identifier(name))
+            )
         return Doubt(reason, remedy, name=name)
 
     def _returns(self, webhook: Webhook) -> bool:
