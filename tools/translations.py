@@ -119,7 +119,8 @@ def _model_messages() -> Iterator[str]:
     """Yield the names and descriptions in the built-in scenarios and proofs."""
     for scenario in scenarios():
         yield scenario.summary
-        yield from (parameter.name for parameter in scenario.parameters)
+        for parameter in scenario.parameters:
+            yield from (parameter.name, parameter.description)
         failure_model = scenario.failure_model()
         goals = failure_model.goals.values() if failure_model else ()
         for prop in (*scenario.all_properties, *goals):

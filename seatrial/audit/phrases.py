@@ -122,14 +122,23 @@ def writes(case: Case) -> str:
 
 def settled(answer: Answer) -> str:
     """Return the ready pods once the cluster has settled, such as ``2-3 of 3``."""
+    return say("{ready} of {wanted}", ready=_ready(answer), wanted=answer.wanted)
+
+
+def settled_fraction(answer: Answer) -> str:
+    """Return the same in the form that programs read, such as ``2-3/3``."""
+    return f"{_ready(answer)}/{answer.wanted}"
+
+
+def _ready(answer: Answer) -> str:
     high = f"-{answer.ready_max}" if answer.ready_max > answer.ready_min else ""
-    return say("{ready} of {wanted}", ready=f"{answer.ready_min}{high}", wanted=answer.wanted)
+    return f"{answer.ready_min}{high}"
 
 
 def lost_heading(case: Case) -> str:
     if not case.failure.lost:
-        return "pods to evict"
-    return "pods lost or to evict" if case.failure.drained else "pods lost at once"
+        return say("to evict")
+    return say("lost or to evict") if case.failure.drained else say("lost at once")
 
 
 def lost(answer: Answer) -> str:

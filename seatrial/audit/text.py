@@ -1,6 +1,7 @@
 """Render an audit as text: a summary of many cases on one screen, or each case in full."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from shutil import get_terminal_size
 
 from attrs import frozen
 
@@ -12,7 +13,7 @@ from seatrial.audit.grouping import CauseGroup, group_by_cause
 from seatrial.audit.listing import counted, some_of
 from seatrial.audit.scenario import describe_step
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import line_width, paragraph
+from seatrial.render.lines import WIDTH, paragraph
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
@@ -94,16 +95,23 @@ class _Report:
         yield from self._omitted(len(groups) - len(shown), "{} more cause")
 
     def _case(self, case: Case) -> Iterator[str]:
-        outcomes = [say("control-plane {}", phrases.writes(case))]
+        writes = phrases.writes(case)
+        outcomes = [say("control-plane {}", writes) if self.is_terminal else writes]
         outcomes += [say(phrases.DRAINS[case.drain])] if case.drain else []
         yield from self._wrap(say("{}: {}", case.name, joined("; ", outcomes)))
         answers = case.affected if self.is_complete else case.affected[:_MAX_ROWS]
+        settled = phrases.settled if self.is_terminal else phrases.settled_fraction
         rows = [
-            (Identifier(answer.name), phrases.lost(answer), phrases.settled(answer), phrases.recovery(answer))
+            (Identifier(answer.name), phrases.lost(answer), settled(answer), phrases.recovery(answer))
             for answer in answers
         ]
         if rows:
-            headings = (say("workload"), phrases.lost_heading(case), say("ready in the end"), say("recovers"))
+            headings = (
+                say("workload"),
+                phrases.lost_heading(case),
+                say("ready once settled"),
+                say("recovers"),
+            )
             yield from self._table([headings, *rows])
         yield from self._omitted(len(case.affected) - len(answers), "{} more workload")
         yield from self._causes(case)
@@ -158,7 +166,7 @@ class _Report:
         headings, *rows = cells = [[self._shown(cell) for cell in row] for row in table]
         widths = [max(map(cell_len, column)) for column in zip(*cells, strict=True)]
         lines = ["  " + "  ".join(map(set_cell_size, row, widths)).rstrip() for row in cells]
-        if all(cell_len(line) <= line_width() for line in lines):
+        if all(cell_len(line) <= _width() for line in lines):
             return lines
         flat = (f"{name}: " + ", ".join(map("{} {}".format, headings[1:], values)) for name, *values in rows)
         return self._wrap(*flat, indent="  ")
@@ -166,11 +174,16 @@ class _Report:
     def _wrap(self, *texts: str, indent: str = "") -> list[str]:
         """Wrap each text with a hanging indent."""
         rest = " " * (len(indent) + (2 if not indent.strip() else 0))
-        return [line for text in texts for line in paragraph(self._shown(text), indent, rest)]
+        return [line for text in texts for line in paragraph(self._shown(text), indent, rest, width=_width())]
 
     def _shown(self, text: str) -> str:
         """Translate a text, and escape whatever in a name could forge a line."""
         return printable(localize(text, self.language).replace("\n", "\\n"))
+
+
+def _width() -> int:
+    """Return the width of the terminal, or the value of ``COLUMNS``, up to the usual maximum."""
+    return min(WIDTH, get_terminal_size((WIDTH, 0)).columns)
 
 
 def _interruptions(cases: Sequence[Case]) -> Iterator[str]:

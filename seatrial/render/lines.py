@@ -4,6 +4,7 @@ import re
 import sys
 from collections.abc import Mapping, Sequence
 from io import StringIO
+from itertools import zip_longest
 from shutil import get_terminal_size
 from textwrap import wrap
 from typing import TYPE_CHECKING
@@ -52,10 +53,13 @@ def label_of(scenario: Scenario, name: str) -> str:
     return labels.get(name.replace("_", "-")) or name
 
 
-def paragraph(text: str, first: str, rest: str | None = None, *, language: str = ENGLISH) -> list[str]:
+def paragraph(
+    text: str, first: str, rest: str | None = None, *, language: str = ENGLISH, width: int | None = None
+) -> list[str]:
     """Translate and wrap text, indenting the first line with `first` and the others with `rest`."""
     text = printable(localize(text, language))
-    width, rest = line_width(), f"{first}  " if rest is None else rest
+    width = width or line_width()
+    rest = f"{first}  " if rest is None else rest
     if re.search(HAN, text):
         return wrap_chinese(text, width, first, rest)
     return wrap(
@@ -98,16 +102,16 @@ def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list
     return lines
 
 
-def grid_lines(rows: Sequence[Sequence[str]], language: str) -> list[str]:
-    """Translate and align an indented table, whose first row has the headings."""
+def grid_lines(rows: Sequence[Sequence[str]], language: str, widths: Sequence[int] = ()) -> list[str]:
+    """Translate and align an indented table, whose first row has the headings. `widths` limit its columns."""
     from rich.table import Table  # noqa: PLC0415  # slow to import
     from rich.text import Text as Cell  # noqa: PLC0415
 
     # A plain string would be read as markup.
     headings, *body = ([Cell(printable(localize(cell, language))) for cell in row] for row in rows)
     table = Table(box=None, pad_edge=False, header_style="")
-    for heading in headings:
-        table.add_column(heading, overflow="fold")
+    for heading, width in zip_longest(headings, widths):
+        table.add_column(heading, overflow="fold", max_width=width)
     for cells in body:
         table.add_row(*cells)
     return [f"  {line}" for line in render_rich(table, line_width() - 2)]

@@ -143,6 +143,7 @@ def guarded(hosts, gate=None, **hook):
 ONLY_WEB = {"objectSelector": {"matchLabels": {"app": "web"}}}
 
 
+@pytest.mark.slow_except("objects0-never", "objects9-always")
 @pytest.mark.parametrize(
     ("objects", "expected"),
     [
@@ -522,6 +523,7 @@ def test_attachments_of_neighbours(tmp_path, neighbours, needed):
     assert ("never", "always") == (with_limit(needed - 1), with_limit(needed))
 
 
+@pytest.mark.slow_except("spec1-status1-unknown", "spec9-status9-never")
 @pytest.mark.parametrize(
     ("spec", "status", "expected"),
     [
@@ -569,6 +571,7 @@ def test_absent_service_cannot_be_accepted(tmp_path, namespace):
 EVICTIONS = on("CREATE", "pods/eviction")
 
 
+@pytest.mark.slow_except("loss")
 @pytest.mark.parametrize(
     ("objects", "failure", "verdict"),
     [

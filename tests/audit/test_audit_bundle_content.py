@@ -153,6 +153,7 @@ PROMISING = [
 ]
 
 
+@pytest.mark.slow_except("None", "mapping with a kind")
 @pytest.mark.parametrize("envelope", [None, *ENVELOPES])
 def test_unknown_content_in_place_of_objects_is_noticed(tmp_path, envelope):
     texts = map(ENVELOPES[envelope], MESSAGES) if envelope else MESSAGES

@@ -128,6 +128,7 @@ def test_saved_report_replays_without_the_dump(capsys, saved):
     assert "default/big has 0 of 1 pods ready" in result.out
 
 
+@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", TRACE_FORMATS)
 def test_show(capsys, saved, form):
     result = run_in_process(capsys, "show", saved, "--format", form)
@@ -232,6 +233,7 @@ def test_no_damaged_field_of_a_dump_crashes_or_is_quoted(tmp_path):
     assert [] == [error for error in errors if MARKER in error or "\n" in error]
 
 
+@pytest.mark.slow
 def test_secrets_are_in_no_output(capsys, tmp_path):
     objects = order_matters(env=[{"name": "KEY", "value": MARKER}], args=[MARKER], command=[MARKER])
     for item in objects:
@@ -252,6 +254,7 @@ def test_secrets_are_in_no_syntax_error(capsys, tmp_path, text):
         assert MARKER not in result.err
 
 
+@pytest.mark.slow
 def test_names_stay_text_in_html(capsys, tmp_path):
     markup = '"></script><img src=x>'
     outputs = every_output(capsys, tmp_path, order_matters(f"big{markup}", f"a{markup}"), f"a{markup}")
@@ -260,6 +263,7 @@ def test_names_stay_text_in_html(capsys, tmp_path):
         assert "img src=x" in outputs[command, "html"]
 
 
+@pytest.mark.slow
 def test_names_stay_text_in_the_terminal(capsys, tmp_path):
     controls = "\x1b]0;title\x07\x9b2J\rz"
     outputs = every_output(capsys, tmp_path, order_matters(f"big{controls}", f"a{controls}"), f"a{controls}")

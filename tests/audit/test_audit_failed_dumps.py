@@ -76,6 +76,7 @@ def test_json_or_yaml_without_data_is_noticed(tmp_path):
     assert [] == harmless(tmp_path, ["all.txt"], ["", "bash: kubectl: command not found\n"])
 
 
+@pytest.mark.slow_except("json-list")
 @pytest.mark.parametrize("value", [as_list([BUDGET]), BUDGET], ids=["list", "object"])
 @pytest.mark.parametrize("suffix", FORMATS)
 def test_dump_that_is_cut_anywhere_is_noticed(tmp_path, suffix, value):

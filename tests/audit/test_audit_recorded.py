@@ -165,6 +165,7 @@ def test_fencing_does_not_move_a_zonal_volume(tmp_path):
     assert (2, 2) == summary(case.workloads["default/db"])[:2], "its volume is in the lost zone"
 
 
+@pytest.mark.slow_except("webhook on eviction")
 @pytest.mark.parametrize(
     ("seed", "undecided"),
     [
@@ -200,6 +201,7 @@ MEMBER_LISTS = {
 """The voters, and the numbers of voters that are down, of learners, and of nodes whose loss stops writes."""
 
 
+@pytest.mark.slow_except("one.json", "three-and-unstarted-learner.json")
 @pytest.mark.parametrize(
     "file", sorted(path.name for path in (DATA / "etcd").iterdir() if ".status" not in path.name)
 )

@@ -20,6 +20,7 @@ def test_the_unchanged_cluster_survives(tmp_path):
     assert audit(tmp_path, two_nodes(), lose="a")
 
 
+@pytest.mark.slow_except("spec2-scheduling gates")
 @pytest.mark.parametrize(
     ("spec", "fragment"),
     [

@@ -18,6 +18,7 @@ def reports():
     return [audit_cluster(SAMPLE, **failure).findings for failure in failures]
 
 
+@pytest.mark.slow_except("80")
 @pytest.mark.parametrize("language", ["en", "zh-TW"])
 @pytest.mark.parametrize("width", [60, 80, 100])
 def test_report_fits_the_terminal(reports, monkeypatch, width, language):
@@ -31,9 +32,8 @@ def test_report_fits_the_terminal(reports, monkeypatch, width, language):
 
 def test_table_that_is_too_wide_keeps_its_headings(reports, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
-    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     words = " ".join(render_text(reports[1]).split())
-    assert "default/web: pods to evict 2, ready in the end 5 of 6, recovers never" in words
+    assert "default/web: to evict 2, ready once settled 5/6, recovers never" in words
 
 
 def test_redirected_verdict_stays_on_one_line(tmp_path, monkeypatch):

@@ -1,4 +1,4 @@
-"""``--lang`` for ``check`` and ``show``."""
+"""``--lang`` for ``check``, ``simulate`` and ``show``."""
 
 import re
 from collections.abc import Callable
@@ -127,3 +127,21 @@ def test_users_data_is_not_translated(run: Run, tmp_path: Path, options: str) ->
         assert localize(word, "zh-TW") not in shown
     assert "ok" in shown
     assert "是" in shown  # seatrial's own word for True
+
+
+@pytest.mark.slow_except("False-raft --runs 2 --steps 5")
+@pytest.mark.parametrize(
+    "command",
+    [
+        "raft --runs 2 --steps 5",
+        "raft --runs 20 --verbose --strategy kinds --weight deliver=2",
+        "raft --runs 20 --mutant vote-twice --servers 1",
+        "raft-progress --runs 20 --recovery-steps 1",
+    ],
+)
+@pytest.mark.parametrize("is_terminal", [False, True])
+def test_simulation_is_in_chinese(run: Run, monkeypatch, command: str, *, is_terminal: bool) -> None:
+    monkeypatch.setattr("sys.stdout.isatty", lambda: is_terminal)
+    result = run("simulate", *command.split(), "--lang", "zh-TW")
+    assert "上限" in result.out or "種子" in result.out
+    assert [] == ENGLISH_WORD.findall(result.out)

@@ -126,3 +126,19 @@ def test_an_answer_for_some_goals_claims_nothing_about_the_others(run):
 def test_vacuous_summary_names_the_option_that_helps(run):
     assert "with --servers 3" in run("raft --servers 2 --no-deepen")
     assert "HOLDS" in run("raft --servers 3 --no-deepen")
+
+
+def test_the_searches_of_raft_have_a_column_for_each_bound_at_80_columns(run):
+    headings = [
+        "servers",
+        "terms",
+        "entries",
+        "batch",
+        "requests",
+        "crashes",
+        "faults",
+        "per",
+        "term",
+        "states",
+    ]
+    assert headings in [line.split() for line in click.unstyle(run("raft")).splitlines()]

@@ -30,7 +30,7 @@ def test_tables():
         assert set() == english_in(render_table(table, rows, "zh-TW")), table.name
 
 
-@pytest.mark.parametrize("command", ["audit", "list"])
+@pytest.mark.parametrize("command", ["list", "cite"])
 def test_other_commands_are_english_only(capsys, command):
     result = run_in_process(capsys, command, "--lang", "zh-TW")
     assert_usage_error(result, f"the output of seatrial {command} is in English only")

@@ -66,10 +66,9 @@ class Unmet:
             phases = [text for _, text in self.failure.captions]
             return say("{}: {}", Identifier(self.property), joined("; ", [*phases, self.message]))
         return say(
-            "{} is still unmet {} fair steps after all faults were repaired: {} "
-            "(bounded evidence, not a proof)",
+            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
             Identifier(self.property),
-            f"{self.fair_steps:,}",
+            say("{} fair step" if self.fair_steps == 1 else "{} fair steps", f"{self.fair_steps:,}"),
             self.message,
         )
 

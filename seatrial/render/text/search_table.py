@@ -27,17 +27,23 @@ def search_table(report: Report, language: str) -> list[str]:
         minimum = MIN_PURPOSE_COLUMN
     states = [say("states"), *(_states(search, is_alone=len(searches) == 1) for search in searches)]
     common = {name: rows[0][name] for name in names if name not in differing and report.other_searches}
+    varying = [*before, *(columns[name] for name in differing), states]
+    tight = [max(len(word) for cell in column for word in cell.split()) for column in varying]
+    widths = []
     if _fits([*before, *columns.values(), states], minimum):
         middle = list(columns.values())
         common = {}
-    elif differing and _fits([*before, *(columns[name] for name in differing), states], minimum):
+    elif differing and _fits(varying, minimum):
         middle = [columns[name] for name in differing]
+    elif differing and not before and sum(width + 2 for width in tight) <= line_width():
+        middle = [columns[name] for name in differing]
+        widths = tight
     else:
         first = {name: value for name, value in rows[0].items() if name not in common}
         changes = [{name: row[name] for name in names if row[name] != rows[0][name]} for row in rows[1:]]
         heading = say("bounds, where they differ from the first row") if changes else say("bounds")
         middle = [[heading, *map(format_bounds, (first, *changes))]]
-    lines = grid_lines(list(zip(*before, *middle, states, strict=True)), language)
+    lines = grid_lines(list(zip(*before, *middle, states, strict=True)), language, widths)
     if common:
         lines += paragraph(say("in every search: {}", format_bounds(common)), "  ", language=language)
     return lines

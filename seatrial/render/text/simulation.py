@@ -118,9 +118,13 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
     meanings = {parameter.name: parameter.description for parameter in scenario.parameters}
     cases = [report.case, *([report.wide.case] if report.wide else [])]
     columns = [scenario.display_values(case.parameters) for case in cases]
-    rows = [[say("parameter"), say("value"), *([say("larger")] if report.wide else []), say("meaning")]]
+    rows: list[list[str]] = [
+        [say("parameter"), say("value"), *([say("larger")] if report.wide else []), say("meaning")]
+    ]
     for name in columns[0]:
-        values = (say("any") if column.get(name) is None else Identifier(column[name]) for column in columns)
+        values = (
+            say("any") if column.get(name) is None else Identifier(str(column[name])) for column in columns
+        )
         rows.append([Identifier(label_of(scenario, name)), *values, meanings.get(name, "")])
     return ["", *grid_lines(rows, language)] if columns[0] else []
 
