@@ -137,3 +137,12 @@ def test_audit_of_the_sample(capsys):
     sample, dump = (run_in_process(capsys, "audit", source, *options) for source in ("--sample", file))
     assert (sample.code, sample.json) == (0, dump.json)
     assert_usage_error(run_in_process(capsys, "audit", "--sample", file), "--sample replaces FILE")
+
+
+@pytest.mark.slow
+def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check():
+    tour = subprocess.run(
+        [sys.executable, ROOT / "examples/tour.py"], capture_output=True, text=True, check=True
+    )
+    results = ["1 passed", "raft: HOLDS", "one failure, at worst", "Trace ST-2PAWDJDPDQ", ": PROVED"]
+    assert [] == [text for text in (*results, "What they did not check") if text not in tour.stdout]
