@@ -17,8 +17,10 @@ _COLUMNS = {
     Impact.DOWN: "outage",
     Impact.DEGRADED: "fewer pods",
     Impact.UNKNOWN: "unknown",
-    Impact.NONE: "survived",
+    Impact.NONE: "full recovery",
 }
+
+_STUCK = say("A drain can get stuck and never finish.")
 
 
 def answer(findings: Findings) -> Iterator[str]:
@@ -32,8 +34,14 @@ def answer(findings: Findings) -> Iterator[str]:
     if impact is Impact.NONE:
         yield say("The cluster survives {}.", failures)
     elif impact is Impact.DOWN:
-        yield say("The cluster does not survive {}.", failures)
-        yield from _outages(findings)
+        outages = [*_outages(findings)]
+        is_only_stuck = outages == [_STUCK]
+        yield (
+            say("A drain can get stuck in {}.", failures)
+            if is_only_stuck
+            else say("The cluster does not survive {}.", failures)
+        )
+        yield from () if is_only_stuck else outages
     elif impact is Impact.UNKNOWN:
         yield say("The audit cannot tell whether the cluster fully recovers from {}.", failures)
     elif findings.cluster.gaps or any(map(_may_go_down, cases)):
@@ -65,7 +73,7 @@ def _outages(findings: Findings) -> Iterator[str]:
     if any(case.control_plane and not isinstance(case.control_plane, Doubt) for case in cases):
         yield say("The control plane stops working.")
     if any(case.drain in {Drain.BLOCKS, Drain.MAY_BLOCK} for case in cases):
-        yield say("A drain can get stuck and never finish.")
+        yield _STUCK
     down = {workload.name for case in cases for workload in case.affected if workload.impact is Impact.DOWN}
     if down:
         yield say("{} can be left without any ready pod.", some_of(sorted(down)))
@@ -104,7 +112,7 @@ def not_checked(findings: Findings) -> Iterator[str]:
 def next_steps(findings: Findings, *, is_complete: bool) -> Iterator[str]:
     worst = findings.cases[0]
     if findings.verdict is not Verdict.HOLDS:
-        yield say("deal with the causes above, then audit a new dump")
+        yield say("deal with the causes above, then audit a new dump (--help shows how to make one)")
     if not findings.is_default:
         yield say("to try each single failure, leave out --lose, --drain and --rolling")
     elif len(findings.cases) > 1 and not is_complete and not worst.failure.batch:

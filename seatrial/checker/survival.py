@@ -105,11 +105,13 @@ class Survival:
 
     @property
     def summary(self) -> list[str]:
-        """The answer in full sentences, the most important first, and then the `remarks`."""
+        """The answer in full sentences, the most important first, with the `remarks`."""
         if self.outage == ():
             return [say("This cluster fails before any event: {}.", self.cause), *self.remarks]
-        sentences = [*self._failure_sentences(), *self._interruption_sentences(), *self._survival_sentences()]
-        return [*sentences, *self.remarks]
+        findings = [*self._failure_sentences(), *self._interruption_sentences()]
+        if self._notable_interruption():  # the remarks explain it
+            return [*findings, *self.remarks, *self._survival_sentences()]
+        return [*findings, *self._survival_sentences(), *self.remarks]
 
     def _failure_sentences(self) -> Iterator[str]:
         if self.violation is not None:

@@ -88,7 +88,9 @@ def describe_correct_run(narrative: Narrative) -> str | None:
     if status is None or status.kind not in {PropertyKind.ALWAYS, PropertyKind.STEP}:  # liveness needs a loop
         return text
     return say(
-        "{}, and {} holds" if status.holds else "{}, and {} is violated as well", text, narrative.property
+        "{}, and without the bug {} holds" if status.holds else "{}, and {} is violated as well",
+        text,
+        narrative.property,
     )
 
 

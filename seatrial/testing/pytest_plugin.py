@@ -32,8 +32,8 @@ from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 MAX_GAPS = 3
 
 _NEXT_STEPS = (
-    "Random runs can miss a bug. To try more of them, add --fuzz-time 10m.",
-    "Add -v for details. To cover a fault, turn it on in the test's parameters or faults.",
+    "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m.",
+    "Add -v for details. To turn on a fault, set it in the test's parameters, or for asyncio in its faults.",
 )
 
 _GAPS = frozenset(

@@ -44,7 +44,7 @@ def on_terminal(report):
         ({"drain": "north-1"}, "HOLDS. The cluster survives the failure tried (drain north-1)."),
         (
             {"drain": "north-1,north-2"},
-            "VIOLATED. The cluster does not survive the failure tried (drain north-1,north-2). A drain can",
+            "VIOLATED. A drain can get stuck in the failure tried (drain north-1,north-2).",
         ),
         (
             {"lose": "cp1,cp2"},

@@ -58,7 +58,7 @@ def summary(report, language="en"):
 
 
 def table(report, language="en"):
-    return summary(report, language).split("\n\n")[-2].splitlines()[1:]
+    return summary(report, language).split("\n\n")[-3].splitlines()[1:]
 
 
 def unwrapped(text):
@@ -91,12 +91,14 @@ raft-election: HOLDS. Every reachable state within the bounds was visited.
 
   not checked:
     - liveness, that is, whether anything must eventually happen
-    - runs that exceed a bound in every row
+    - runs that no row of the table covers
   next: try larger bounds in random runs with seatrial simulate
   --verbose shows the full report"""
     searches = [evolve(item, result=evolve(item.result, states=100)) for item in grid()]
-    verdict, properties, *rest = summary(report_of(*searches, states=100, witnesses=reached)).split("\n\n")
-    assert expected == "\n\n".join([verdict, *rest])
+    text = summary(report_of(*searches, states=100, witnesses=reached))
+    verdict, properties, rows, legend, end = text.split("\n\n")
+    assert expected == f"{verdict}\n\n{rows}\n\n{end}"
+    assert "down: servers that start crashed" in legend
     assert "election-safety At most one leader can be elected in a given term." in unwrapped(properties)
 
 

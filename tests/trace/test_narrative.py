@@ -107,8 +107,9 @@ def test_divergence_from_the_correct_protocol() -> None:
 
 def test_correct_run_continues_after_diverging() -> None:
     narrative = zoo_narrative("leader-grants-prevote")
-    assert "this is the last step, and leader-grants-no-pre-vote holds" == phrases.describe_correct_run(
-        narrative
+    assert (
+        "this is the last step, and without the bug leader-grants-no-pre-vote holds"
+        == phrases.describe_correct_run(narrative)
     )
     assert narrative.divergence is not None
     contrasts = [phrases.describe_difference(difference) for difference in narrative.divergence.differences]

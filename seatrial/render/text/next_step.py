@@ -15,7 +15,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import paragraph
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, joined, say
 
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.simulate import SimulationReport
@@ -33,6 +33,10 @@ def with_next_step(text: str, step: str | None, language: str = ENGLISH) -> str:
 def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:
     """Return the step after a search, or None if the report or the note on its file already has one."""
     case, verdict = report.case, report.result.verdict
+    if report.trace is not None and is_brief and report.survival and report.survival.outage and not is_saved:
+        return joined(
+            "; ", (say("change the cluster's design (--help lists its options), and check again"), SAVE_TRACE)
+        )
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or report.deepened:

@@ -64,8 +64,10 @@ def summarize_simulation(
     if report.verdict is Verdict.VACUOUS:
         advice = say("run seatrial check to see which bounds are too small")
         step = joined("; ", (advice, suggest_never(report.unexercised)))
+    checked = [prop.name for prop in report.case.checked if not prop.is_witness]
     details = [
         *itemized(say("tried: {}", joined("; ", _tried(report))), language),
+        *(paragraph(say("properties: {}", _names(checked)), "  ", language=language) if checked else ()),
         *(line for note in notes for line in paragraph(note, "  ", language=language)),
     ]
     caveats = itemized(say("not checked: {}", joined("; ", gaps)), language)

@@ -13,10 +13,11 @@ from attrs import frozen
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import Glossed
-from seatrial.render.lines import grid_lines, itemized, paragraph
+from seatrial.render.lines import grid_lines, itemized, label_of, paragraph
 from seatrial.render.text import report as full
 from seatrial.render.text.further import (
     all_searches,
+    bounds_in_words,
     count_unfinished,
     doubt_line,
     format_bounds,
@@ -114,6 +115,7 @@ def _exhibits(report: Report, narrative: "Narrative | None", language: str) -> l
         lines += _holding_properties(report, language) if report.result.verdict is Verdict.HOLDS else []
         caption = say("Each row is one search, with its bounds:")
         lines += ["", *paragraph(caption, "  ", language=language), *search_table(report, language)]
+        lines += _legend(report, language)
     if report.survival and report.survival.table:
         lines += ["", *table_lines(report.survival.table, language)]
     story = [*full.counterexample_lines(report, narrative, language, verbose=False)]
@@ -121,6 +123,22 @@ def _exhibits(report: Report, narrative: "Narrative | None", language: str) -> l
     if premises := [line for text in _premises(report) for line in itemized(text, language)]:
         lines += ["", *(_OPTION_HINT.sub("", line) for line in premises)]
     return [*lines, ""] if lines else []
+
+
+def _legend(report: Report, language: str) -> list[str]:
+    """Return the meaning of each bound in the table of searches."""
+    searches = all_searches(report)
+    shown = {label for search in searches for label in bounds_in_words(report.case, search)}
+    meanings = [
+        say("{}: {}", Identifier(label), parameter.description)
+        for parameter in report.case.scenario.parameters
+        if (label := label_of(report.case.scenario, parameter.name)) in shown and parameter.description
+    ]
+    lines = [line for meaning in meanings for line in paragraph(meaning, "    ", language=language)]
+    if any(search.result.method for search in searches):
+        note = say("Where network faults are unlimited, one state stands for many, so the count is smaller.")
+        lines += paragraph(note, "    ", language=language)
+    return ["", *paragraph(say("In this table:"), "  ", language=language), *lines] if lines else []
 
 
 def _holding_properties(report: Report, language: str) -> list[str]:
@@ -206,7 +224,7 @@ def _gaps(report: Report) -> Iterator[str]:
     if any(search.omits_added and not search.result.stopped_by for search in report.other_searches):
         yield say("your properties in the rows with a star (*)")
     if report.skipped_searches:
-        yield say("the searches that your settings rule out ({})", len(report.skipped_searches))
+        yield say("searches that your settings rule out (--verbose lists them)")
     if untriggered := report.result.untriggered:
         yield say("{} (its condition never occurred)", full.names_of(untriggered))
     if report.result.verdict is Verdict.INCOMPLETE:  # the rest may still occur
@@ -226,7 +244,7 @@ def _not_checked(report: Report, *, has_own_line: bool) -> list[str]:
     if not report.result.liveness:
         gaps.insert(0, say("liveness, that is, whether anything must eventually happen"))
     beyond = (
-        say("runs that exceed a bound in every row")
+        say("runs that no row of the table covers")
         if report.other_searches
         else say("runs beyond these bounds")
     )
