@@ -172,6 +172,7 @@ def test_an_operation_may_wait_for_another(keys):
     assert (8, 1) == (result.counts["", "unfinished"], result.counts["put", "started"])
 
 
+@pytest.mark.slow_except("pauses0")
 @pytest.mark.parametrize("pauses", [[30], [7200], [1] * 40])
 def test_an_operation_may_be_slow(pauses):
     class Slow(Transfers):
@@ -325,6 +326,7 @@ JOINS = {
 }
 
 
+@pytest.mark.slow_except("iterable")
 @pytest.mark.parametrize("name", JOINS)
 def test_a_cycle_of_tasks_fails_after_a_lost_message(name):
     test = writing(lambda lock: JOINS[name](asyncio.current_task()))
@@ -389,6 +391,7 @@ async def leak_by_forgetting(lock):
     await asyncio.sleep(0.1)
 
 
+@pytest.mark.slow_except("leak_by_returning")
 @pytest.mark.parametrize("function", [leak_by_forgetting, leak_by_returning, leak_by_raising])
 def test_an_operation_behind_a_leak_is_no_standby(function):
     assert "the operation write never finishes" == run(writing(function), WRITES[0], WRITES[0]).failure.title

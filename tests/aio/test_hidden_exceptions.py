@@ -80,6 +80,7 @@ def test_a_crash_does_not_erase_a_failed_assertion(error, fails):
     assert fails == (run(booting(boot, hosts=1), Fault(1, "crash", ("n1",), 1)).failure is not None)
 
 
+@pytest.mark.slow_except("operation-skip1-raise Rejected")
 @pytest.mark.filterwarnings("ignore:Using `assume` outside")
 @pytest.mark.parametrize(
     ("skip", "remedy"), [(pytest.skip, "with a mark"), (partial(assume, condition=False), "raise Rejected")]

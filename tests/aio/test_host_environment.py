@@ -245,6 +245,7 @@ def configure():
 """
 
 
+@pytest.mark.slow
 def test_before_run_acts_on_the_real_environment_and_on_no_later_test():
     fuzzed(Configured, 2, before_run=lambda self: environ.setdefault("B", "inside"))
     assert "inside" == environ.pop("B")

@@ -99,6 +99,7 @@ def count():
     assert [0, 1] == list(module.program.A)
 
 
+@pytest.mark.slow
 def test_a_late_import_lasts_and_its_module_is_restored(load):
     program = "PLUGINS = {}\ndef count():\n __import__('state_plugin')\n return PLUGINS['a']()"
     plugin = COUNTERS["global"] + "\nimport state_program\nstate_program.PLUGINS['a'] = count"
@@ -313,6 +314,7 @@ def load_installed(load, tmp_path, monkeypatch):
     return load_installed
 
 
+@pytest.mark.slow
 def test_private_state_of_an_installed_package_is_restored(load_installed):
     module = load_installed(COUNTERS["global"].replace("N", "_N"), COUNTING)
     assert "3 runs" in fuzzed(module.Test, 3)
@@ -382,6 +384,7 @@ SIZES = [9]
     assert 9 == module.program.PEAK
 
 
+@pytest.mark.slow
 def test_set_up_may_assign_the_value_that_an_earlier_test_left(load):
     test = """
     @after_recovery
@@ -407,6 +410,7 @@ SEEN = set()
 """
 
 
+@pytest.mark.slow
 def test_ids_need_not_be_unique_across_runs(load):
     module = load(COUNTERS["global"], UNIQUE)
     with pytest.warns(ModelWarning, match="remembers earlier runs"):

@@ -105,6 +105,7 @@ def stream(*faults, delay=0.1):
     return reads, endings
 
 
+@pytest.mark.slow_except("fault0")
 @pytest.mark.parametrize(
     "fault",
     [
@@ -261,6 +262,7 @@ def test_an_idle_connection_can_be_polled():
     assert all(on_one_host(poll))
 
 
+@pytest.mark.slow_except("True-fault1-expected1")
 @pytest.mark.skipif(not hasattr(socket, "TCP_KEEPIDLE"), reason="the option has another name")
 @pytest.mark.parametrize(
     ("is_on", "fault", "expected"),

@@ -95,6 +95,7 @@ def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
         assert 0 <= crash.time - max(step.time, fault.at) < 0.006
 
 
+@pytest.mark.slow_except("n1")
 @pytest.mark.parametrize("planned", ["n1", "n2", "n3"])
 def test_an_aimed_power_failure_loses_data_wherever_it_strikes(planned, monkeypatch):
     monkeypatch.setitem(RAFT_BUGS, "no sync", [("os.fsync(file.fileno())", "pass")])

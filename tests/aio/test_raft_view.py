@@ -174,6 +174,7 @@ def test_each_notation_gets_the_same_verdicts(notation):
         assert (f"the property {name} is violated", len(script)) == (failure.title, round(failure.time))
 
 
+@pytest.mark.slow_except("False")
 @pytest.mark.parametrize("placeholder", [False, True])
 def test_a_compacted_log_is_compared_with_the_whole_ones(placeholder):
     assert failure_of(CORRECT, compacted(placeholder)) is None
@@ -181,6 +182,7 @@ def test_a_compacted_log_is_compared_with_the_whole_ones(placeholder):
         assert name in failure_of(VIOLATIONS[name], compacted(placeholder)).title
 
 
+@pytest.mark.slow_except("None")
 @pytest.mark.parametrize("command", [None, "", {}])
 def test_a_server_may_restart_with_a_placeholder_and_no_commit_index(command):
     def view(term, role, log, commit, vote):
@@ -261,6 +263,7 @@ def test_history_survives_the_restart_of_a_leader():
     assert "n1 and n3 were both elected in term 1" in failure_of(script, lambda *state: state[:4]).message
 
 
+@pytest.mark.slow_except("log0-False")
 @pytest.mark.parametrize(("log", "is_kept"), [([], False), ([B], False), ([A], True)])
 def test_a_leader_that_restarts_as_the_leader_must_keep_its_log(log, is_kept):
     failure = failure_of([*ELECTED, ("n1", 1, L, [A], 0, "n1"), (CRASH, "n1", 1, L, log, 0, "n1")])
@@ -371,6 +374,7 @@ def test_a_pass_is_not_vacuous(message):
         test().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_the_summary_says_what_was_not_checked():
     test, _ = scripted(CORRECT[:-1], raft_unchecked=["log-matching"])
     test().test_keeps_its_properties()

@@ -271,6 +271,7 @@ def snapshot():
     )
 
 
+@pytest.mark.slow_except("ValueError")
 @pytest.mark.parametrize("error", [None, ValueError, KeyboardInterrupt, SystemExit, "refusal"])
 def test_every_patch_is_undone(error):
     disks = []

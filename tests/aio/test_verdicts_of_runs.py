@@ -330,6 +330,7 @@ INVALID = {
 }
 
 
+@pytest.mark.slow_except("invalid Variant.hosts", "write must be a plain method")
 @pytest.mark.parametrize("message", INVALID)
 def test_an_invalid_test_is_refused(message):
     with pytest.raises(WrongUsage, match=message):

@@ -157,9 +157,7 @@ class AllMustWrite(Kubernetes):
 deep = pytest.mark.deep
 
 
-@pytest.mark.slow_except(
-    "apiserver-authorises-NoAuthoriser-false", "even-stops-at-one-loss-MajorityOfFollowers-true"
-)
+@pytest.mark.slow_except("apiserver-authorises-NoAuthoriser-false")
 @pytest.mark.parametrize(
     ("name", "mutant", "verdict"),
     [

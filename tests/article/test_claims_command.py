@@ -48,6 +48,7 @@ def test_claim_refuted_by_lemma_shows_counterexample(run: Run) -> None:
     assert f"{counterexample} (lemma external-costs-twice)" in output
 
 
+@pytest.mark.slow
 def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "claim.json"
     result = run("claims", "no-leader-all-candidates", "-o", file)
@@ -113,6 +114,7 @@ def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -
     assert [] == [line for line in output.splitlines() if line.lstrip()[:1] in set("，。；：）")]
 
 
+@pytest.mark.slow
 def test_a_claim_as_a_diagram(run: Run) -> None:
     """A trace format shows the claim's trace, so it requires a single claim."""
     result = run("claims", "no-leader-all-candidates", "--format", "mermaid")

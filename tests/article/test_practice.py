@@ -100,6 +100,7 @@ def test_one_node_is_best_if_hosts_are_mostly_down() -> None:
     assert len(practice.prices(Fraction(1, 2))) == 1
 
 
+@pytest.mark.slow_except("2")
 @pytest.mark.parametrize("masters", range(2, 10))
 def test_quorum_latency_matches_sampling(masters: int) -> None:
     """The exact mean is within four standard errors of the sample mean."""

@@ -268,6 +268,7 @@ def test_question_lookup(run: Run) -> None:
     )
 
 
+@pytest.mark.slow_except("stacked-two-failures-stacked-three", "even-two-failures-even-stops-at-one-loss")
 @pytest.mark.parametrize(
     ("query", "question", "claim"),
     [

@@ -55,6 +55,7 @@ class Player:
         return path
 
 
+@pytest.mark.slow
 def test_failover_is_saved_and_can_be_rewound(tmp_path):
     player = Player(3).wait(600)
     (old,) = player.leaders
@@ -118,6 +119,7 @@ def test_candidates_of_a_split_vote_wait_for_their_timers_as_in_the_paper():
     assert "split" in player.stretch["events"][player.frame["events"][0]][0]
 
 
+@pytest.mark.slow
 def test_saving_keeps_the_run_on_the_screen(tmp_path):
     player = Player(mutant="vote-twice").move("split-vote").wait(60)
     assert ["election-safety", "one-vote-per-term"] == [*player.frame["violations"]]

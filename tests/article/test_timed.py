@@ -36,7 +36,7 @@ def run(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
     return Scheduler(row).run(trial_random(seed, row, trial))
 
 
-@pytest.mark.slow_except("settings0-0", "settings1-0", "settings2-0")
+@pytest.mark.slow_except("settings0-0")
 @pytest.mark.parametrize("trial", range(5))
 @pytest.mark.parametrize("settings", [{}, {"servers": 3}, {"servers": 6, "logs_differ": False}])
 def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[str, Any]) -> None:
@@ -99,6 +99,7 @@ def test_mutant_that_elects_no_leader_is_rejected() -> None:
         experiment(150, 300, protocol=NobodyVotes)
 
 
+@pytest.mark.slow_except("CommitQuorumHalf", "TruncateWithoutConflict")
 @pytest.mark.parametrize(
     "mutant",
     [

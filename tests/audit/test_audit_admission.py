@@ -20,6 +20,7 @@ def of_class(name):
     return {"scopeSelector": {"matchExpressions": [expression]}}
 
 
+@pytest.mark.slow_except("limit0-never-always")
 @pytest.mark.parametrize(
     ("limit", "after_loss", "after_drain"),
     [
@@ -88,6 +89,7 @@ def secured(**context):
     return {"containers": [container(securityContext=HARDENED | context)]}
 
 
+@pytest.mark.slow_except("spec0-refusing0")
 @pytest.mark.parametrize(
     ("spec", "refusing"),
     [
@@ -244,6 +246,7 @@ def on_disruption(action, *earlier):
     return {"podFailurePolicy": {"rules": [*earlier, rule]}}
 
 
+@pytest.mark.slow_except("objects0-always-always")
 @pytest.mark.parametrize(
     ("objects", "after_loss", "after_drain"),
     [
@@ -330,13 +333,7 @@ def on(operation, resource, **rule):
 OUTSIDE_SYSTEM = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "default"}}}
 
 
-@pytest.mark.slow_except(
-    "rules0-selectors0-drain rolling",
-    "rules5-selectors5-lose",
-    "rules6-selectors6-lose drain rolling",
-    "rules7-selectors7-drain",
-    "rules8-selectors8-lose drain rolling",
-)
+@pytest.mark.slow_except("rules5-selectors5-lose")
 @pytest.mark.parametrize(
     ("rules", "selectors", "passing"),
     [
@@ -376,6 +373,7 @@ def test_webhook_on_attachments(tmp_path):
     assert "unknown" == recovery(tmp_path, objects, drain="a")
 
 
+@pytest.mark.slow_except("guards0-always")
 @pytest.mark.parametrize(("guards", "expected"), [(["web"], "always"), (["web", "other"], "unknown")])
 def test_webhooks_that_need_each_other(tmp_path, guards, expected):
     selector = {"matchExpressions": [{"key": "app", "operator": "In", "values": guards}]}

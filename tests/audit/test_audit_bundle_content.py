@@ -100,7 +100,7 @@ def outcomes(directory, value):
     return found
 
 
-@pytest.mark.slow_except("nested arrays", "role binding", "empty list of Rancher")
+@pytest.mark.slow_except("nested arrays")
 @pytest.mark.parametrize("shape", UNRELATED)
 def test_unrelated_data_is_harmless_unless_its_path_promises_objects(tmp_path, shape):
     suspects = outcomes(tmp_path, UNRELATED[shape])[False]

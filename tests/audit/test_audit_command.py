@@ -65,6 +65,7 @@ def every_output(capsys, directory, objects, host="a"):
     }
 
 
+@pytest.mark.slow_except("objects0-holds-0")
 @pytest.mark.parametrize(
     ("objects", "verdict", "code"),
     [
@@ -162,6 +163,7 @@ NOT_AN_AUDIT = "its steps are not those of an audit"
 BEGIN = ("actions", 0, "parts", 0, 1)
 
 
+@pytest.mark.slow_except("path3-99-its steps are not those of an audit")
 @pytest.mark.parametrize(
     ("path", "value", "message"),
     [

@@ -23,9 +23,7 @@ def assert_named(directory, objects, name, **failure):
     audit(directory, objects, accept=name, **failure).assert_survives()
 
 
-@pytest.mark.slow_except(
-    "spec0-readinessGates-template", "spec1-novel-template", "spec1-novel-pod", "spec2-hostUsers-template"
-)
+@pytest.mark.slow_except("spec1-novel-template")
 @pytest.mark.parametrize("place", ["template", "pod"])
 @pytest.mark.parametrize(
     ("spec", "name"),
@@ -209,6 +207,7 @@ def test_admission_policy_whose_bindings_were_not_dumped(tmp_path):
     assert_named(tmp_path, [*two_nodes(), unbound], "policy:p")
 
 
+@pytest.mark.slow_except("source0-hostPath.type")
 @pytest.mark.parametrize(
     ("source", "name"),
     [

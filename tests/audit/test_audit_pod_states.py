@@ -89,6 +89,7 @@ def test_yaml_that_lost_its_budgets_is_refused(tmp_path):
         audit_cluster(path, drain="a")
 
 
+@pytest.mark.slow_except("kind=Job-holds")
 @pytest.mark.parametrize(
     ("ignore", "verdict"),
     [

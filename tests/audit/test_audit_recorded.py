@@ -60,15 +60,7 @@ def test_every_recorded_case_has_a_prediction(tmp_path, cluster):
     assert {"before", *PREDICTIONS[cluster]} == {entry["case"] for entry in observations(tmp_path, cluster)}
 
 
-@pytest.mark.slow_except(
-    "harbor-lose north-1",
-    "harbor-fence north-1",
-    "quarry-drain upper-2",
-    "quarry-drain upper-1 upper-2",
-    "quarry-lose lower-1",
-    "tundra-lose moss-1 moss-2 moss-3",
-    "tundra-lose moss-1 moss-2 moss-3 moss-4",
-)
+@pytest.mark.slow_except("quarry-drain upper-2")
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/cluster.json"), cluster, name)
@@ -85,13 +77,7 @@ def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, na
     assert {"exhausted"} == {answer.method for answer in case.workloads.values()}
 
 
-@pytest.mark.slow_except(
-    "harbor-lose cp1 north-1 north-2",
-    "harbor-lose north-1",
-    "quarry-drain upper-2",
-    "quarry-lose lower-1",
-    "tundra-lose moss-1 moss-2 moss-3 moss-4",
-)
+@pytest.mark.slow_except("quarry-drain upper-2")
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_incomplete_dump_still_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/short.yaml"), cluster, name, max_states=1)

@@ -112,6 +112,7 @@ def test_other_controller(tmp_path, reference):
     assert_unknown(tmp_path, objects, "is not modelled")
 
 
+@pytest.mark.slow_except("spec-change1-scaled down")
 @pytest.mark.parametrize(
     ("part", "change", "fragment"),
     [

@@ -143,6 +143,7 @@ def test_mistakes(prove, source, message):
     assert 2 == code
 
 
+@pytest.mark.slow
 def test_check_lemma(prove):
     runpy.run_path("test_flexible.py")["test_flexible_quorums"]()
     with pytest.raises(CheckFailed, match="a = 2, b = 1, c = 1"):

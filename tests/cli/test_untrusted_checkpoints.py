@@ -116,6 +116,7 @@ def test_directory_in_place_of_a_file(path, capsys):
     assert_harmless(capsys, path, "prints cannot be read")
 
 
+@pytest.mark.slow
 def test_a_hard_link_backup_stays_unchanged(path, capsys):
     backup = shutil.copytree(path, path.with_name("backup"), copy_function=os.link)
     before = contents(backup)

@@ -69,6 +69,7 @@ def test_hook_assigned_under_its_old_name(old, new, base, target):
     assert original == getattr(description, new)
 
 
+@pytest.mark.slow
 def test_hook_of_an_instance_explains_a_violation(monkeypatch):
     description = core.Description()
     description.account = lambda *_: "The store trusts an old lease."

@@ -32,6 +32,7 @@ def stored(suffix, releases=("f8a2c34", "34ba862")):
             yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}", marks=marks)
 
 
+@pytest.mark.slow_except("f8a2c34-article-intruder-ST-KHT3CCSIKA")
 @pytest.mark.parametrize(
     "trace", list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734", "9f2ad9a3", "5a2424da"]))
 )
@@ -41,6 +42,7 @@ def test_a_shipped_trace_can_be_cited(trace):
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
+@pytest.mark.slow_except("f8a2c34-raft-no-op-ST-CBCK43X5SW")
 @pytest.mark.parametrize(
     "trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734", "9f2ad9a3", "5a2424da"]))
 )

@@ -234,15 +234,7 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
 }
 
 
-@pytest.mark.slow_except(
-    "too few initial states",
-    "processes given as a string",
-    "event instead of an action",
-    "actions not a tuple",
-    "build without return",
-    "properties not a tuple",
-    "nothing to pass on",
-)
+@pytest.mark.slow_except("actions not a tuple")
 @pytest.mark.parametrize("case", MALFORMED)
 def test_malformed_model_is_rejected(case: str) -> None:
     make_scenario, message = MALFORMED[case]

@@ -239,6 +239,7 @@ def test_react_is_memoized() -> None:
     assert len(calls) == len(set(calls)) == 6
 
 
+@pytest.mark.slow
 def test_step_and_actions_agree_with_the_disabled_reason() -> None:
     """An action has a successor iff it has no reason to be disabled, and `actions` yields exactly those."""
     system = raft_group(ALL_FAULTS)

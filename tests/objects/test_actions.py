@@ -64,7 +64,7 @@ class Retired(Worker):
     finish = None
 
 
-@pytest.mark.slow_except("classes1-violated", "classes2-holds", "classes3-holds")
+@pytest.mark.slow_except("classes2-holds")
 @pytest.mark.parametrize(
     ("classes", "verdict"),
     [
@@ -89,6 +89,7 @@ def test_a_mutant_can_drop_fairness():
     assert 13 == check_on_both_engines(lone_worker, mutant=Lazy).exit_code
 
 
+@pytest.mark.slow_except("may-timeout-violated")
 @pytest.mark.parametrize(
     ("first", "second", "verdict"), [(may, timeout, "violated"), (timeout, may, "holds")]
 )
@@ -387,6 +388,7 @@ def model_with_asymmetric_property():
     return example
 
 
+@pytest.mark.slow_except("example0")
 @pytest.mark.parametrize(
     "example",
     [

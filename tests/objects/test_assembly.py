@@ -30,7 +30,7 @@ def assert_keeps_positions(code):
     return rewritten
 
 
-@pytest.mark.slow_except("1-0", "70-0", "3-50")
+@pytest.mark.slow_except("3-50")
 @pytest.mark.parametrize("padding", [0, 50, 100, 110, 111, 127, 128, 200, 238, 239, 255, 256, 5000])
 @pytest.mark.parametrize("gap", [1, 2, 3, 70])
 def test_every_column_and_line_distance_is_encoded(padding, gap):

@@ -68,6 +68,7 @@ def containers_of(inner):
     )
 
 
+@pytest.mark.slow
 @seed(0)
 @settings(max_examples=60, deadline=None, database=None)
 @given(st.lists(st.recursive(HASHABLE, containers_of, max_leaves=4), min_size=2, max_size=5), st.booleans())

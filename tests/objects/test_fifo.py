@@ -39,6 +39,7 @@ def test_each_link_keeps_its_order_and_links_interleave():
     assert ("holds", (1 + 2 + 3 + 3, 8)) == (report.verdict, counts(report))
 
 
+@pytest.mark.slow_except("aab")
 @pytest.mark.parametrize("word", ["aab", "aba", "abab"])
 def test_any_message_can_be_lost(word):
     """A state is a subsequence of the word, split into the letters heard and those in flight."""

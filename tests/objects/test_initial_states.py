@@ -68,6 +68,7 @@ def test_the_choices_of_processes_multiply():
     assert (9, 12) == counts(search(lambda: System(clocks=[Countdown(0, 1, 2), Countdown(0, 1, 2)])))
 
 
+@pytest.mark.slow
 def test_an_invariant_sees_each_initial_state_and_no_earlier_one():
     assert "holds" == search(countdown(1, -1), always=lambda clock: clock.n <= 1).verdict
     assert "vacuous" == search(countdown(-1, -2), always=lambda clock: clock.n != 0).verdict
@@ -115,6 +116,7 @@ def test_a_crash_does_not_repeat_the_method():
     assert "holds" == search(countdown(1, 2, crashes=1), each_step=only_falls).verdict
 
 
+@pytest.mark.slow_except("False")
 @pytest.mark.parametrize("ordered", [False, True])
 def test_messages_are_in_flight_from_the_start(ordered):
     def conserved(messages: list[InFlight], a, b):

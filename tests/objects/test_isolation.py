@@ -15,6 +15,7 @@ def single_process_scenario(cls):
     return scenario(lambda: System(p=cls()))
 
 
+@pytest.mark.slow_except("go")
 @pytest.mark.parametrize("name", ["go", "put"])
 def test_patch_applies_only_while_active(name):
     class Peer(Process):

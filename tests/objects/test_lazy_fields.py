@@ -211,6 +211,7 @@ def test_a_property_reads_the_current_value(load, expression, kind):
     assert 2 == len(steps(search_once(lambda: System(node=cls()), **prop)) or ())
 
 
+@pytest.mark.slow
 def test_a_cached_property_keeps_its_first_value(load):
     """It is unset, 0 or 1 beside 16 other states, and `out` is None or the same."""
     members = "@functools.cached_property\ndef first(self):\n    return self.b"
@@ -308,6 +309,7 @@ class Dial(Process):
 LIMIT = 9
 
 
+@pytest.mark.slow
 def test_a_comparison_with_a_global_uses_its_current_value(monkeypatch):
     def is_low(dial):
         return dial.value < LIMIT

@@ -198,6 +198,7 @@ class Pods(Process):
         return [name for name, value in self.objects.items() if name != "a" and not value]
 
 
+@pytest.mark.slow
 def test_a_list_of_options_is_built_in_one_order(runs):
     class Evicts(Pods):
         @may
@@ -367,6 +368,7 @@ def test_a_generator_with_a_hidden_side_effect_is_refused(reduce, engine):
         search(lambda: System(turns=Reduces()), engines=[engine])
 
 
+@pytest.mark.slow_except("iter-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize("wrap", [iter, Wrapper])
 def test_a_generator_leaves_the_rest_of_the_models_iterator(wrap, engine):
@@ -470,6 +472,7 @@ class Writer(Process):
         self.memory.cells[choose(self.memory.cells)] = choose([0, 1, 2])
 
 
+@pytest.mark.slow_except("dict")
 @pytest.mark.parametrize("kind", [dict, UnorderedDict])
 def test_a_step_runs_once_for_each_value_of_the_item_that_it_uses(kind, monkeypatch):
     calls, run = [], ProvenRunner.run

@@ -169,6 +169,7 @@ def test_arguments_and_results_are_copied():
     assert linearizable(Register)(history) is True
 
 
+@pytest.mark.slow
 def test_the_order_of_concurrent_calls_adds_no_states():
     def build():
         return System(players=[Player(events=(("call", name, "read"),)) for name in "xyz"], history=History())

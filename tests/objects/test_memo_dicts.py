@@ -93,7 +93,7 @@ def test_memoization_is_accepted(load, form):
     assert ("holds", 4) == (report.verdict, report.result.states)
 
 
-@pytest.mark.slow_except("reflection", "it has an alias", "equal keys differ")
+@pytest.mark.slow_except("equal keys differ")
 @pytest.mark.parametrize("reason", REFUSED)
 def test_any_other_dict_is_refused(load, reason):
     setup, parts = REFUSED[reason]

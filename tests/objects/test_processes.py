@@ -210,11 +210,7 @@ def test_exceptions_are_violations(statement, error):
     assert "(cell" in violation
 
 
-@pytest.mark.slow_except(
-    "self.other.done-read by another",
-    "setattr(self, 'N', self.other.N + 1)-changes and is read",
-    "self.other.go()-is an action",
-)
+@pytest.mark.slow_except("self.other.done-read by another")
 @pytest.mark.parametrize(
     ("statement", "reason"),
     [

@@ -56,6 +56,7 @@ def test_annotation(hint):
     assert "violated" == verdict("always", annotate(lambda p: p.count <= 1, p=hint))
 
 
+@pytest.mark.slow_except("list")
 @pytest.mark.parametrize(
     "hint", [list[Counting], Sequence["Counting"], tuple[Client | Server, ...], set[Process]]
 )
@@ -104,6 +105,7 @@ def test_trigger(goal, after, expected):
     assert expected == check(model).verdict
 
 
+@pytest.mark.slow_except("always-True-pass a function")
 @pytest.mark.parametrize(
     ("kind", "function", "message"),
     [

@@ -81,6 +81,7 @@ def test_a_check_that_is_not_called_is_refused():
         )
 
 
+@pytest.mark.slow_except("passes_on_the_reason")
 @pytest.mark.parametrize(
     "prop",
     [passes_on_the_reason, takes_it_as_a_message, lambda history: all(map(is_linearizable, [history]))],
@@ -151,7 +152,7 @@ def by_name(before: System, after: System):
     return conserved(lambda bank: getattr(bank, FIELDS[0]), before, after)
 
 
-@pytest.mark.slow_except("check-0-holds", "check-1-violated")
+@pytest.mark.slow_except("check-0-holds")
 @pytest.mark.parametrize(("losses", "verdict"), [(0, "holds"), (1, "violated")])
 @pytest.mark.parametrize(
     "prop",

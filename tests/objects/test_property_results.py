@@ -128,16 +128,7 @@ def test_witness(body):
     assert "vacuous" == verdict("sometimes", body.replace("= N", "= 5").replace("N)", "5)"))
 
 
-@pytest.mark.slow_except(
-    "always-p.x < 1-returned None",
-    "always-is_small(p)-returned None",
-    "sometimes-p.x == 1-returned None",
-    "sometimes-return p.is_done-always true",
-    "sometimes-return (x for x in p.items)-always true",
-    "sometimes-yield False-generator",
-    "sometimes-sys.exit(0)-raised SystemExit",
-    "eventually-return 1 / p.x > 0-raised ZeroDivisionError",
-)
+@pytest.mark.slow_except("sometimes-p.x == 1-returned None")
 @pytest.mark.parametrize(
     ("kind", "body", "message"),
     [

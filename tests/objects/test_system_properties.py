@@ -210,6 +210,7 @@ class Voter(Process):
         self.age = 1
 
 
+@pytest.mark.slow
 def test_references_compare_by_name_and_processes_by_fields():
     def build():
         return System(voters=[Voter(), Voter()])

@@ -291,6 +291,7 @@ def test_invalid_thread_declarations() -> None:
         make_class("@will\ndef run(self):\n    yield", "at = 3")
 
 
+@pytest.mark.slow_except("always")
 @pytest.mark.parametrize("kind", ["always", "each_step", "eventually"])
 def test_unknown_label_in_a_property_is_rejected(kind: str) -> None:
     """Otherwise a misspelled label would make the property hold trivially."""

@@ -35,6 +35,7 @@ class TestLeaseLock(Fuzz):
     scenario = lease_lock
 
 
+@pytest.mark.slow
 def test_fuzzing_kills_a_mutant(tmp_path: Path) -> None:
     """The counterexample is shrunk and saved."""
 

@@ -279,6 +279,7 @@ def test_a_limit_measures_the_value(name, value, increment, limit, count):
     assert count == search(model).result.states
 
 
+@pytest.mark.slow_except("limits2-no field")
 @pytest.mark.parametrize(
     ("limits", "error"),
     [
@@ -351,6 +352,7 @@ def test_a_field_may_refer_to_a_list_that_system_filled_in():
     assert 4 == states(lambda: System(peers=[Peer(), Peer()]))
 
 
+@pytest.mark.slow_except("None")
 @pytest.mark.parametrize("match", [None, lambda a, b: a is b, lambda a, b: a == b, lambda a, b: {a: 1}[b]])
 def test_a_new_object_can_be_sent_but_not_recognized(match):
     class Echo(Process):

@@ -250,6 +250,7 @@ def test_unsupported_operators_raise(calculate: Callable[[SymbolicInt], object])
         calculate(symbolic_int("x"))
 
 
+@pytest.mark.slow
 def test_venn_counts_sets() -> None:
     """Region sizes give the right cardinalities for all pairs of subsets of up to four members."""
     sets = Venn(("A", "B"))

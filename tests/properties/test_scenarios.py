@@ -88,6 +88,7 @@ def test_commit_without_min_needs_a_heartbeat() -> None:
     assert search(RAFT.build(parameters, commitment.CommitWithoutMin), properties).verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow_except("1-1")
 @pytest.mark.parametrize(("terms", "entries"), [(1, 1), (1, 2)])
 def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
     """Within one term a follower's log is a prefix of the leader's, so its length is a valid match index."""

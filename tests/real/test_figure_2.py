@@ -179,6 +179,7 @@ def test_an_unreported_index_is_compared(load, serve, name):
         assert "match indices is" in check(SCENARIO, TWO_ENTRIES, property="matches-model").trace.finding
 
 
+@pytest.mark.slow
 def test_a_trace_replays_with_or_without_the_match_index_of_the_model(load, serve):
     serve(load("rpc", ('response["call"]["index"])', "0)")))
     trace = check(SCENARIO, ONE_TERM, property="matches-model").trace
@@ -225,6 +226,7 @@ def test_a_partial_commit_must_end_in_the_current_term(load, serve):
     assert "commit index is 1, the model's 2" in trace.finding
 
 
+@pytest.mark.slow
 def test_unreported_votes_are_counted_by_the_model(load, serve):
     """A candidate that counts each voter twice wins with two votes of four."""
     serve(load("rpc", ("sorted({*self.voters, sender})", "[*self.voters, sender, sender]")))

@@ -127,6 +127,7 @@ def test_what_pytest_prints(failure, tmp_path):
         assert not raw_controls(text)
 
 
+@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", ["text", "json", "html"])
 def test_audit(form, tmp_path, capsys):
     dump, output = tmp_path / "cluster.json", tmp_path / "out"

@@ -627,7 +627,7 @@ def test_random_runs_are_well_formed_in_each_format(scenario: str, parameters: d
 # CLI
 
 
-@pytest.mark.slow_except("markdown", "mermaid", "itf", "shiviz", "dot")
+@pytest.mark.slow_except("markdown")
 @pytest.mark.parametrize("format_name", TRACE_FORMATS)
 def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> None:
     assert run("show", file, "--format", format_name) == CliResult(

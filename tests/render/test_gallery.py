@@ -171,6 +171,7 @@ def test_claim_page_shows_only_the_checked_property() -> None:
     assert '<body class="claim">' not in pages.site()["vote-twice.html"]
 
 
+@pytest.mark.slow
 def test_missing_and_malformed_captions(tmp_path: Path) -> None:
     """A trace without a caption shows no verdict, and a malformed captions file is rejected."""
     (tmp_path / "claims").mkdir()
@@ -195,6 +196,7 @@ def test_other_traces_are_grouped_by_directory_after_mutants(tmp_path: Path) -> 
     assert 'href="heartbeats.html"' in last
 
 
+@pytest.mark.slow_except("mutants")
 @pytest.mark.parametrize(
     ("traces", "title", "introduction"),
     [

@@ -230,6 +230,7 @@ def test_lasso_marks_start_and_end_of_loop() -> None:
     assert re.search(r"↻ \d+ The state is the same as after step \d+ but for every current term \+ 2", text)
 
 
+@pytest.mark.slow
 def test_static_panel_shows_final_status() -> None:
     """Without JavaScript the panel describes the last step, where a lasso violates its liveness property."""
     assert "after step 6" in ParsedPage(page_of("vote-twice")).text

@@ -70,6 +70,7 @@ def test_picture_made_of_lists_is_drawn():
     assert picture_svg(with_tuples) == picture_svg(with_lists)
 
 
+@pytest.mark.slow
 def test_released_drawing_functions():
     state = narrate(replay("figure-7")).moments[0].states[0]
     row = states.draw_boxes(state.figure, 1000)

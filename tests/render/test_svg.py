@@ -128,6 +128,7 @@ def test_figure_has_every_step_and_the_trace_id(name: str) -> None:
     }
 
 
+@pytest.mark.slow
 def test_figures_use_only_portable_features() -> None:
     for svg in (trace_svg(zoo_narrative(LASSO)), trace_svg(awkward_narrative()), panels_of(FIGURE_8)):
         tags = {item.tagName for item in elements(svg)}
@@ -193,6 +194,7 @@ def test_text_stays_text() -> None:
     assert 60 == heading.count("W")
 
 
+@pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.text() | st.text("ab W，。「（）」字か\u3000"))
 def test_wrapping_fits_and_loses_nothing(text: str) -> None:

@@ -34,6 +34,7 @@ def test_groups_stand_for_exactly_the_cut_links():
         assert sorted(map(sorted, links)) == sorted(map(sorted, told))
 
 
+@pytest.mark.slow
 def test_a_split_is_told_once_and_before_its_effect():
     cluster = Cluster("kubernetes-stacked", control_planes=4, workers=1)
     cluster.phase("split")

@@ -133,6 +133,7 @@ def test_an_isolated_worker_runs_a_pod_that_the_api_has_replaced():
     assert (("p2",), True) == (cluster.running, cluster["w1"].node.is_ready)
 
 
+@pytest.mark.slow
 def test_an_isolated_etcd_leader_is_replaced():
     cluster = Cluster("kubernetes-stacked")
     cluster.settle()

@@ -321,6 +321,7 @@ class ObeysLease(Transfer):
         return False
 
 
+@pytest.mark.slow_except("raft+pre-vote-Quits")
 @pytest.mark.parametrize(
     ("scenario", "mutant"),
     [("raft+pre-vote", Quits), ("raft+etcd+pre-vote", KeepsLeader), ("raft+transfer", ObeysLease)],

@@ -55,6 +55,7 @@ def test_the_users_text_is_shown_as_text(saved, options, language, capsys):
     assert not any(word in text for word in ("Counterexample", "Reached", "scripted-run"))
 
 
+@pytest.mark.slow_except("dot")
 @pytest.mark.parametrize("form", sorted({*TRACE_FORMATS} - {"html", "svg", "markdown"}))
 def test_the_other_formats(saved, form, capsys):
     result = run_in_process(capsys, "show", saved, "--format", form)

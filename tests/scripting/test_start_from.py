@@ -78,6 +78,7 @@ def never_ticks(cluster):
     return cluster.worker.n == 0
 
 
+@pytest.mark.slow
 def test_a_goal_that_the_run_has_triggered_is_still_owed():
     report = check(job, start_from=after("ask", "forget"), violates=answered)
     assert ("answered", report.trace.finding) == (report.trace.property, replay(report.trace).finding)

@@ -114,6 +114,7 @@ def test_a_partition_replaces_the_previous_one_and_delays_messages():
     assert cluster.cut_links == ()
 
 
+@pytest.mark.slow_except("raft-check-quorum")
 @pytest.mark.parametrize(
     "name", ["raft-prevote", "raft-check-quorum", "raft-etcd", "raft-joint", "raft-snapshots"]
 )
@@ -246,6 +247,7 @@ def pipe(crashes=0):
     return System(sinks=[Sink()], source=Source(), limits={"messages": 1, "sinks.got": 1}, **faults)
 
 
+@pytest.mark.slow
 def test_a_python_model(tmp_path):
     cluster = Cluster(pipe)
     with pytest.raises(WrongUsage, match="several initial states"):
@@ -267,7 +269,7 @@ def test_a_python_model(tmp_path):
     assert cluster.steps == [*map(str, replay(tmp_path / "pipe.json").run)]
 
 
-@pytest.mark.slow_except("raft", "kubernetes")
+@pytest.mark.slow_except("raft")
 @pytest.mark.parametrize("name", [scenario.name for scenario in scenarios()])
 def test_any_enabled_steps_make_a_trace(name):
     """The trace replays on the scenario itself, and ends in a state with the same view."""

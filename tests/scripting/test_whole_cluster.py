@@ -95,6 +95,7 @@ def test_a_restarted_api_server_knows_no_earlier_request(topology, is_admitted, 
     assert not any("request 1 acknowledged" in step for step in cluster.steps)
 
 
+@pytest.mark.slow
 def test_a_property_catches_a_write_that_crosses_a_cut():
     cluster = settled(mutant=ForwardAcrossCut)
     cluster.isolate("cp3")
@@ -118,6 +119,7 @@ def test_a_property_catches_an_acknowledgement_without_a_write(monkeypatch):
         Cluster("kubernetes-stacked").write()
 
 
+@pytest.mark.slow
 def test_a_scheduler_binds_again_after_a_lost_request():
     cluster = settled("external")
     pod = cluster.create_pod()
@@ -184,6 +186,7 @@ def test_an_isolated_external_member_makes_some_requests_time_out(member):
     assert ((), {"acknowledged"}) == (cluster.degraded, cluster.outcomes("write"))
 
 
+@pytest.mark.slow_except("readyz-nodes0")
 @pytest.mark.parametrize(("check", "nodes"), [("readyz", ["w1", "w2", "w3"]), ("tcp", [])])
 def test_degraded_api_servers_can_all_leave_the_pool(check, nodes):
     cluster = settled("external", health_check=check)

@@ -359,6 +359,7 @@ def many_at_once(processes: int) -> System:
     return System(ids, tuple(State(0) for _ in ids), react, kinds)
 
 
+@pytest.mark.slow_except("7")
 @pytest.mark.parametrize("processes", [7, 40, 64])
 def test_one_action_may_change_every_process(processes: int) -> None:
     """A joint action of all processes queues a key for every pair, and all of them must fit."""

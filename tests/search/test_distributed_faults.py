@@ -235,6 +235,7 @@ def test_an_error_of_the_model_ends_the_search():
         search(problem, FaultyCluster(problem))
 
 
+@pytest.mark.slow
 def test_batches_that_always_go_missing_end_the_search(caplog):
     class Lossy(InProcessCluster):
         def deliver(self, actor, method, function):

@@ -289,6 +289,7 @@ def p1_is_not_on_w2(cluster):
     return all(pod.node != "w2" for pod in cluster.pods if pod.name == "p1")
 
 
+@pytest.mark.slow
 def test_a_property_that_reads_names_sees_each_pod_on_each_node():
     report = check(STACKED, events=1, properties=[p1_is_not_on_w2], violates=p1_is_not_on_w2, **TINY)
     assert () == report.survival.violation.events

@@ -86,6 +86,7 @@ def test_children_return_results_in_order(received):
     assert len(received) == 7
 
 
+@pytest.mark.slow_except("undecided")
 @pytest.mark.parametrize(
     "trouble",
     [

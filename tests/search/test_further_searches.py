@@ -235,6 +235,7 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
     assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict
 
 
+@pytest.mark.slow_except("arguments0-480")
 @pytest.mark.parametrize(("arguments", "expected"), [({}, 480), ({"seconds": 60}, 0)])
 def test_further_searches_may_outlast_only_the_default_time_limit(arguments, expected, monkeypatch):
     """A check that passed before there were further searches must not run out of time in them."""

@@ -124,6 +124,7 @@ def test_a_mixin_that_is_listed_after_fuzz_counts():
     assert 4 == failed.value.trace.parameters["servers"]
 
 
+@pytest.mark.slow
 def test_an_invariant_reads_attributes_of_the_instance():
     test = make_test(FirstTerm, cluster="something else", parameters={"terms": 2})
     test.limit = 2

@@ -106,7 +106,7 @@ def test_state_machine_as_a_base_is_refused_when_defined():
             type("TestMine", bases, {})
 
 
-@pytest.mark.slow_except("members0", "members1", "members6", "members9")
+@pytest.mark.slow_except("members0")
 @pytest.mark.parametrize(
     "members",
     [

@@ -112,6 +112,7 @@ def test_a_setup_method_that_pytest_does_not_run_is_refused():
         Nose().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_an_attribute_that_something_reads_is_allowed():
     class Reads(Quick):
         servers = 2
@@ -176,6 +177,7 @@ def test_an_attribute_that_may_have_another_purpose_gets_a_warning(name, value, 
     assert test.fuzzed["runs"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("error")
 def test_a_similar_name_with_another_type_is_allowed():
     members = {"protocol": "raft", "servers": [], "server": "n1", "bounds": (1, 2)}
@@ -192,6 +194,7 @@ def test_a_wrong_class_attribute_is_refused(members, message):
         in_base_class(Quick, members).test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
     class Base(Quick):
         losses = 5
@@ -222,6 +225,7 @@ def test_a_colon_for_an_equals_sign_gets_a_warning(name, value):
         in_base_class(Quick, {"__annotations__": {name: value}}).test_keeps_its_properties()
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("error")
 def test_type_annotations_are_allowed():
     annotations = {"parameters": dict[str, int], "mutant": type, "scenario": "str", "start_from": "Cluster"}

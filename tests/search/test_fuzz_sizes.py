@@ -92,6 +92,7 @@ def test_an_invalid_value_is_one_error(parameters, message):
     assert not hasattr(failed.value, "__notes__")
 
 
+@pytest.mark.slow
 def test_a_misspelled_name_is_an_error_at_every_size():
     with pytest.raises(WrongUsage, match="no witness 'nothing'"):
         run({"limit": st.integers(1, 3)}, reaches=["nothing"])

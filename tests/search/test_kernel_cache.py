@@ -111,6 +111,7 @@ def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert not dispatch.is_cached("tot")
 
 
+@pytest.mark.slow
 def test_unsupported_arguments_and_operations_are_rejected() -> None:
     with pytest.raises(AssertionError, match="kernels require contiguous arrays"):
         total(PAIR, TABLE[:, ::2], *ARGUMENTS[2:])

@@ -153,6 +153,7 @@ def test_the_next_search_depends_only_on_the_results():
     assert first != next_search(request, results) == next_search(request, results)
 
 
+@pytest.mark.slow
 def test_the_engine_is_the_fallback_after_a_doubt():
     _, searches, _ = simulate(lambda run, _: DOUBT if run.reduction else {})
     scenario = find_scenario("raft")

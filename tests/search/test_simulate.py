@@ -365,6 +365,7 @@ def interrupted_search(_: Engine, *args: Any) -> Result:
     return search(*args, interrupt)
 
 
+@pytest.mark.slow_except("CONFIRM-replacement1-the limit of 0 seconds")
 @pytest.mark.parametrize(
     ("name", "replacement", "reason"),
     [

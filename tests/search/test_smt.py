@@ -135,6 +135,7 @@ def test_outcome_is_compared_with_the_lemmas_expectation() -> None:
     assert not prove(lemma(lambda: X * X >= 0, expected="refuted")).as_expected
 
 
+@pytest.mark.slow
 def test_result_is_independent_of_earlier_proofs() -> None:
     claim = z3.Implies(z3.And(P > 0, P < 1, X > 3), P * X > 1)
     first = proof_of(claim)

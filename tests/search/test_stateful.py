@@ -179,6 +179,7 @@ def test_recovery_steps_need_a_goal(tmp_path):
         fuzz(tmp_path, scenario="kubernetes-writes", recovery_steps=5)().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The clock advances by a second each time that the budget is checked."""
     monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
@@ -281,6 +282,7 @@ def test_a_mutant_can_be_a_class_and_a_scenario_a_name(tmp_path: Path) -> None:
     assert defaults.items() <= trace.parameters.items()
 
 
+@pytest.mark.slow
 def test_user_defined_system(tmp_path: Path) -> None:
     fuzz(tmp_path, scenario=HONEST_TOKEN, settings=QUICK)().test_keeps_its_properties()
     violated, notes = failure_of(fuzz(tmp_path, scenario=COPIED_TOKEN, settings=QUICK))

@@ -92,6 +92,7 @@ def test_overstated_tolerance_is_refuted() -> None:
     assert (outcome.confirmed_by, outcome.is_confirmed) == ("mismatch", False)
 
 
+@pytest.mark.slow
 def test_understated_tolerance_is_refuted() -> None:
     """Three members do tolerate a failure: the lemma is refuted and an entry is committed."""
     (outcome,) = confirm_rows(tolerance.row(RAFT, members=3, quorum_size=2, failures=0))
@@ -108,6 +109,7 @@ def test_wrong_quorum_is_refuted(members: int, quorum: int) -> None:
     assert f"the claimed quorum is {quorum}; expected it to be proved" in outcome.mismatches[0]
 
 
+@pytest.mark.slow
 def test_violation_is_a_mismatch() -> None:
     def build_mutant(parameters: Mapping[str, Any], _: type | None) -> System:
         return build_raft(parameters, QuorumHalf)
@@ -131,12 +133,14 @@ def test_incomplete_search_confirms_nothing(*, reached: bool) -> None:
     )
 
 
+@pytest.mark.slow
 def test_unknown_witness_is_rejected() -> None:
     """A misspelled witness would otherwise pass as unreachable."""
     with pytest.raises(WrongUsage, match="did you mean entry-committed"):
         confirm_rows(with_search(RAFT, {}, "entry-comitted"))
 
 
+@pytest.mark.slow
 def test_unknown_parameter_is_rejected() -> None:
     with pytest.raises(WrongUsage, match="raft has no parameter 'members'"):
         confirm_rows(with_search(RAFT, {"members": 3}, "entry-committed"))

@@ -239,6 +239,7 @@ def by_terms(function, **given):
     return search_once("raft", {"in-flight": None, **given}, properties=[function], **options_for(CONTESTED))
 
 
+@pytest.mark.slow_except("the_last_never_leads", "remembers_in_an_inner_loop")
 @pytest.mark.parametrize("function", [*OF_EACH_SERVER, *OF_LOGS, *OTHERS, lambda cluster: True])
 def test_only_one_loop_over_the_servers_is_about_each_server(function):
     assert (function in OF_EACH_SERVER) == is_about_each_server(function)

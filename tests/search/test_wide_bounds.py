@@ -50,6 +50,7 @@ def fuzz(**members):
     return test.fuzzed
 
 
+@pytest.mark.slow
 def test_fuzz_finds_a_bug_beyond_the_defaults():
     with pytest.raises(CheckFailed, match="wide values for the unset bounds: limit 5") as failed:
         fuzz()
@@ -66,11 +67,13 @@ def test_simulate_finds_a_bug_beyond_the_defaults():
     assert simulate(COUNTER, {"limit": 2}, PLAN).wide is None
 
 
+@pytest.mark.slow_except("parameters0")
 @pytest.mark.parametrize("parameters", [{"limit": 2}, {"limit": st.integers(1, 3)}, st.just({"limit": 2})])
 def test_a_given_bound_is_obeyed(parameters):
     assert "wide" not in fuzz(parameters=parameters)
 
 
+@pytest.mark.slow
 def test_a_bound_of_the_starting_cluster_is_obeyed():
     start = Cluster(COUNTER, limit=2).copy()
     assert "wide" not in fuzz(start_from=start)

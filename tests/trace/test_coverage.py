@@ -32,6 +32,7 @@ class Equivalent(Raft):
         return super().vote_is_free(voted_for, candidate)
 
 
+@pytest.mark.slow
 def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
     counts = call_counts()
     assert counts == call_counts(REFERENCE)

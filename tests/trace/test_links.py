@@ -114,6 +114,7 @@ def test_bad_link_gets_one_clear_message(link, reason):
     assert reason in english
 
 
+@pytest.mark.slow_except("scenario-this-True", "property_source-seatrial.cli.play-True")
 @pytest.mark.parametrize("wrapped", [False, True])
 @pytest.mark.parametrize("module", ["this", "json", "seatrial.cli.play"])
 @pytest.mark.parametrize("key", ["scenario", "mutant", "property_source"])

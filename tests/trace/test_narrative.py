@@ -362,6 +362,7 @@ EXPLANATIONS = {
 }
 
 
+@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("mutant", EXPLANATIONS)
 def test_election_explanations(mutant: str) -> None:
     """The explanation names each leader's voters, and which of them had the entry that the leader lacks."""

@@ -132,7 +132,7 @@ def test_fixed_violation_exits_with_zero(run: Run, file: Path) -> None:
     correct = edited_trace(violating, mutant=None)
     write(file, correct)
     result = run("replay", file)
-    message = f"{correct['id']}: no longer reproduces: every step is possible, and without the bug election-safety holds.\n"
+    message = f"{correct['id']}: no longer reproduces: every step is possible, and election-safety holds.\n"
     assert (result.code, result.out, result.err) == (0, message, "")
     assert run("replay", file, "--format", "json").json == {
         "id": correct["id"],

@@ -119,6 +119,7 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     )
 
 
+@pytest.mark.slow
 def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -> None:
     """No output format blames the rule if it never deviated."""
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in {None, candidate}")
@@ -131,6 +132,7 @@ def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -
     assert run(*arguments, "--format", "json").json["mutant_rule"]["otherwise"] == 0
 
 
+@pytest.mark.slow
 def test_violation_caused_by_the_rule(run: Run) -> None:
     """The trace shows where the rule deviated, and the call statistics are omitted."""
     result = run("check", "raft", "--mutant", "vote-twice")
@@ -152,6 +154,7 @@ def test_deadlock_kills_the_mutant(run: Run, monkeypatch: pytest.MonkeyPatch) ->
     assert "try raising" not in output_of(result)
 
 
+@pytest.mark.slow
 def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     arguments = ("check", "kubernetes-addresses", "--mutant", "reuse-address-early", "--revisions", 4)
     result = run(*arguments)
@@ -194,6 +197,7 @@ def test_statistics_agree_between_engines(mutant: str) -> None:
     assert [(first.calls, first.deviations)] * 2 == [(other.calls, other.deviations) for other in others]
 
 
+@pytest.mark.slow
 def test_monitoring_does_not_change_the_state_space() -> None:
     case = make_case("raft", {}, "match-index-regress")
     mutation_test = next(entry for entry in case.scenario.mutation_tests if entry.mutant.name == case.mutant)

@@ -219,6 +219,7 @@ class MatchesFromMinusOne(Raft):
         return -1
 
 
+@pytest.mark.slow
 def test_a_negative_index_that_is_never_looked_up_is_harmless():
     assert report_of(MatchesFromMinusOne, servers=2, terms=1).trace is None
 
