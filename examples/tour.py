@@ -14,8 +14,8 @@ VERDICT = r"\S+: HOLDS|(?P<part>  [\d,]+ distinct states)"
 ANSWER = r"  (It takes|The cluster survives) |  one failure, at worst.*(\n  .+)*"
 
 CONCLUSION = """
-All five steps gave the expected result. Step 3 found that the cluster survives one failure, but not
-two. Step 4 found the bug that it had planted. The other steps found nothing wrong.
+All five steps gave the expected result. Step 3 found that the cluster survives any one failure, but
+not every pair. Step 4 found the bug that it had planted. The other steps found nothing wrong.
 
 What they did not check:
   - Step 1 tried only some runs, and no lost or duplicated messages or cut links.

@@ -130,6 +130,8 @@ class ControlPlane:
         writes, spread = self.writes(lost, is_zone=is_zone), "run it on three nodes in three zones"
         remaining = len(self.remaining_voters(lost))
         if self.voters and not is_quorum(remaining, len(self.voters)):
+            gone = len(self.voters) - remaining
+            more = say("to survive the loss of {} voters, run {}", gone, 2 * gone + 1)
             return Cause(
                 say(
                     "{} has {} of {} left, and needs {}",
@@ -138,7 +140,7 @@ class ControlPlane:
                     counted(len(self.voters), "{} voter"),
                     self.quorum,
                 ),
-                spread,
+                spread if is_zone or len(self.voters) < 3 else more,
                 say("{} loses its quorum", Identifier(self.store)),
             )
         for component in self.servers:

@@ -92,7 +92,9 @@ def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
         if len(delays) > 1:
             span = say("{} to {} s ({})", f"{min(delays):,}", f"{longest:,}", Identifier(delays[longest]))
         yield say(
-            "A lost node is noticed in about 50 s. Recovery starts after an eviction delay of {}.", span
+            "A lost node is noticed in about 50 s. Recovery starts after an eviction delay of {}, which the "
+            "pods' tolerations set.",
+            span,
         )
 
 

@@ -97,7 +97,9 @@ def control_plane(findings: Findings) -> str:
     if nodes == ():
         sentences.append(say("Writes have already stopped."))
     elif losses := [
-        say("{} ({})", counted(len(names), noun), some_of(names)) for noun, names in fatal.items() if names
+        say("{} (such as {})", counted(len(names), noun), some_of(names))
+        for noun, names in fatal.items()
+        if names
     ]:
         sentences.append(say("Writes stop after losing {}.", joined(" or ", losses)))
     if plane.topology in {"external", "mixed"}:

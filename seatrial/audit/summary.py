@@ -47,8 +47,16 @@ def answer(findings: Findings) -> Iterator[str]:
     elif findings.cluster.gaps or any(map(_may_go_down, cases)):
         yield say("Workloads can be left with fewer pods after {}.", failures)
         yield say("An outage could not be ruled out.")
+    elif _ignored(findings):
+        yield say("Workloads can be left with fewer pods after {}.", failures)
     else:
         yield say("Nothing stays down, but {} can leave workloads with fewer pods.", failures)
+    yield from _qualifications(findings, impact)
+
+
+def _qualifications(findings: Findings, impact: Impact) -> Iterator[str]:
+    if ignored := _ignored(findings):
+        yield say("These results leave out {} (--ignore), which may go down.", ignored)
     if findings.verdict is Verdict.UNDETERMINED:
         yield say("This is not a pass.")
     elif findings.verdict is Verdict.HOLDS and impact is not Impact.NONE:
@@ -61,6 +69,10 @@ def assumptions(findings: Findings) -> list[str]:
     """Return the stated assumptions, in plainer words than those that the JSON report has to keep."""
     plainer = {ABSENT_KINDS: say("no new pod is blocked by the kinds of object that are not in the dump")}
     return [plainer.get(text, text) for text in stated_assumptions(findings)]
+
+
+def _ignored(findings: Findings) -> str:
+    return some_of([answer.name for answer in findings.cases[0].workloads.values() if answer.is_ignored])
 
 
 def _may_go_down(case: Case) -> bool:
@@ -104,6 +116,8 @@ def not_checked(findings: Findings) -> Iterator[str]:
     elif len(findings.cases) > 1:
         yield say("two failures at once, such as the loss of two separate nodes (try --lose NODE,NODE)")
         yield say("an upgrade that drains every node in turn (try --rolling)")
+    if ignored := _ignored(findings):
+        yield say("whether {} can recover (--ignore)", ignored)
     yield say("other kinds of failure, such as a network partition or a bug in an application")
     if any(workload.method is Method.SAMPLED for case in findings.cases for workload in case.affected):
         yield say("some of the orders in which pods can move, because there are too many (--max-states)")
@@ -118,7 +132,10 @@ def next_steps(findings: Findings, *, is_complete: bool) -> Iterator[str]:
     elif len(findings.cases) > 1 and not is_complete and not worst.failure.batch:
         verb, _, target = worst.name.partition(" ")
         option = Identifier(f"--{verb} {quote(target)}")
-        yield say("add {} to see one failure in detail, or --all to see them all", option)
+        if {node.name for node in findings.cluster.nodes}.issuperset(worst.failure.lost):
+            yield say("add {} to see one failure in detail, or --all to see them all", option)
+        else:
+            yield say("add --all to see each failure in detail")
     elif findings.verdict is Verdict.HOLDS:
         yield say("audit a new dump whenever the cluster changes")
 

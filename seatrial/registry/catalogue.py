@@ -52,6 +52,8 @@ NO_PROTOCOL = "the scenario declares no protocol class, so set Scenario(protocol
 COMMAND = "a command with a space or a slash"
 """The key in `real_implementations` for an implementation that the user supplies as a driver command."""
 
+_NO_SCENARIO = "has no scenario; define one with @scenario, or use pytest to run a Fuzz or FuzzAsyncio test"
+
 
 class _Named(Protocol):
     @property
@@ -223,7 +225,7 @@ def _scenario_attributes(module: ModuleType) -> list[str]:
         if isinstance(value, Scenario) or _is_decorated(value)
     }
     if not found:
-        raise WrongUsage(f"the module {module.__name__!r} has no scenario; define one with @scenario")
+        raise WrongUsage(f"the module {module.__name__!r} {_NO_SCENARIO}")
     own = {
         key: value
         for key, value in found.items()
@@ -347,7 +349,7 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
     candidates = ((f"{module_name}:{key}", scenario_of(value)) for key, value in members)
     found = {key: value for key, value in candidates if isinstance(value, Scenario)}
     if not found:
-        raise WrongUsage(f"the module {module_name!r} has no scenario; define one with @scenario")
+        raise WrongUsage(f"the module {module_name!r} {_NO_SCENARIO}")
     return found
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from seatrial.core.scenario import Scenario
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import printable
-from seatrial.support.text import Series, Text
+from seatrial.support.text import Series, Text, as_typed
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
@@ -51,6 +51,15 @@ def label_of(scenario: Scenario, name: str) -> str:
     """Return the label of the parameter, or of the bound, with this name. Without one, return the name."""
     labels = {parameter.name: parameter.label for parameter in scenario.parameters}
     return labels.get(name.replace("_", "-")) or name
+
+
+def meanings_of(scenario: Scenario) -> dict[str, str]:
+    """Return the descriptions of a scenario's parameters by their labels, if they say more than the name."""
+    return {
+        label_of(scenario, parameter.name): as_typed(text) if scenario.description.is_verbatim else text
+        for parameter in scenario.parameters
+        if (text := parameter.description).replace(" ", "-").replace("_", "-") not in {"", parameter.name}
+    }
 
 
 def paragraph(

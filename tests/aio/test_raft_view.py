@@ -270,6 +270,13 @@ def test_a_leader_that_restarts_as_the_leader_must_keep_its_log(log, is_kept):
     assert (None if is_kept else "the property leader-append-only is violated") == (failure and failure.title)
 
 
+def test_the_timeline_says_that_a_restart_has_lost_entries():
+    test, plan = scripted(VIOLATIONS["committed-on-majority"])
+    with sandbox() as directory:
+        events = run_plan(directory, define(test()), plan, is_recorded=True).events
+    assert "its log ends at index 0 after the restart, not at 1" in [event.text for event in events]
+
+
 def test_the_explanation_names_the_voters():
     script = [*ELECTED, ("n3", 1, C, [], 0, "n3"), ("n2", 1, F, [], 0, "n3"), ("n3", 1, L, [], 0, "n3")]
     failure = failure_of(script, NOTATIONS["ids from 0"], raft_unchecked=["one-vote-per-term"])

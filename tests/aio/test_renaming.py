@@ -31,6 +31,7 @@ class $Node:
         $self.$elected.set()
     def $reset($self): $self.$count = 0
     def $flush($self): print($self.$items.pop())
+    def $warning($self): $self.$leader = True
     def $again($self): $self.$again()
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
@@ -128,16 +129,29 @@ def test_renaming_does_not_change_the_verdict_on_a_lock(verdict, program):
         assert expected == verdict(source, spell, *calls)
 
 
-@pytest.mark.parametrize("spell", [str, scrambled])
-def test_a_number_that_differs_on_every_host_identifies_it(verdict, spell):
+IDS = {
+    "0": "failure",
+    "8000 + int($name[1])": "warning",
+    "100 * int($name[1])": "failure",
+    "'node ' + $name[1]": "warning",
+    "'/data/' + $name": "failure",
+}
+
+
+@pytest.mark.slow_except("100 * int($name[1])")
+@pytest.mark.parametrize("value", IDS)
+def test_a_value_from_boot_identifies_a_host_if_it_numbers_or_names_them(verdict, value):
     source = FRAME.format(f"{ACQUIRE}; return $node.$count").replace("hosts = 1", "hosts = 2")
-    call = Call(1, spell("campaign"), "n1", {})
-    assert "failure" == verdict(source, spell, call, call)
-    with_ports = source.replace("$count = 0", "$count = 8000 + int($name[1])")
-    assert "warning" == verdict(with_ports, spell, call, call)
+    for spell in (str, scrambled):
+        call = Call(1, spell("campaign"), "n1", {})
+        assert IDS[value] == verdict(
+            source.replace("$self.$count = 0", f"$self.$count = {value}"), spell, call, call
+        )
 
 
-@pytest.mark.parametrize("statement", ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)"])
+@pytest.mark.parametrize(
+    "statement", ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)", "$node.$warning()"]
+)
 def test_an_unclear_program_passes_only_with_a_spelling_that_a_release_accepted(verdict, statement):
     source = FRAME.format(f"{ACQUIRE}; {statement}")
     for spell, expected in ((str, "warning"), (scrambled, "failure")):

@@ -34,7 +34,7 @@ PREAMBLES = [
     yaml.safe_dump(as_list([])),
 ]
 DATA_NAMES = ["all.json", "dump2.yaml", "out/2.yml", "all.json.gz -", "more.zip all.yaml"]
-NAMES = [*DATA_NAMES, "all.txt", "output"]
+NAMES = [*DATA_NAMES, "all.txt", "dump"]
 NO_DATA = [
     "",
     "\n",
@@ -102,6 +102,14 @@ def test_other_files_may_be_empty_invalid_or_errors(tmp_path):
     names = ["events.json", "chart/templates/config.yaml", "redis/redis.json", "en.json.gz -", "top.txt"]
     texts = ["", "# Defaults\n", "{{- toYaml .Values | nindent 2 }}", '{"error": "dial tcp: refused"}']
     assert [] == harmful(tmp_path, names, [*texts, "error: Metrics API not available\n"])
+
+
+def test_empty_error_output_and_markers_are_harmless(tmp_path):
+    assert [] == harmful(
+        tmp_path, ["dump.err", "cluster.lock", "all.done", "2024-01-01.txt", "out.txt"], [""]
+    )
+    assert is_harmless(tmp_path, "output.txt", "error: Metrics API not available\n")
+    assert not is_harmless(tmp_path, "output.txt", FORBIDDEN)
 
 
 def test_failure_of_any_request_is_noticed_under_any_name(tmp_path):

@@ -71,6 +71,16 @@ def test_outage_is_not_denied_while_a_workload_is_unknown(tmp_path):
     assert "Nothing stays down" not in text
 
 
+def test_ignored_workloads_are_not_said_to_stay_up():
+    text = on_terminal(audit_cluster(SAMPLE, lose="north-1", ignore="default/db"))
+    assert "These results leave out default/db (--ignore), which may go down." in text
+    assert "Nothing stays down" not in text
+
+
+def test_the_remedy_for_losing_two_voters_is_to_have_five():
+    assert "to survive the loss of 2 voters, run 5" in on_terminal(audit_cluster(SAMPLE, lose="cp1,cp2"))
+
+
 def test_files_and_print_keep_the_released_form_on_a_terminal(capsys, monkeypatch, tmp_path):
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     file = tmp_path / "report.txt"

@@ -136,6 +136,7 @@ def test_users_data_is_not_translated(run: Run, tmp_path: Path, options: str) ->
         "raft --runs 2 --steps 5",
         "raft --runs 20 --verbose --strategy kinds --weight deliver=2",
         "raft --runs 20 --mutant vote-twice --servers 1",
+        "raft --runs 1000000 --time-limit 0.1",
         "raft-progress --runs 20 --recovery-steps 1",
     ],
 )

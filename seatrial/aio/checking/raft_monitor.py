@@ -114,6 +114,11 @@ class RaftMonitor:
         for trigger, text in () if has_restarted else _events(before, after):
             self._world.note("election" if trigger == "election" else "log", name, text)
             self._on_event(trigger, name)
+        if has_restarted and len(after.durable.log) < len(before.durable.log):
+            sizes = len(after.durable.log), len(before.durable.log)
+            self._world.note(
+                "log", name, "its log ends at index {} after the restart, not at {}".format(*sizes)
+            )
         for witness in [*self._unreached]:
             if self._properties.evaluate(witness, before, after):
                 self._unreached.remove(witness)

@@ -55,7 +55,7 @@ BOOT_SPREAD = 0.01
 RESTART_SECONDS = 1.0
 """How long a supervisor takes to restart a program that has exited."""
 
-_SETTING_TYPES = frozenset({str, bytes, int, tuple, UUID})
+_SETTING_TYPES = frozenset({str, int, UUID})
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """The addresses of objects and the numbers of tasks, which differ between equal runs."""

@@ -89,49 +89,42 @@ class _Identity:
     def _is_in(self, node: ast.expr) -> bool:
         if not _is_variable(node):
             return False
+        host = self._host
         value = _value_of(node, self._variables)
-        if value is not None and (value is self._host or value is self._host.app):
+        if _RELEASED.fullmatch(ast.unparse(node)) or value is host or (value is host.app is not None):
             return True
-        others = self._values_on_peers(node)
-        is_unique = bool(others) and all(other not in (None, value) for other in others)
-        return (
-            self._mentions_host(value)
-            or (is_unique and isinstance(value, str | UUID))
-            or self._is_setting(node, value, is_unique=is_unique)
-            or _RELEASED.fullmatch(ast.unparse(node)) is not None
-        )
-
-    def _mentions_host(self, value: object) -> bool:
-        if isinstance(value, tuple):
-            return any(map(self._mentions_host, value))
-        names = "|".join(map(re.escape, (self._host.name, self._host.address)))
-        return isinstance(value, str) and re.search(rf"(?<![^\W_])({names})(?![^\W_])", value) is not None
-
-    def _values_on_peers(self, node: ast.expr) -> list[object]:
-        """Return what a variable of the host or its program is on each other host that is up."""
-        name = ast.unparse(node).partition(".")[0]
-        peers = [peer for peer in self._host.peers if peer.is_up]
-        if self._variables.get(name) is self._host:
-            return [_value_of(node, {name: peer}) for peer in peers]
-        if self._variables.get(name) is self._host.app:
-            return [_value_of(node, {name: peer.app}) for peer in peers]
-        return []
-
-    def _is_setting(self, node: ast.expr, value: object, *, is_unique: bool) -> bool:
-        """Return whether a variable is the host's index, or `is_unique` and unchanged since ``boot``."""
-        if not isinstance(node, ast.Attribute) or value is None:
+        parts = value if type(value) is tuple else (value,)
+        if any(type(part) is str and part in {host.name, host.address} for part in parts):
+            return True
+        if not isinstance(node, ast.Attribute):
             return False
         owner = _value_of(node.value, self._variables)
-        if owner is self._host:
+        if owner is host:
             return node.attr == "index"
-        return is_unique and owner is self._host.app and self._settings.get(node.attr) is value
+        return owner is host.app and self._settings.get(node.attr) is value and self._is_id(node.attr, value)
+
+    def _is_id(self, attribute: str, value: object) -> bool:
+        """Return whether an attribute that ``boot`` has set numbers the hosts, or gives each a name."""
+        peers = [peer for peer in self._host.peers if peer.is_up]
+        others = {peer.index - self._host.index: getattr(peer.app, attribute, None) for peer in peers}
+        if type(value) is int:
+            return bool(others) and all(other == value + offset for offset, other in others.items())
+        if not isinstance(value, str | UUID) or "/" in str(value):  # a path or a URL is data
+            return False
+        if not others:
+            return self._host.name in re.split(r"[\W_]", str(value)) or f"{self._host.address}:" in str(value)
+        return all(other not in (None, value) for other in others.values())
 
 
 def _is_announcement(statement: ast.stmt, variables: Variables) -> bool:
+    return _is_constant(statement) or _logs_or_signals(statement, variables)
+
+
+def _is_constant(statement: ast.stmt) -> bool:
     match statement:
         case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
             return True
-    return _logs_or_signals(statement, variables)
+    return False
 
 
 def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
@@ -142,14 +135,18 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
             if callers and any(isinstance(node, ast.Call) for node in parts):
                 return False
             function = _value_of(callee, variables)
+            has_standard_name = name in _LOGGING or (name == "set" and not arguments)
             if not _is_users(function):
-                return name in _LOGGING or (name == "set" and not arguments)
-            is_released = name in _LOGGING and bool(arguments or keywords) and not callers
-            return is_released or _is_wrapper(function, callers)
+                return has_standard_name
+            is_released = has_standard_name and not callers
+            if is_released and (arguments or keywords):
+                return True
+            return _is_wrapper(function, callers, is_released=is_released)
     return False
 
 
-def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
+def _is_wrapper(function: Any, callers: tuple[CodeType, ...], *, is_released: bool) -> bool:
+    """A function whose name version 0.5 accepted may also store constants."""
     code = function.__code__
     variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
     if hasattr(function, "__self__") and code.co_argcount:
@@ -157,6 +154,8 @@ def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
     body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
     if code in callers or not body:
         return False
+    if is_released and all(_is_constant(node) or _logs_or_signals(node, {}) for node in body):
+        return True
     return all(_logs_or_signals(node, variables, (*callers, code)) for node in body)
 
 

@@ -188,7 +188,11 @@ def may_be_dump(file: BundleFile, text: str) -> bool:
         return False
     if _GENERAL.fullmatch(file.path.name.partition(".")[0].lower()):
         has_failed = KUBECTL_ERROR.search(text) or "kubectl: " in output.partition("\n")[0]
-        is_empty = not text.strip() and not file.path.name.startswith("out")  # many commands print nothing
+        if file.path.name.startswith("out") and not is_data(file):  # any command may have written it
+            return bool(_FAILED_REQUEST.match(output) or _OBJECTS.match(output) or _REFUSED.search(text))
+        is_empty = (
+            not text.strip() and file.path.suffix in {"", ".txt", ".out"} and file.path.name[0].isalpha()
+        )
         return bool(is_data(file) or has_failed or is_empty or _OBJECTS.match(output))
     is_named_failure = is_data(file) and kind_in_path(file) and reports_failure(text)
     return bool(is_named_failure or _FAILED_REQUEST.match(output))

@@ -283,7 +283,8 @@ def deepening_lines(report: Report) -> Iterator[str]:
     yield say("{} (--no-deepen ends after the first search)", widened)
     if report.trace is not None and report.result.stopped_by is not None:
         yield say(
-            "found by a random run; {} ended the search for a shorter one", _limit(report.result.stopped_by)
+            "found by a random run; {} ended the search for a shorter one",
+            describe_limit(report.result.stopped_by),
         )
 
 
@@ -295,7 +296,7 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
     if result.method:
         exhausted = say("Every run within the bounds was covered.")
     partly = _finished_part(report)
-    stop = _limit(result.stopped_by or "")
+    stop = describe_limit(result.stopped_by or "")
     violated = listed(map(Glossed, result.violated))
     if witness is not None and report.is_reached is not None:
         name = Glossed(witness.name)
@@ -360,7 +361,7 @@ def _holds(report: Report, exhausted: str, partly: str) -> str:
     return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
 
-def _limit(reason: str) -> str:
+def describe_limit(reason: str) -> str:
     """Restore the template of a reason for stopping, which the engines report as plain text."""
     reason, during, _ = reason.partition(", during liveness analysis")
     match = re.fullmatch(r"the limit of ([\d.,]+) (.+)", reason)

@@ -20,12 +20,13 @@ from seatrial.render.lines import (
     grid_lines,
     itemized,
     label_of,
+    meanings_of,
     paragraph,
     render_rich,
     terminal_width,
 )
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import scope_lines, subject_of, suggest_never
+from seatrial.render.text.report import describe_limit, scope_lines, subject_of, suggest_never
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, listed, say
@@ -117,7 +118,7 @@ def _tried(report: SimulationReport) -> Iterator[str]:
 def _bounds_table(report: SimulationReport, language: str) -> list[str]:
     """Return each parameter with its meaning, and with its value in the wide runs if there were any."""
     scenario = report.case.scenario
-    meanings = {parameter.name: parameter.description for parameter in scenario.parameters}
+    meanings = meanings_of(scenario)
     cases = [report.case, *([report.wide.case] if report.wide else [])]
     columns = [scenario.display_values(case.parameters) for case in cases]
     rows: list[list[str]] = [
@@ -127,7 +128,10 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
         values = (
             say("any") if column.get(name) is None else Identifier(str(column[name])) for column in columns
         )
-        rows.append([Identifier(label_of(scenario, name)), *values, meanings.get(name, "")])
+        label = label_of(scenario, name)
+        rows.append([Identifier(label), *values, meanings.get(label, "")])
+    if not meanings:
+        rows = [row[:-1] for row in rows]
     return ["", *grid_lines(rows, language)] if columns[0] else []
 
 
@@ -173,7 +177,7 @@ def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
             f"{search.states:,}",
             search.depth,
             _seconds(search.seconds),
-            say(" (stopped at {})", search.stopped_by) if search.stopped_by else "",
+            say(" (stopped at {})", describe_limit(search.stopped_by)) if search.stopped_by else "",
         )
     yield from _scope(report)
     if report.verdict is Verdict.VACUOUS:
@@ -216,7 +220,7 @@ def _scope(report: SimulationReport) -> Iterator[str]:
     if report.wide is not None:
         wide = report.wide.simulation
         sizes = clauses(_more_runs(wide.runs), _steps_in_words(wide.steps), _seconds(wide.seconds))
-        end = say(" (stopped: {})", wide.stopped_by) if wide.stopped_by else ""
+        end = say(" (stopped: {})", describe_limit(wide.stopped_by)) if wide.stopped_by else ""
         yield say("wide bounds: {}; {}{}", format_pairs(size_bounds(report.wide.case)), sizes, end)
         first = report.simulation.witnesses
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
@@ -288,7 +292,7 @@ def _verdict(report: SimulationReport) -> str:
     last = report.wide.simulation if report.wide and report.interrupted else report.simulation
     return say(
         "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.{}",
-        say(" ({})", last.stopped_by) if last.stopped_by else "",
+        say(" ({})", describe_limit(last.stopped_by)) if last.stopped_by else "",
         say(" Never occurred: {}.", missing) if missing else "",
     )
 
@@ -299,8 +303,8 @@ def _describe_shrinking(report: SimulationReport) -> str:
     assert shortened is not None
     assert report.trace is not None
     text = say("the run failed after {}; shrunk to {}", _steps_in_words(shortened.found), shortened.shrunk)
-    if not shortened.shortest:
-        reason = say("the search for a shorter run stopped at {}", shortened.stopped_by)
+    if shortened.stopped_by is not None:
+        reason = say("the search for a shorter run stopped at {}", describe_limit(shortened.stopped_by))
         return say("{}, which may not be the shortest: {}", text, reason)
     if len(report.trace.actions) < shortened.shrunk:
         return say("{}; a search found {}, the shortest within the bounds", text, len(report.trace.actions))

@@ -13,7 +13,7 @@ from attrs import frozen
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import Glossed
-from seatrial.render.lines import grid_lines, itemized, label_of, paragraph
+from seatrial.render.lines import grid_lines, itemized, meanings_of, paragraph
 from seatrial.render.text import report as full
 from seatrial.render.text.further import (
     all_searches,
@@ -130,9 +130,9 @@ def _legend(report: Report, language: str) -> list[str]:
     searches = all_searches(report)
     shown = {label for search in searches for label in bounds_in_words(report.case, search)}
     meanings = [
-        say("{}: {}", Identifier(label), parameter.description)
-        for parameter in report.case.scenario.parameters
-        if (label := label_of(report.case.scenario, parameter.name)) in shown and parameter.description
+        say("{}: {}", Identifier(label), meaning)
+        for label, meaning in meanings_of(report.case.scenario).items()
+        if label in shown
     ]
     lines = [line for meaning in meanings for line in paragraph(meaning, "    ", language=language)]
     if any(search.result.method for search in searches):
