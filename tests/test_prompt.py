@@ -91,3 +91,8 @@ def test_the_citation_of_a_script_names_its_file():
     cluster.crash("n1")
     assert f"seatrial replay {cluster.trace.id}.json" in cluster.trace.cite()
     assert "seatrial replay crash.json" in cluster.trace.cite("crash.json")
+
+
+def test_violates_takes_a_property_and_not_a_bool():
+    with pytest.raises(seatrial.WrongUsage, match="violates is True; pass the property"):
+        seatrial.check("raft", mutant="vote-twice", violates=True)

@@ -95,6 +95,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         violated
     """
     __tracebackhide__ = True
+    if isinstance(violates, bool):
+        raise WrongUsage(f"violates is {violates}; pass the property that must be violated, or its name")
     target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
