@@ -64,6 +64,23 @@ def test_a_compared_attribute_may_be_called_app(load, name):
         fuzzed(load("class Node: NAME = {}", COMPARING, name).Test)
 
 
+LOCAL_IMPORT = """
+    @after_recovery
+    def copies_agree(self):
+        from renamed_limits import LIMIT
+        NAME = self.cluster[0].app
+        assert all(len(copy) <= LIMIT for copy in [NAME.data])
+"""
+
+
+@pytest.mark.slow
+@spellings("renamed_limits")
+def test_a_variable_is_not_taken_for_a_module_from_which_the_check_imports(load, name):
+    test = COMPARING.partition("    @after_recovery")[0].replace("NAME", "data") + LOCAL_IMPORT
+    with pytest.raises(WrongUsage, match="one object on all hosts"):
+        fuzzed(load("class Node: data = {}", test, name, limits="LIMIT = 3").Test)
+
+
 @pytest.mark.slow
 @spellings("data")
 def test_an_attribute_of_other_hosts_does_not_hide_a_compared_one(load, name):

@@ -109,7 +109,8 @@ def test_empty_error_output_and_markers_are_harmless(tmp_path):
         tmp_path, ["dump.err", "cluster.lock", "all.done", "2024-01-01.txt", "out.txt"], [""]
     )
     assert is_harmless(tmp_path, "output.txt", "error: Metrics API not available\n")
-    assert not is_harmless(tmp_path, "output.txt", FORBIDDEN)
+    assert is_harmless(tmp_path, "output.txt", FORBIDDEN)
+    assert [] == harmless(tmp_path, ["output.txt"], KUBECTL_ERRORS[1:])
 
 
 def test_failure_of_any_request_is_noticed_under_any_name(tmp_path):

@@ -117,14 +117,10 @@ class _Identity:
 
 
 def _is_announcement(statement: ast.stmt, variables: Variables) -> bool:
-    return _is_constant(statement) or _logs_or_signals(statement, variables)
-
-
-def _is_constant(statement: ast.stmt) -> bool:
     match statement:
         case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
             return True
-    return False
+    return _logs_or_signals(statement, variables)
 
 
 def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
@@ -146,7 +142,7 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
 
 
 def _is_wrapper(function: Any, callers: tuple[CodeType, ...], *, is_released: bool) -> bool:
-    """A function whose name version 0.5 accepted may also store constants."""
+    """A function whose name version 0.5 accepted may do anything but count."""
     code = function.__code__
     variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
     if hasattr(function, "__self__") and code.co_argcount:
@@ -154,8 +150,8 @@ def _is_wrapper(function: Any, callers: tuple[CodeType, ...], *, is_released: bo
     body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
     if code in callers or not body:
         return False
-    if is_released and all(_is_constant(node) or _logs_or_signals(node, {}) for node in body):
-        return True
+    if is_released:
+        return not any(isinstance(node, ast.AugAssign) for statement in body for node in ast.walk(statement))
     return all(_logs_or_signals(node, variables, (*callers, code)) for node in body)
 
 

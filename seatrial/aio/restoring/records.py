@@ -53,6 +53,7 @@ def is_in_library(path: str) -> bool:
 def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver: str = "") -> Variables:
     """Return the globals and attributes that code uses. `receiver` is a method's name for ``self``."""
     found: Variables = set()
+    local_modules: list[str] = []
     imported = ""
     owner = _UNKNOWN
     value = None
@@ -61,13 +62,15 @@ def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver:
         if instruction.kind is Op.IMPORT:
             imported = name
             found.add((imported, ""))
+            local_modules.append(imported)
             continue
         if instruction.kind in _GLOBAL_ACCESSES:
             owner = module
         elif instruction.imports_name:
             owner = imported
+            local_modules[-1] = ""  # "from module import name" does not bind the module
         elif instruction.kind not in _MEMBER_ACCESSES:
-            owner = instruction.loaded if (instruction.loaded, "") in found else _UNKNOWN  # a local import
+            owner = instruction.loaded if instruction.loaded in local_modules else _UNKNOWN
             owner = _SELF if receiver and instruction.loaded == receiver else owner
             value = None
             continue

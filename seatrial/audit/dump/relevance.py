@@ -189,7 +189,9 @@ def may_be_dump(file: BundleFile, text: str) -> bool:
     if _GENERAL.fullmatch(file.path.name.partition(".")[0].lower()):
         has_failed = KUBECTL_ERROR.search(text) or "kubectl: " in output.partition("\n")[0]
         if file.path.name.startswith("out") and not is_data(file):  # any command may have written it
-            return bool(_FAILED_REQUEST.match(output) or _OBJECTS.match(output) or _REFUSED.search(text))
+            refused = _REFUSED.findall(text)
+            is_unrelated = "metrics" in text.lower() or (refused and PLURALS.keys().isdisjoint(refused))
+            return bool(_OBJECTS.match(output) or (has_failed and not is_unrelated))
         is_empty = (
             not text.strip() and file.path.suffix in {"", ".txt", ".out"} and file.path.name[0].isalpha()
         )
