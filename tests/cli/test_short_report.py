@@ -61,7 +61,7 @@ def test_caveats_outrank_the_length():
     text = "\n".join(line for line, _ in lines)
     assert text.count("doubt") == 300
     assert "fingerprint collision" in text
-    assert "rule out (1)" in text
+    assert "searches that your settings rule out" in " ".join(text.split())
 
 
 def test_doubt_of_further_searches_is_shown_once():
