@@ -91,7 +91,8 @@ class _Identity:
             return False
         host = self._host
         value = _value_of(node, self._variables)
-        if _RELEASED.fullmatch(ast.unparse(node)) or value is host or (value is host.app is not None):
+        is_program = value is not None and value is host.app
+        if _RELEASED.fullmatch(ast.unparse(node)) or value is host or is_program:
             return True
         parts = value if type(value) is tuple else (value,)
         if any(type(part) is str and part in {host.name, host.address} for part in parts):
