@@ -62,7 +62,7 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
     kind = relevance.promised_kind(file)  # a table may have its kind only in its path
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
         return True
-    is_empty = relevance.is_null(text) or text.startswith("No resources found")
+    is_empty = relevance.says_none(text)
     if may_replace_objects(file, text) or (kind in REFUSING_KINDS and not (is_empty or "items" in text)):
         return True
     is_collected = relevance.is_data(file) or (relevance.looks_collected(text) and (kind or text.strip()))

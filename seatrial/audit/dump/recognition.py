@@ -39,11 +39,10 @@ def may_replace_objects(file: BundleFile, text: str) -> bool:
 def _is_summary(file: BundleFile, text: str) -> bool:
     """Return whether a text names objects, counts them, or says that there are none."""
     subject = relevance.kind_in_path(file)
-    is_empty = text.startswith("No resources found") or relevance.is_null(text)
     is_count = "count" in file.path.stem.replace("account", "") and text.strip().isdecimal()
     has_names = relevance.promised_kind(file) and any(bare_names(text, subject))
     has_rows = any(named_objects(text, subject)) or (subject and csv_records(text))
-    return bool(is_empty or is_count or has_names or has_rows)
+    return bool(relevance.says_none(text) or is_count or has_names or has_rows)
 
 
 def _is_message(document: Any, *, is_alone: bool) -> bool:

@@ -225,6 +225,11 @@ def is_null(text: str) -> bool:
     return text.strip(". \t\r\n") == "null"
 
 
+def says_none(text: str) -> bool:
+    """Return whether a text says that there are no objects."""
+    return is_null(text) or text.startswith("No resources found")
+
+
 def reports_failure(text: str) -> bool:
     """Return whether a text starts like an error message."""
     return bool(_FAILURE.search(text[:120]))

@@ -1,6 +1,6 @@
 """Render the results of ``seatrial simulate`` and ``seatrial zoo --by simulation``."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
@@ -25,8 +25,9 @@ from seatrial.render.lines import (
     render_rich,
     terminal_width,
 )
+from seatrial.render.phrases import describe_length
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import describe_limit, scope_lines, subject_of, suggest_never
+from seatrial.render.text.report import describe_limit, names_of, scope_lines, subject_of, suggest_never
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, listed, say
@@ -68,7 +69,7 @@ def summarize_simulation(
     checked = [prop.name for prop in report.case.checked if not prop.is_witness]
     details = [
         *itemized(say("tried: {}", joined("; ", _tried(report))), language),
-        *(paragraph(say("properties: {}", _names(checked)), "  ", language=language) if checked else ()),
+        *(paragraph(say("properties: {}", names_of(checked)), "  ", language=language) if checked else ()),
         *(line for note in notes for line in paragraph(note, "  ", language=language)),
     ]
     caveats = itemized(say("not checked: {}", joined("; ", gaps)), language)
@@ -89,10 +90,6 @@ def _runs_in_words(count: int) -> str:
     return say("{} run" if count == 1 else "{} runs", f"{count:,}")
 
 
-def _steps_in_words(count: int) -> str:
-    return say("{} step" if count == 1 else "{} steps", f"{count:,}")
-
-
 def _more_runs(count: int) -> str:
     return say("{} more run" if count == 1 else "{} more runs", f"{count:,}")
 
@@ -101,14 +98,10 @@ def _seconds(seconds: float) -> str:
     return say("{} s", f"{seconds:.2f}")
 
 
-def _names(names: Iterable[str]) -> str:
-    return joined(", ", map(Identifier, names))
-
-
 def _tried(report: SimulationReport) -> Iterator[str]:
     if count := report.simulation.runs:
         runs = say("{} random run" if count == 1 else "{} random runs", f"{count:,}")
-        yield say("{} of up to {} (seed {})", runs, _steps_in_words(report.plan.steps), report.plan.seed)
+        yield say("{} of up to {} (seed {})", runs, describe_length(report.plan.steps), report.plan.seed)
     if report.wide is not None:
         yield say("{} with the larger bounds", _more_runs(report.wide.simulation.runs))
     if report.macro_searches:
@@ -138,9 +131,9 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
 def _gaps(report: SimulationReport) -> Iterator[str]:
     yield say("the runs that chance did not choose, so a bug may remain")
     if off := faults_never_taken(report.case, report.plan.weights):
-        yield say("these faults, which were off: {}", _names(off))
+        yield say("these faults, which were off: {}", names_of(off))
     if missed := _missed_witnesses(report):
-        yield say("these situations, which no run reached: {}", _names(missed))
+        yield say("these situations, which no run reached: {}", names_of(missed))
 
 
 def _missed_witnesses(report: SimulationReport) -> list[str]:
@@ -208,26 +201,26 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
             status = (
                 say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
             )
-        yield say("{}: {}", status, _names(dict.fromkeys(goals)))
+        yield say("{}: {}", status, names_of(dict.fromkeys(goals)))
     if unchecked := own.get("never_owed"):
-        yield say("recovery goals that were never checked: {}", _names(unchecked))
+        yield say("recovery goals that were never checked: {}", names_of(unchecked))
     if violated := own.get("violated_beyond_bounds"):
-        yield say("violated only in recoveries beyond the bounds: {}", _names(violated))
+        yield say("violated only in recoveries beyond the bounds: {}", names_of(violated))
 
 
 def _scope(report: SimulationReport) -> Iterator[str]:
     """Describe the wide runs and, if no run failed, what the runs could not have found."""
     if report.wide is not None:
         wide = report.wide.simulation
-        sizes = clauses(_more_runs(wide.runs), _steps_in_words(wide.steps), _seconds(wide.seconds))
+        sizes = clauses(_more_runs(wide.runs), describe_length(wide.steps), _seconds(wide.seconds))
         end = say(" (stopped: {})", describe_limit(wide.stopped_by)) if wide.stopped_by else ""
         yield say("wide bounds: {}; {}{}", format_pairs(size_bounds(report.wide.case)), sizes, end)
         first = report.simulation.witnesses
         if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
-            yield say("witnesses reached only with wide bounds: {}", _names(reached))
+            yield say("witnesses reached only with wide bounds: {}", names_of(reached))
     if not _has_failed(report):
         if off := faults_never_taken(report.case, report.plan.weights):
-            yield say("faults that were off: {}", _names(off))
+            yield say("faults that were off: {}", names_of(off))
         if calls := report.rule_calls:
             yield describe_survivor(calls)
 
@@ -241,23 +234,23 @@ def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
     yield say(
         "{} of up to {}, {} in all, {} ({})",
         _runs_in_words(simulation.runs),
-        _steps_in_words(report.plan.steps),
-        _steps_in_words(simulation.steps),
+        describe_length(report.plan.steps),
+        describe_length(simulation.steps),
         time,
         _describe_sampling(report),
     )
     if verbose:
         yield say(
-            "actions taken: {}", _names(f"{name} {count:,}" for name, count in simulation.kinds.items())
+            "actions taken: {}", names_of(f"{name} {count:,}" for name, count in simulation.kinds.items())
         )
     reached = {name: count / simulation.runs for name, count in simulation.witnesses.items() if count}
     if reached:
         shares = (say("{} in {}", Identifier(name), f"{share:.1%}") for name, share in reached.items())
-        names = say("{} of the runs", joined(", ", shares)) if verbose else _names(reached)
+        names = say("{} of the runs", joined(", ", shares)) if verbose else names_of(reached)
         yield say("witnesses reached: {}", names)
     missed = _missed_witnesses(report)
     if missed and report.trace is None:
-        yield say("witnesses not reached: {}", _names(missed))
+        yield say("witnesses not reached: {}", names_of(missed))
 
 
 def _describe_sampling(report: SimulationReport) -> str:
@@ -267,7 +260,7 @@ def _describe_sampling(report: SimulationReport) -> str:
     for when, weights in ((say("weights"), report.plan.weights), (say("in every other run"), alternate)):
         if weights:
             parts.append(
-                say("{}: {}", when, _names(f"{kind} {factor:g}" for kind, factor in weights.items()))
+                say("{}: {}", when, names_of(f"{kind} {factor:g}" for kind, factor in weights.items()))
             )
     return joined("; ", parts)
 
@@ -302,7 +295,7 @@ def _describe_shrinking(report: SimulationReport) -> str:
     shortened = report.shortened
     assert shortened is not None
     assert report.trace is not None
-    text = say("the run failed after {}; shrunk to {}", _steps_in_words(shortened.found), shortened.shrunk)
+    text = say("the run failed after {}; shrunk to {}", describe_length(shortened.found), shortened.shrunk)
     if shortened.stopped_by is not None:
         reason = say("the search for a shorter run stopped at {}", describe_limit(shortened.stopped_by))
         return say("{}, which may not be the shortest: {}", text, reason)
