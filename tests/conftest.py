@@ -7,6 +7,7 @@ elsewhere.
 import gc
 import os
 import signal
+import sys
 from collections.abc import Iterator
 from importlib.util import find_spec
 from math import inf
@@ -18,6 +19,7 @@ from prerequisites import missing
 
 from seatrial.checker.search import budget
 from seatrial.checker.search.verdict import Limits
+from seatrial.registry import modules
 from seatrial.support import clock, platform
 
 pytest_plugins = ["tiers", "fuzz_first"]
@@ -94,6 +96,16 @@ def no_timed_notices() -> Iterator[None]:
         patch.setattr("seatrial.cli.forecast.SMALL_PATIENCE", inf)
         patch.setattr("seatrial.cli.screen.PLAIN_UPDATE_INTERVAL", inf)
         yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _forget_model_directories() -> Iterator[None]:
+    """Keep the models that one test file loads by their paths from being importable in the next."""
+    earlier = [*modules._directories]
+    yield
+    added = {*modules._directories} - {*earlier}
+    modules._directories[:] = earlier
+    sys.path[:] = [entry for entry in sys.path if entry not in added]
 
 
 @pytest.fixture
