@@ -1,6 +1,7 @@
 """``seatrial audit``: predict what node losses and drains do to a cluster."""
 
 import json
+import os
 import re
 import sys
 from functools import partial
@@ -121,6 +122,12 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     """  # noqa: D301  # \b stops Click from rewrapping
     from seatrial.audit.api import audit_cluster  # noqa: PLC0415  # slow to import
 
+    for dump in dumps if lose or drain else ():
+        if dump != "-" and not os.path.lexists(dump):
+            raise WrongUsage(
+                f"{dump} cannot be read: there is no such file. "
+                "If it is a node, separate the names with commas, as in --lose a,b"
+            )
     if sample and dumps:
         raise WrongUsage(f"--sample replaces FILE, but {dumps[0]} is given too; remove one of them")
     if sample:

@@ -27,6 +27,8 @@ def uses_of(name: str) -> Iterator[tuple[str, list[str]]]:
             yield "property", ["check", owner, "--property", name]
     if any(lemma.name == name for lemma in catalogue.lemmas()):
         yield "lemma", ["prove", name]
+    if name in {"scenarios", "mutants", "lemmas"}:
+        yield "built-in", ["list", "--all"]
 
 
 def expand_synonym(synonym: list[str], rest: list[str]) -> list[str]:

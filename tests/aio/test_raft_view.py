@@ -213,6 +213,14 @@ def test_commands_that_differ_only_in_their_class_differ():
     assert "log-matching" in failure_of(VIOLATIONS["log-matching"], notation).title
 
 
+def test_a_command_in_two_forms_gets_a_hint():
+    def view(term, role, log, commit, vote):
+        log = [(entry_term, Named(command, 0)) for entry_term, command in log]
+        return term, role, log if role == L else json.loads(json.dumps(log)), commit
+
+    assert "return it in one form" in failure_of(CORRECT, view).message
+
+
 def test_compacting_an_entry_counts_as_committing_it():
     script = [*ELECTED, ("n1", 1, L, [A], 0, "n1"), ("n1", 1, L, [A, B], 0, "n1")]
     failure = failure_of(

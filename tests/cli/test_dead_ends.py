@@ -13,6 +13,7 @@ import click
 import pytest
 from console import ROOT, assert_usage_error, run_in_process
 
+from seatrial import check
 from seatrial.checker.mutation.zoo import find_entry
 from seatrial.cli.main import seatrial
 from seatrial.cli.names import uses_of
@@ -197,6 +198,7 @@ def test_the_quick_suggestions_run(suggestions, run):
         ("help lease-lock", "check lease-lock"),
         ("help topology", "topology --help"),
         ("explain", "show --help"),
+        ("list mutants", "list --all"),
     ],
 )
 def test_a_name_of_another_kind_leads_to_its_command(run, guess, suggested):
@@ -220,3 +222,13 @@ def test_a_folded_summary_says_that_it_hides_steps(run):
     text = run("show outage.json --summary").out
     assert "Routine steps are not shown." in text
     assert "No step is omitted" not in text
+
+
+@pytest.mark.parametrize("option", ["--lose", "--drain"])
+def test_nodes_that_are_separated_by_a_space_get_a_hint(run, option):
+    assert_usage_error(run(f"audit --sample {option} north-1 north-2"), "separate the names with commas")
+
+
+def test_python_suggests_servers_for_nodes():
+    with pytest.raises(WrongUsage, match=r"no parameter 'nodes'; did you mean servers\?"):
+        check("raft", nodes=3)

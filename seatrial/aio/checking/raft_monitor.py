@@ -155,6 +155,7 @@ class RaftMonitor:
         for server in (before, *self._history.states[-1]):
             if any(a.term == b.term and a != b for a, b in zip(server.durable.log, new, strict=False)):
                 yield "If entries have a field that each server sets for itself, leave it out of raft_view."
+                yield "If a command is an object on one server and JSON on another, return it in one form."
                 return
 
 

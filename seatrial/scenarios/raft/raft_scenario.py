@@ -9,7 +9,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.removed_leaders import with_removed_leaders
-from seatrial.core.errors import ModelWarning
+from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import overridden, rules_of
 from seatrial.core.scenario import FurtherSearch, Scenario
@@ -58,6 +58,11 @@ class RaftScenario(Scenario):
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
         return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
+
+    def unknown_parameter(self, name: str, known: Sequence[str]) -> WrongUsage:
+        if name in {"nodes", "replicas"} and "servers" in known:
+            return WrongUsage(f"{self.name} has no parameter {name!r}; did you mean servers?")
+        return super().unknown_parameter(name, known)
 
     def parameter_hint(self, name: str) -> str | None:
         feature = {"prevote": "pre-vote", "reads": "read-index", "changes": "joint", "members": "joint"}.get(
