@@ -192,3 +192,42 @@ def test_archive_of_insights(tmp_path):
     write(tmp_path, {"config/node/a.json": without_kind(two_nodes()[0])})
     with pytest.raises(WrongUsage, match=r"OpenShift Insights, which has only a sample .*; dump the cluster"):
         audit_cluster(tmp_path)
+
+
+TIMEOUT = "Error from server (Timeout): the server was unable to return a response in the time allotted\n"
+NO_METRICS = "E0101 12:00:00.000000 1 memcache.go:287] couldn't get resource list for metrics.k8s.io\n"
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_an_earlier_line_does_not_hide_a_failed_request(tmp_path, newline):
+    starts = [*PREAMBLES, NO_METRICS, FORBIDDEN, "Collecting budgets...\n", "Error when retrieving token\n"]
+    errors = [*KUBECTL_ERRORS[1:3], TIMEOUT, "Error from server: etcdserver: leader changed\n"]
+    texts = [(start + error).replace("\n", newline) for start, error in product(starts, errors)]
+    assert [] == harmless(tmp_path, ["prod.json", "prod.txt", "out.txt"], texts)
+
+
+@pytest.mark.parametrize(
+    "text", ["", '{\n  "apiVersion": "v1",\n', "zsh: command not found: kubectl\n", KUBECTL_ERRORS[3]]
+)
+def test_a_failed_dump_beside_other_dumps_is_noticed_under_any_name(tmp_path, text):
+    write_dump(tmp_path, two_nodes())
+    passes = {"prod.json": False, "shop.yaml": False, "events.json": True, "settings/prod.json": True}
+    for name, expected in passes.items():
+        write(tmp_path, {name: text})
+        assert expected == bool(audit_cluster(tmp_path, drain="a")), name
+        (tmp_path / name).unlink()
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("exec/output.txt", 'error: unable to upgrade connection: container not found ("web")\n'),
+        ("web/output.txt", 'Error from server (BadRequest): previous terminated container "web" not found\n'),
+        ("chart/templates/resources.yaml", "{{- toYaml .Values.extra }}"),
+        ("node1/state", ""),
+        ("kubectl.txt", "kubectl: v1.30.1\n"),
+        ("cluster-resources/events/k8s.json", ""),
+    ],
+)
+def test_a_general_name_may_have_the_output_of_another_command(tmp_path, name, text):
+    assert is_harmless(tmp_path, name, text)

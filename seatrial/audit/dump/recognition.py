@@ -2,6 +2,7 @@
 
 import json
 import re
+from pathlib import PurePath
 from typing import Any
 
 from seatrial.audit.dump import relevance
@@ -34,6 +35,12 @@ def may_replace_objects(file: BundleFile, text: str) -> bool:
     if not documents or any(_is_message(document, is_alone=len(unknown) == 1) for document in unknown):
         return True
     return bool(is_promised or is_named_failure) and not all(map(_is_plain_data, unknown))
+
+
+def may_replace_sibling(file: BundleFile, text: str) -> bool:
+    """Return whether a file counts as a failed dump if other dumps are beside it, whatever its name."""
+    general = file._replace(name="all.json", path=PurePath("all.json"))
+    return relevance.may_be_sibling_dump(file, text) and may_replace_objects(general, text)
 
 
 def _is_summary(file: BundleFile, text: str) -> bool:

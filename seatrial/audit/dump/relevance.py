@@ -68,15 +68,24 @@ _FAILURE = re.compile(
     r'|deadline exceeded)\b(?!"?:\s*(?:0\b|null|false|\[\]|\{\}|""))',
     re.IGNORECASE,
 )
-_PREAMBLE = re.compile(r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]|[\w ,-]{0,20}\d\d:\d\d:\d\d).*\n)*")
+_PREAMBLE = re.compile(
+    r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]|[\w ,-]{0,20}\d\d:\d\d:\d\d).*\n|.*\.\.\.\r?\n)*"
+)
 """What may precede the output of kubectl: its log and warnings, and what a script prints."""
 _FAILED_REQUEST = re.compile(
-    r"""(?:error: |Error from server).*(?:Unauthorized|logged in|\): unknown$)|The connection to the server"""
-    r"""|Unable to connect to the server|(?s:\W*(?:apiVersion|kind|code)\b.*\bkind"?:\s*"?Status\b)"""
-    r"""|\W*kind"?:\s*"?Status\b""",
+    r"^(?:error: .*(?:Unauthorized|logged in)|The connection to the server|Unable to connect to the server"
+    r"|Error from server(?!.*(?:metrics|container|dialing backend)).*(?:Unauthorized|Timeout|timed out"
+    r"|etcdserver|InternalError|Unavailable|TooManyRequests|\): unknown\r?$))",
     re.MULTILINE,
 )
 """An error that any request may get, so that it does not show which kinds are missing."""
+_STATUS = re.compile(r"""\W*(?:(?:apiVersion|kind|code)\b.*\b)?kind"?:\s*"?Status\b""", re.DOTALL)
+_UNREAD = re.compile(
+    r"events|secrets|configmaps|ingress(?:es)?$|endpoint(?:slice)?s|role(?:binding)?s|^leases|routes|gateways"
+    r"|certificates|storageclasses|networkpolicies|cronjobs|autoscalers|^hpas?$|^crds?$|customresource"
+    r"|metrics$|^version$|^values"
+)
+"""Common subjects of files that the audit does not read."""
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
 _REFERENCE = re.compile(r"""\b(?:involvedObject|regarding|related|scaleTargetRef)"?:[^}]{0,500}?\bkind"?:""")
 """Where an event or an autoscaler names the kind of another object."""
@@ -184,20 +193,40 @@ def promises_objects(file: BundleFile) -> bool:
 def may_be_dump(file: BundleFile, text: str) -> bool:
     """Return whether a file may be the answer to a request for objects, although its path promises none."""
     output = _PREAMBLE.sub("", text, count=1)
-    if is_of_other_kind(file, text):
+    is_template = output.startswith("{{")
+    if is_template or is_of_other_kind(file, text):
         return False
-    if _GENERAL.fullmatch(file.path.name.partition(".")[0].lower()):
-        has_failed = KUBECTL_ERROR.search(text) or "kubectl: " in output.partition("\n")[0]
-        if file.path.name.startswith("out") and not is_data(file):  # any command may have written it
-            refused = _REFUSED.findall(text)
-            is_unrelated = "metrics" in text.lower() or (refused and PLURALS.keys().isdisjoint(refused))
-            return bool(_OBJECTS.match(output) or (has_failed and not is_unrelated))
-        is_empty = (
-            not text.strip() and file.path.suffix in {"", ".txt", ".out"} and file.path.name[0].isalpha()
-        )
-        return bool(is_data(file) or has_failed or is_empty or _OBJECTS.match(output))
-    is_named_failure = is_data(file) and kind_in_path(file) and reports_failure(text)
-    return bool(is_named_failure or _FAILED_REQUEST.match(output))
+    is_general = _GENERAL.fullmatch(resource_name(file.path).partition(".")[0].lower())
+    # A note may quote an error, but it starts with neither objects nor an error.
+    is_output = is_general or is_data(file) or _OBJECTS.match(output) or output.lower().startswith("error")
+    if _STATUS.match(output) or _FAILED_REQUEST.match(output) or (is_output and _FAILED_REQUEST.search(text)):
+        return True
+    if not is_general:
+        return bool(is_data(file) and kind_in_path(file) and reports_failure(text))
+    if is_data(file) or _OBJECTS.match(output) or _lacks_kubectl(output):
+        return True
+    if file.path.name.startswith("out"):  # any command may have written it
+        return "have a resource type" in text or not PLURALS.keys().isdisjoint(_REFUSED.findall(text))
+    may_be_redirected = file.path.suffix in {".txt", ".out"} or file.name == file.path.stem
+    is_empty = not text.strip() and may_be_redirected and file.path.name[0].isalpha()
+    return bool(is_empty or KUBECTL_ERROR.search(text))
+
+
+def may_be_sibling_dump(file: BundleFile, text: str) -> bool:
+    """Return whether a file starts like the result of a request, and its name does not rule out a dump."""
+    name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
+    if _UNREAD.search(name) or "cluster-resources" in file.path.parts or is_of_other_kind(file, text):
+        return False
+    if not (is_data(file) or (name.isalpha() and _GENERAL.fullmatch(file.path.name))):
+        return False
+    output = _PREAMBLE.sub("", text, count=1)
+    is_cut = _ends_in_first_key(text) or (_OBJECTS.match(output) and not _KIND.search(text))
+    return bool(is_cut or KUBECTL_ERROR.search(text) or _lacks_kubectl(output))
+
+
+def _lacks_kubectl(output: str) -> bool:
+    """Return whether a text starts with a shell's error about kubectl."""
+    return bool(re.match(r".*(?:: kubectl\b|kubectl: .*not found)", output))
 
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:

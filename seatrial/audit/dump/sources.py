@@ -1,7 +1,7 @@
 """Read the objects of files, of streams with logs, and of directories and archives."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from pathlib import Path, PurePath
 
 from attrs import Factory, define
@@ -20,7 +20,7 @@ from seatrial.audit.dump.objects import (
     kind_named,
 )
 from seatrial.audit.dump.packed import is_packed, may_hold_objects
-from seatrial.audit.dump.recognition import may_replace_objects
+from seatrial.audit.dump.recognition import may_replace_objects, may_replace_sibling
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
@@ -55,6 +55,7 @@ class Dump:
         running: The node and namespace of each pod in the inventories of nodes.
         is_must_gather: Whether it has the layout of OpenShift's collector.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
+        doubtful: The files of the current bundle that count as failed dumps if they are beside other dumps.
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
@@ -71,6 +72,7 @@ class Dump:
     running: set[tuple[str, str]] = Factory(set)
     is_must_gather: bool = False
     enables_policies: bool = False
+    doubtful: list[BundleFile] = Factory(list)
 
     def has(self, kind: str) -> bool:
         """Return whether a kind was dumped."""
@@ -195,6 +197,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.promised |= layer.promised
         dump.mentioned |= layer.mentioned
         dump.running |= layer.running
+        dump.doubtful += layer.doubtful
         dump.empty_pod_lists += layer.empty_pod_lists
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
@@ -206,6 +209,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
                 if _INSIGHTS in dump.warnings
                 else refusal
             )
+    _add_failed_siblings(dump, found)
     dump.skipped += [file.name for file in found if _hidden_depth(file) > depth]
     _add_stored(dump, {file: items for file, items in found.items() if _hidden_depth(file) <= depth})
 
@@ -254,10 +258,26 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
         return []
     items = _read_text(dump, file, text)
     if not items and may_replace_objects(file, text):
-        dump.add_damage(
-            say("{} may be a failed dump of objects; dump it again, or remove it", Identifier(file.name))
-        )
+        _add_failed_dump(dump, file)
+    elif not items and may_replace_sibling(file, text):
+        dump.doubtful.append(file)
     return items
+
+
+def _add_failed_dump(dump: Dump, file: BundleFile) -> None:
+    dump.add_damage(
+        say("{} may be a failed dump of objects; dump it again, or remove it", Identifier(file.name))
+    )
+
+
+def _add_failed_siblings(dump: Dump, with_objects: Collection[BundleFile]) -> None:
+    """A script names its dumps freely, but it puts them in one directory or gives them one name."""
+    directories = {file.path.parent for file in with_objects}
+    names = {file.path.name for file in with_objects}
+    for file in dump.doubtful:
+        if file.path.parent in directories or file.path.name in names:
+            _add_failed_dump(dump, file)
+    dump.doubtful.clear()
 
 
 def _text_of(file: BundleFile, data: bytes) -> str:
