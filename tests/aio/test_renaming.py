@@ -35,6 +35,7 @@ class $Node:
     def $again($self): $self.$again()
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
+    def $bump($self): $self.$count += 1
     def $release($self): pass
 
 class Test(FuzzAsyncio):
@@ -64,7 +65,7 @@ PROGRAMS = {
     "leads at a future": ("warning", "async with $node.$lock:", "    await $aio.Future()"),
     "releases": ("pass", ACQUIRE, "$node.$set()", "$node.$lock.release()"),
     "counts": ("failure", ACQUIRE, "$node.$count += 1"),
-    "counts in a method": ("failure", ACQUIRE, "$node.$set()"),
+    "counts in a method": ("failure", ACQUIRE, "$node.$bump()"),
     "returns a string": ("failure", "$node.$leader = 'data'", ACQUIRE, "return $node.$leader"),
     "copies a field": ("failure", ACQUIRE, "$node.$leader = $node.$count"),
     "returns a longer name": ("failure", "$node.$leader = 'n12'", ACQUIRE, "return $node.$leader"),
@@ -150,7 +151,8 @@ def test_a_value_from_boot_identifies_a_host_if_it_numbers_or_names_them(verdict
 
 
 @pytest.mark.parametrize(
-    "statement", ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)", "$node.$warning()"]
+    "statement",
+    ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)", "$node.$warning()", "$node.$set()"],
 )
 def test_an_unclear_program_passes_only_with_a_spelling_that_a_release_accepted(verdict, statement):
     source = FRAME.format(f"{ACQUIRE}; {statement}")

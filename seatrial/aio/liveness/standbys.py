@@ -136,14 +136,11 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
             if not _is_users(function):
                 return has_standard_name
             is_released = has_standard_name and not callers
-            if is_released and (arguments or keywords):
-                return True
-            return _is_wrapper(function, callers, is_released=is_released)
+            return is_released or _is_wrapper(function, callers)
     return False
 
 
-def _is_wrapper(function: Any, callers: tuple[CodeType, ...], *, is_released: bool) -> bool:
-    """A function whose name version 0.5 accepted may do anything but count."""
+def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
     code = function.__code__
     variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
     if hasattr(function, "__self__") and code.co_argcount:
@@ -151,8 +148,6 @@ def _is_wrapper(function: Any, callers: tuple[CodeType, ...], *, is_released: bo
     body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
     if code in callers or not body:
         return False
-    if is_released:
-        return not any(isinstance(node, ast.AugAssign) for statement in body for node in ast.walk(statement))
     return all(_logs_or_signals(node, variables, (*callers, code)) for node in body)
 
 
