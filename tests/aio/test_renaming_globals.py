@@ -271,3 +271,78 @@ def test_an_attribute_may_have_the_name_of_a_registry(load, name):
     module = load("def read(node): return node.NAME", IMPORTING, name, metrics=METRICS, service=SERVICE)
     import_module("renamed_metrics")
     assert "each host has a copy: renamed_metrics" in fuzzed(module.Test)
+
+
+STORES = {
+    "class": ("class Node: data = {}", "data"),
+    "module": ("store = {}\nclass Node:\n def __init__(self): self.data = store", "data"),
+    "getter": ("store = {}\nclass Node:\n def data(self): return store", "data()"),
+    "property": ("store = {}\nclass Node:\n data = property(lambda self: store)", "data"),
+    "part": ("class Disk: data = {}\nclass Node:\n def __init__(self): self.disk = Disk()", "disk.data"),
+    "item": ("class Node: tables = {'main': {}}", "tables['main']"),
+    "default": ("class Node:\n def __init__(self, data={}): self.data = data", "data"),
+}
+"""Programs that replicate nothing, each with the way from an app to its shared store."""
+
+COMPARISONS = {
+    "helper": "self.data_of(self.cluster[0].app) == self.data_of(self.cluster[1].app)",
+    "apps first": "eq(*map(self.data_of, [host.app for host in self.live]))",
+}
+
+VIEWING = """
+    async def boot(self, host): return program.Node()
+    @operation
+    async def write(self, host, value): host.app.NAME[value] = host.name
+    def data_of(self, app): return app.NAME
+    @after_recovery
+    def copies_agree(self): assert {}
+from operator import eq
+"""
+
+
+@pytest.mark.slow_except("getter-apps first")
+@pytest.mark.parametrize("comparison", COMPARISONS)
+@pytest.mark.parametrize("store", STORES)
+def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, comparison):
+    program, way = STORES[store]
+    module = load(program, VIEWING.format(COMPARISONS[comparison]), way)
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(module.Test)
+    assert "__getattribute__" not in vars(module.program.Node)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", STORES)
+def test_a_helper_may_read_a_cache_whose_sharing_makes_no_difference(load, store):
+    program, way = STORES[store]
+    test = VIEWING.format("all(None not in self.data_of(host.app) for host in self.live)")
+    assert "5 runs" in fuzzed(load(program, test, way).Test)
+
+
+@pytest.mark.slow
+def test_naming_a_compared_store_does_not_make_it_a_record(load):
+    test = VIEWING.format("None not in program.store and eq(*(host.app.data for host in self.live))")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(load(STORES["module"][0], test, "data").Test)
+
+
+@pytest.mark.slow
+def test_a_program_is_not_blamed_for_a_reference_that_cannot_be_copied(load):
+    program = "seen = set()\nadd = seen.add\nclass Node:\n def call(self):\n  add(1)\n  assert seen"
+    assert "5 runs" in fuzzed(load(program, CALLING).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["renamed_program", "other"])
+@pytest.mark.parametrize("count", ["len(NAME.acked)", "max(len(NAME.acked) for _ in self.live)"])
+def test_a_check_may_import_its_record_under_any_name(load, name, count):
+    test = f"""
+    def before_run(self): self.count = 0; program.acked.clear()
+    @operation
+    async def write(self, host, value): self.count += 1; program.acked.append(value)
+    @after_recovery
+    def all_are_recorded(self):
+        import renamed_program as NAME
+        assert self.count == {count}
+"""
+    assert "5 runs" in fuzzed(load("acked = []", test, name).Test)

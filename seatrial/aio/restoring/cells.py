@@ -207,8 +207,8 @@ def _has_known_cache_layout() -> bool:
     return expected == [target(1), target(1, 2)]
 
 
-def with_copies(content: Content, copies: dict[int, Callable[..., Any]]) -> Content:
-    """Replace the functions in a content, which are given by their ids."""
+def with_copies(content: Content, copies: dict[int, Any]) -> Content:
+    """Replace the objects in a content, which are given by their ids."""
 
     def replace(item: Any) -> object:
         if type(item) in {staticmethod, classmethod} and id(item.__func__) in copies:

@@ -4,13 +4,13 @@ import ast
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
-from itertools import chain
+from itertools import chain, pairwise
 from linecache import getlines
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from seatrial.aio.definition import Definition
-from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in
+from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in, package_of
 from seatrial.objects.inspection.instructions import Op, instructions_of
 
 _SET_UP = frozenset({"before_run", "setup_method", "teardown_method"})
@@ -50,10 +50,21 @@ def is_in_library(path: str) -> bool:
     return bool(module) and is_library(sys.modules[module])
 
 
-def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver: str = "") -> Variables:
-    """Return the globals and attributes that code uses. `receiver` is a method's name for ``self``."""
+def variables_in(
+    code: CodeType,
+    module: str,
+    *,
+    is_deep: bool = True,
+    receiver: str = "",
+    outer: dict[str, str] | None = None,
+) -> Variables:
+    """Return the globals and attributes that code uses.
+
+    `receiver` is a method's name for ``self``. `outer` has the local imports of the enclosing function.
+    """
     found: Variables = set()
-    local_modules: list[str] = []
+    local_modules = {name: item for name, item in (outer or {}).items() if name in code.co_freevars}
+    local_modules |= {name: item for name, item in _local_modules(code) if name}
     imported = ""
     owner = _UNKNOWN
     value = None
@@ -62,15 +73,13 @@ def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver:
         if instruction.kind is Op.IMPORT:
             imported = name
             found.add((imported, ""))
-            local_modules.append(imported)
             continue
         if instruction.kind in _GLOBAL_ACCESSES:
             owner = module
         elif instruction.imports_name:
             owner = imported
-            local_modules[-1] = ""  # "from module import name" does not bind the module
         elif instruction.kind not in _MEMBER_ACCESSES:
-            owner = instruction.loaded if instruction.loaded in local_modules else _UNKNOWN
+            owner = local_modules.get(instruction.loaded, _UNKNOWN)
             owner = _SELF if receiver and instruction.loaded == receiver else owner
             value = None
             continue
@@ -80,7 +89,24 @@ def variables_in(code: CodeType, module: str, *, is_deep: bool = True, receiver:
         value = _value_of(owner, name)
         owner = value.__name__ if type(value) is ModuleType else _UNKNOWN
     inner = [constant for constant in code.co_consts if is_deep and isinstance(constant, CodeType)]
-    return found.union(*(variables_in(constant, module) for constant in inner))
+    return found.union(*(variables_in(constant, module, outer=local_modules) for constant in inner))
+
+
+def _local_modules(code: CodeType) -> Iterator[tuple[str, str]]:
+    """Yield each variable that an import in a function binds to a module, with the name of that module."""
+    imported = ""
+    for instruction, following in pairwise(instructions_of(code)):
+        if instruction.kind is Op.IMPORT:
+            imported = instruction.value
+            yield following.stored, package_of(imported)
+        elif instruction.imports_name:
+            value = _value_of(imported, instruction.value)
+            if type(value) is ModuleType:  # from package import module
+                yield following.stored, value.__name__
+            elif value is None and imported.endswith(
+                f".{instruction.value}"
+            ):  # import package.module as name
+                yield following.stored, imported
 
 
 def _class_with(name: str, cls: Any) -> str:

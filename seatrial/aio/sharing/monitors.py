@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Collection
 from types import ModuleType
+from typing import Any
 
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
@@ -135,7 +136,13 @@ class Separator:
             for cell in (*cells, *self._first_cells)  # the latter lack the entries that runs have added
             if type(cell) is BoundedCache and cell.can_copy and cell.path in self._paths
         }
-        copies = {key: cell.copy() for key, cell in self._caches.items()}
+        self._select(cells)
+        world.on_switch.append(self._switch)
+        world.on_inspect = self._on_inspect
+
+    def _select(self, cells: list[Cell]) -> None:
+        """Note the cells to swap: the given paths, and the holders of objects that are copied."""
+        copies = self._new_copies()
         for cell in cells:
             if cell.path in self._paths and type(cell) is not BoundedCache:
                 self._cells.append(cell)
@@ -146,8 +153,6 @@ class Separator:
                 self._cells += [Variable(cell.path, cell.owner, name) for name in names]
             elif not is_same(cell.initial, with_copies(cell.initial, copies)):
                 self._cells.append(cell)
-        world.on_switch.append(self._switch)
-        world.on_inspect = self._on_inspect
 
     def stop(self, world: World[HostLoop]) -> None:
         """Restore that state."""
@@ -171,6 +176,9 @@ class Separator:
         self._owner = loop
 
     def _new_contents(self) -> list[Content]:
-        """The entries of a bounded cache cannot be swapped, so each program gets a new cached function."""
-        copies = {key: cell.copy() for key, cell in self._caches.items()}
+        copies = self._new_copies()
         return [with_copies(cell.initial, copies) for cell in self._cells]
+
+    def _new_copies(self) -> dict[int, Any]:
+        """The entries of a bounded cache cannot be swapped, so each program gets a new cached function."""
+        return {key: cell.copy() for key, cell in self._caches.items()}

@@ -36,6 +36,7 @@ from seatrial.aio.restoring.cells import (
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
+from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.stale_results import StaleResults
@@ -246,6 +247,35 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
+            self._repeat_with_duplicates([*self._changed], with_records=False)
+            self._repeat_with_duplicates(self._compared_records(), with_records=True)
+
+    def _compared_records(self) -> list[str]:
+        """Return the program's variables that a check reads both directly and as an attribute of an app."""
+        return [
+            path
+            for name, path in sorted(self._aliases)
+            if self._records.may_check(name or "app") and self._records.has(path)
+            if split_path(path)[0] not in self._records.modules
+        ]
+
+    def _repeat_with_duplicates(self, candidates: list[str], *, with_records: bool) -> None:
+        """Repeat the first plans, in case a check has passed by comparing a shared object with itself."""
+        paths = [
+            path
+            for path in candidates
+            if not all(map(self._is_internal, self._changed[path]))
+            if with_records or not all(map(self._records.has, self._changed[path]))
+        ]
+        if not paths or not (self._definition.invariants or self._definition.recovery_checks):
+            return
+        for plan, _ in self._plans:
+            run = partial(self._run_separately, plan, with_records=with_records)
+            failure = run(paths, kind=Duplicator).failure
+            if failure and not run(paths).failure and not run(paths, kind=DuplicatorControl).failure:
+                culprits = [path for path in paths if run([path], kind=Duplicator).failure]
+                reason = f"If each has its own copy, as on real machines, {failure.title}"
+                raise self._refusal(culprits or paths, reason)
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -320,11 +350,13 @@ class SharedGlobals:
         )
         return REPEATED_FOR_CACHES if all(are_caches) else REPEATED_RUNS
 
-    def _run_separately(self, plan: Plan, paths: Collection[str], *, with_records: bool) -> Result:
+    def _run_separately(
+        self, plan: Plan, paths: Collection[str], *, with_records: bool, kind: type[Separator] = Separator
+    ) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
         first_cells = self._first_cells or []
         paths = {path for path in paths if not is_within(path, self._excused)}
-        separator = Separator(partial(self._find_cells, with_records=with_records), paths, first_cells)
+        separator = kind(partial(self._find_cells, with_records=with_records), paths, first_cells)
         with ExitStack() as cleanup:
             for cell in first_cells:
                 if cell.path in self._changed:

@@ -132,6 +132,12 @@ class Instruction:
         return self.opname == "IMPORT_FROM"
 
     @property
+    def stored(self) -> str:
+        """The variable or attribute to which it assigns the top of the stack, or an empty string."""
+        name = self.value[0] if self.opname.startswith("STORE_FAST_") else self.value  # 3.13 fuses two
+        return name if self.family == "store" and isinstance(name, str) else ""
+
+    @property
     def is_loop(self) -> bool:
         """Whether it takes the next item of a loop. Its `value` is the offset of the loop's end."""
         return self.opname == "FOR_ITER"
