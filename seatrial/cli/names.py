@@ -1,5 +1,6 @@
 """Find the command for a built-in name that the user has given where another kind of name is expected."""
 
+import os
 from collections.abc import Iterator
 from functools import cache
 
@@ -40,6 +41,10 @@ def expand_synonym(synonym: list[str], rest: list[str]) -> list[str]:
         kind, arguments = next(uses_of(rest[0]), (expected, []))
         if kind != expected:
             return arguments
+        is_unknown = not arguments and rest[0][:1].islower() and rest[0].replace("-", "").isalnum()
+        if expected == "trace" and is_unknown and not os.path.lexists(rest[0]):
+            return ["list", "--all"]
+    rest = [word.replace("--fuzz-time", "--time-limit") for word in rest]
     if "-o" in synonym and any(word.startswith(("-o", "--output")) for word in rest):
         synonym = synonym[: synonym.index("-o")]
     if not rest or rest[0].startswith("-"):  # no course is named

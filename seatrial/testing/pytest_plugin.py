@@ -33,7 +33,8 @@ MAX_GAPS = 3
 
 _NEXT_STEPS = (
     "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m.",
-    "Add -v for details. To turn on a fault, set it in the test's parameters, or for asyncio in its faults.",
+    "Add -v for details. It says which faults were off, and which did not occur.",
+    "Turn faults on with `parameters` in Fuzz, or with `faults` in FuzzAsyncio.",
 )
 
 _GAPS = frozenset(

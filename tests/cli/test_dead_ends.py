@@ -198,6 +198,11 @@ def test_the_quick_suggestions_run(suggestions, run):
         ("help lease-lock", "check lease-lock"),
         ("help topology", "topology --help"),
         ("explain", "show --help"),
+        ("explain no-such-name", "list --all"),
+        (
+            "fuzz lease-lock --mutant trusting --fuzz-time 1h",
+            "simulate lease-lock --mutant trusting --time-limit 1h",
+        ),
         ("list mutants", "list --all"),
     ],
 )

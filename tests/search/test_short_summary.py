@@ -1,5 +1,6 @@
 """Without ``-v``, pytest prints one short line for each fuzz test, and whatever qualifies its pass."""
 
+import re
 from unittest.mock import Mock
 
 import pytest
@@ -41,7 +42,12 @@ def test_a_caveat_keeps_its_line(caveat):
         (
             True,
             0,
-            ["TestRaft: 2 runs. Not covered: power.", "Random runs can miss a bug.", "Add -v for details."],
+            [
+                "TestRaft: 2 runs. Not covered: power.",
+                "Random runs can miss a bug.",
+                "Add -v for details.",
+                "Turn faults on",
+            ],
         ),
         (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power"]),
         (False, 0, ["TestRaft: 2 runs; 9 faults; faults that are off: power"]),
@@ -54,4 +60,4 @@ def test_only_a_terminal_gets_the_short_form(is_terminal, verbosity, expected):
     reporter.config.stash = pytest.Stash()
     pytest_terminal_summary(reporter)
     lines = [call.args[0] for call in reporter.write_line.call_args_list]
-    assert expected == [line.partition(" To ")[0] for line in lines]
+    assert expected == [re.split(r" To | It says | with `", line)[0] for line in lines]
