@@ -2,6 +2,7 @@
 
 import sys
 from importlib import import_module
+from itertools import product
 
 import pytest
 from simulated import fuzzed
@@ -280,17 +281,24 @@ STORES = {
     "property": ("store = {}\nclass Node:\n data = property(lambda self: store)", "data"),
     "part": ("class Disk: data = {}\nclass Node:\n def __init__(self): self.disk = Disk()", "disk.data"),
     "item": ("class Node: tables = {'main': {}}", "tables['main']"),
+    "subclass": ("class Table(dict): pass\nclass Node: data = Table()", "data"),
+    "instance": ("from collections import UserDict\nclass Node: data = UserDict()", "data"),
+    "module as app": ("import sys\ndata = {}\ndef Node(): return sys.modules[__name__]", "data"),
     "default": ("class Node:\n def __init__(self, data={}): self.data = data", "data"),
 }
 """Programs that replicate nothing, each with the way from an app to its shared store."""
 
 COMPARISONS = {
     "helper": "self.data_of(self.cluster[0].app) == self.data_of(self.cluster[1].app)",
+    "own list": "eq(*map(self.data_of, self.apps))",
     "apps first": "eq(*map(self.data_of, [host.app for host in self.live]))",
 }
 
 VIEWING = """
-    async def boot(self, host): return program.Node()
+    def before_run(self): self.apps = []
+    async def boot(self, host):
+        host.app = program.Node()
+        self.apps.append(host.app)
     @operation
     async def write(self, host, value): host.app.NAME[value] = host.name
     def data_of(self, app): return app.NAME
@@ -301,8 +309,11 @@ from operator import eq
 
 
 @pytest.mark.slow_except("getter-apps first")
-@pytest.mark.parametrize("comparison", COMPARISONS)
-@pytest.mark.parametrize("store", STORES)
+@pytest.mark.parametrize(
+    ("store", "comparison"),
+    # A list that has one module twice does not show which host an item stands for.
+    [case for case in product(STORES, COMPARISONS) if case != ("module as app", "own list")],
+)
 def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, comparison):
     program, way = STORES[store]
     module = load(program, VIEWING.format(COMPARISONS[comparison]), way)
@@ -346,3 +357,30 @@ def test_a_check_may_import_its_record_under_any_name(load, name, count):
         assert self.count == {count}
 """
     assert "5 runs" in fuzzed(load("acked = []", test, name).Test)
+
+
+@pytest.mark.slow
+def test_a_check_may_take_the_parts_of_all_apps_first(load):
+    test = VIEWING.format("eq(*(disk.data for disk in [host.app.disk for host in self.live]))")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(load(STORES["part"][0], test, "disk.data").Test)
+
+
+@pytest.mark.slow
+def test_a_client_keeps_its_own_variables_while_it_reads_an_app(load):
+    program = """
+import asyncio
+pending = {}
+class Node: port = 1
+async def ask(node):
+    await asyncio.sleep(0.1)
+    pending[node] = node.port
+    await asyncio.sleep(0.1)
+    pending["last"] = pending.pop(node)
+"""
+    test = """
+    async def boot(self, host): return program.Node()
+    @after_recovery
+    async def answers(self): await program.asyncio.gather(*[program.ask(host.app) for host in self.live])
+"""
+    assert "5 runs" in fuzzed(load(program, test).Test)

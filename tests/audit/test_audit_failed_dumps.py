@@ -1,6 +1,7 @@
 """A failed dump prevents a pass under any name, and unrelated content does not under any."""
 
 import json
+from contextlib import redirect_stdout
 from itertools import product
 
 import pytest
@@ -106,7 +107,7 @@ def test_other_files_may_be_empty_invalid_or_errors(tmp_path):
 
 def test_empty_error_output_and_markers_are_harmless(tmp_path):
     assert [] == harmful(
-        tmp_path, ["dump.err", "cluster.lock", "all.done", "2024-01-01.txt", "out.txt"], [""]
+        tmp_path, ["dump.err", "dump.json.err", "cluster.lock", "all.done", "2024-01-01.txt", "out.txt"], [""]
     )
     assert is_harmless(tmp_path, "output.txt", "error: Metrics API not available\n")
     assert is_harmless(tmp_path, "output.txt", FORBIDDEN)
@@ -207,11 +208,24 @@ def test_an_earlier_line_does_not_hide_a_failed_request(tmp_path, newline):
 
 
 @pytest.mark.parametrize(
-    "text", ["", '{\n  "apiVersion": "v1",\n', "zsh: command not found: kubectl\n", KUBECTL_ERRORS[3]]
+    "text",
+    [
+        "",
+        '{\n  "apiVersion": "v1",\n',
+        "zsh: command not found: kubectl\n",
+        "<html>502</html>",
+        KUBECTL_ERRORS[3],
+    ],
 )
 def test_a_failed_dump_beside_other_dumps_is_noticed_under_any_name(tmp_path, text):
     write_dump(tmp_path, two_nodes())
-    passes = {"prod.json": False, "shop.yaml": False, "events.json": True, "settings/prod.json": True}
+    passes = {
+        "prod.json": False,
+        "argo-events.yaml": False,
+        "prod.json.err": True,
+        "events.json": True,
+        "settings/prod.json": True,
+    }
     for name, expected in passes.items():
         write(tmp_path, {name: text})
         assert expected == bool(audit_cluster(tmp_path, drain="a")), name
@@ -225,9 +239,25 @@ def test_a_failed_dump_beside_other_dumps_is_noticed_under_any_name(tmp_path, te
         ("web/output.txt", 'Error from server (BadRequest): previous terminated container "web" not found\n'),
         ("chart/templates/resources.yaml", "{{- toYaml .Values.extra }}"),
         ("node1/state", ""),
+        ("cluster.txt", "Running: kubectl cluster-info\n"),
         ("kubectl.txt", "kubectl: v1.30.1\n"),
         ("cluster-resources/events/k8s.json", ""),
     ],
 )
 def test_a_general_name_may_have_the_output_of_another_command(tmp_path, name, text):
     assert is_harmless(tmp_path, name, text)
+
+
+def test_other_kinds_may_fail_where_each_file_is_named_after_its_kind(tmp_path):
+    for kind in {item["kind"] for item in two_nodes()}:
+        items = [item for item in two_nodes() if item["kind"] == kind]
+        write(tmp_path, {f"{kind.lower()}s.json": as_list(items)})
+    write(tmp_path, {"widgets.json": "", "events.json": TIMEOUT, "gateways.json": KUBECTL_ERRORS[3]})
+    assert audit_cluster(tmp_path, drain="a")
+
+
+@pytest.mark.parametrize("name", ["audit.json", "out.json"])
+def test_the_report_may_be_redirected_into_the_dump(tmp_path, name):
+    write_dump(tmp_path, two_nodes())
+    with (tmp_path / name).open("w") as stream, redirect_stdout(stream):
+        assert audit_cluster(tmp_path, drain="a")

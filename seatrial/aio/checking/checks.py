@@ -1,5 +1,7 @@
 """Evaluate the invariants of a test, and its checks after recovery."""
 
+from asyncio import current_task
+from contextvars import ContextVar
 from inspect import isawaitable
 
 from seatrial.aio.api import Host
@@ -11,6 +13,14 @@ from seatrial.aio.definition import Check, Definition
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
 from seatrial.checker.recorded.report import brief
+
+_CHECK_TASK = ContextVar[object]("check_task", default=None)
+
+
+def is_client_check() -> bool:
+    """Return whether a check runs on the client. The tasks that it starts do not count."""
+    loop = current.loop
+    return loop is not None and loop.machine.name == CLIENT and current_task(loop) is _CHECK_TASK.get()
 
 
 class Checks:
@@ -54,6 +64,7 @@ class Checks:
 
         async def evaluate() -> None:
             IN_CHECK.set(True)
+            _CHECK_TASK.set(current_task())
             try:
                 verdict = check.function(self._test, *([host] if check.takes_host else []))
                 self._judge(check, await verdict if isawaitable(verdict) else verdict)

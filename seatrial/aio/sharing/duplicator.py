@@ -3,14 +3,18 @@
 A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
 """
 
+from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from copy import copy
-from types import FunctionType
+from functools import partial
+from types import FunctionType, ModuleType
 from typing import Any
 
+from seatrial.aio.checking.checks import is_client_check
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
-from seatrial.aio.restoring.cells import Cell, Content, with_copies
+from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
+from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.monitors import Separator
 
 
@@ -25,57 +29,86 @@ class _Defaults(Cell):
 
 
 class Duplicator(Separator):
-    """Gives each program its own collections, and shows a check the variables of the app that it reads."""
+    """Gives each program its own objects, and shows a check the variables of the app that it reads.
+
+    A check may take the apps of all hosts first, or parts of them, and read their attributes later.
+    """
 
     def start(self, world: World[HostLoop]) -> None:
-        self._apps: dict[int, HostLoop] = {}
-        self._classes: set[type] = set()
+        self._taken: dict[int, tuple[object, HostLoop]] = {}
+        self._is_switching = False
         self._cleanup = ExitStack()
         super().start(world)
 
     def stop(self, world: World[HostLoop]) -> None:
-        self._cleanup.close()
-        super().stop(world)
+        with self._cleanup:
+            super().stop(world)
 
     def _select(self, cells: list[Cell]) -> None:
-        self._collections = [
+        self._originals = [
             cell
             for cell in cells
-            if type(cell) is Cell and cell.path in self._paths
-            if type(cell.owner).__module__ in {"builtins", "collections"}
+            if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
+        self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
 
     def _new_copies(self) -> dict[int, Any]:
-        copies = super()._new_copies() | {id(cell.owner): copy(cell.owner) for cell in self._collections}
-        for cell in self._collections:
-            Cell(cell.path, copies[id(cell.owner)]).write(with_copies(cell.initial, copies))
+        copies = super()._new_copies()
+        for cell in self._originals:
+            with suppress(Exception):  # it cannot be copied, so only its content is swapped
+                copies[id(cell.owner)] = copy(cell.owner)
+        for cell in self._originals:
+            duplicate = copy(cell)
+            duplicate.owner = copies.get(id(cell.owner), cell.owner)
+            if duplicate.owner is not cell.owner:
+                duplicate.write(with_copies(cell.initial, copies))
         return copies
 
     def _on_inspect(self, loop: HostLoop) -> None:
+        """Hosts may have one module as their app, so give each a stand-in."""
         super()._on_inspect(loop)
         app = loop.process.app
-        self._apps[id(app)] = loop
-        if type(app) not in self._classes:
-            self._classes.add(type(app))
-            self._follow_reads(type(app))
+        if type(app) is ModuleType and id(app) in self._of_user and is_client_check():
+            loop.process.app = ModuleType(app.__name__)
+            vars(loop.process.app)["__getattr__"] = partial(self._read, getattr, loop, app)
+        self._follow(app, loop)
 
-    def _follow_reads(self, cls: Any) -> None:
-        """A check may take the apps of all hosts first, and read their attributes later."""
+    def _follow(self, value: object, loop: HostLoop) -> None:
+        """Attribute the later reads of an object to the host from which a check has taken it."""
+        cls: Any = type(value)
+        if id(cls) not in self._of_user:
+            return
+        self._taken[id(value)] = value, loop
         original = cls.__getattribute__
-        inspect = super()._on_inspect
 
-        def read(app: object, name: str) -> object:
-            loop = self._apps.get(id(app))
-            if loop is not None and loop.process.app is app:
-                inspect(loop)
-            return original(app, name)
+        def read(owner: object, name: str) -> object:
+            _, host = self._taken.get(id(owner), (None, None))
+            return self._read(original, host, owner, name)
 
         if "__getattribute__" not in vars(cls):
             with suppress(TypeError, AttributeError):  # the class is immutable
                 cls.__getattribute__ = read
                 self._cleanup.callback(delattr, cls, "__getattribute__")
+
+    def _read(
+        self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
+    ) -> object:
+        if host is None or self._is_switching or not is_client_check():
+            return get(owner, name)
+        if type(owner) is ModuleType or name not in attributes(owner):
+            self._switch(host)
+        value = get(owner, name)
+        self._follow(value, host)
+        return value
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if self._owner is not None and id(self._owner.process.app) not in self._taken:
+            self._follow(self._owner.process.app, self._owner)  # the test may keep its own list of apps
+        self._is_switching = True
+        super()._switch(loop)
+        self._is_switching = False
 
 
 class DuplicatorControl(Duplicator):

@@ -272,10 +272,19 @@ class SharedGlobals:
         for plan, _ in self._plans:
             run = partial(self._run_separately, plan, with_records=with_records)
             failure = run(paths, kind=Duplicator).failure
-            if failure and not run(paths).failure and not run(paths, kind=DuplicatorControl).failure:
-                culprits = [path for path in paths if run([path], kind=Duplicator).failure]
-                reason = f"If each has its own copy, as on real machines, {failure.title}"
-                raise self._refusal(culprits or paths, reason)
+            if failure is None:
+                continue
+            # With two variables, a check may have mixed the copies of different hosts.
+            culprits = [
+                path
+                for path in paths
+                if run([path], kind=Duplicator).failure
+                if not (run([path]).failure or run([path], kind=DuplicatorControl).failure)
+            ]
+            if culprits:
+                raise self._refusal(
+                    culprits, f"If each has its own copy, as on real machines, {failure.title}"
+                )
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""

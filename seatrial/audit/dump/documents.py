@@ -25,7 +25,8 @@ MAX_EXPANSION = 20
 """The most values per character that YAML aliases may expand to. Nested aliases grow exponentially."""
 
 KUBECTL_ERROR = re.compile(
-    r"^(?:error: |Error from server|The connection to the server|Unable to connect to the server)",
+    r"^(?:error: |Error from server|Error in configuration: "
+    r"|The connection to the server|Unable to connect to the server)",
     re.MULTILINE,
 )
 """What kubectl prints if it fails. Beside a list in YAML, such a line would parse as one more key."""

@@ -54,7 +54,7 @@ _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
 _IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
 _GENERAL = re.compile(
     r"(?:all|cluster|dumps?|everything|export|get|k8s|kubectl|kubernetes|more|objects|out|output|resources"
-    r"|state|workloads|[\W\d_])*"
+    r"|(?<=.)state|workloads|[\W\d_])*"
 )
 """A name that says nothing of a subject, so that a dump of several kinds may have it."""
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
@@ -81,9 +81,9 @@ _FAILED_REQUEST = re.compile(
 """An error that any request may get, so that it does not show which kinds are missing."""
 _STATUS = re.compile(r"""\W*(?:(?:apiVersion|kind|code)\b.*\b)?kind"?:\s*"?Status\b""", re.DOTALL)
 _UNREAD = re.compile(
-    r"events|secrets|configmaps|ingress(?:es)?$|endpoint(?:slice)?s|role(?:binding)?s|^leases|routes|gateways"
-    r"|certificates|storageclasses|networkpolicies|cronjobs|autoscalers|^hpas?$|^crds?$|customresource"
-    r"|metrics$|^version$|^values"
+    r"(?:all|get|kubectl)*(?:events|secrets|configmaps|ingress(?:es)?|endpoint(?:slice)?s|leases|routes"
+    r"|(?:cluster)?role(?:binding)?s|storageclasses|networkpolicies|cronjobs|hpas?|crds?|top|version"
+    r"|kustomization|\w*values)"
 )
 """Common subjects of files that the audit does not read."""
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
@@ -194,7 +194,8 @@ def may_be_dump(file: BundleFile, text: str) -> bool:
     """Return whether a file may be the answer to a request for objects, although its path promises none."""
     output = _PREAMBLE.sub("", text, count=1)
     is_template = output.startswith("{{")
-    if is_template or is_of_other_kind(file, text):
+    is_silent = file.path.suffix in {".err", ".stderr"} and not output
+    if is_template or is_silent or _is_unread(file, text):
         return False
     is_general = _GENERAL.fullmatch(resource_name(file.path).partition(".")[0].lower())
     # A note may quote an error, but it starts with neither objects nor an error.
@@ -206,27 +207,47 @@ def may_be_dump(file: BundleFile, text: str) -> bool:
     if is_data(file) or _OBJECTS.match(output) or _lacks_kubectl(output):
         return True
     if file.path.name.startswith("out"):  # any command may have written it
-        return "have a resource type" in text or not PLURALS.keys().isdisjoint(_REFUSED.findall(text))
-    may_be_redirected = file.path.suffix in {".txt", ".out"} or file.name == file.path.stem
-    is_empty = not text.strip() and may_be_redirected and file.path.name[0].isalpha()
+        return _has_related_error(text)
+    is_empty = not text.strip() and file.path.suffix in {"", ".txt", ".out"} and file.path.name[0].isalpha()
     return bool(is_empty or KUBECTL_ERROR.search(text))
 
 
 def may_be_sibling_dump(file: BundleFile, text: str) -> bool:
-    """Return whether a file starts like the result of a request, and its name does not rule out a dump."""
+    """Return whether neither the name nor the content of a file rules out a request for objects."""
+    if (
+        not _DATA.fullmatch(file.path.suffix)
+        or _is_unread(file, text)
+        or "cluster-resources" in file.path.parts
+    ):
+        return False
+    if KUBECTL_ERROR.search(text):
+        return _has_related_error(text)
+    is_for_messages = file.path.stem == "errors" or ".log" in file.path.suffixes
+    return not (is_for_messages or text.startswith(("#", "//")))
+
+
+def _is_unread(file: BundleFile, text: str) -> bool:
+    """Return whether a file is named after a subject that the audit does not read."""
     name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
-    if _UNREAD.search(name) or "cluster-resources" in file.path.parts or is_of_other_kind(file, text):
-        return False
-    if not (is_data(file) or (name.isalpha() and _GENERAL.fullmatch(file.path.name))):
-        return False
-    output = _PREAMBLE.sub("", text, count=1)
-    is_cut = _ends_in_first_key(text) or (_OBJECTS.match(output) and not _KIND.search(text))
-    return bool(is_cut or KUBECTL_ERROR.search(text) or _lacks_kubectl(output))
+    is_unknown_type = f'have a resource type "{name}"' in text
+    return bool(_UNREAD.fullmatch(name)) or is_unknown_type or is_of_other_kind(file, text)
+
+
+def _has_related_error(text: str) -> bool:
+    """Return whether kubectl reports an error that is not about a container, metrics or an unread kind."""
+    for line in filter(KUBECTL_ERROR.match, text.splitlines()):
+        refused = _REFUSED.findall(line)
+        is_of_unread_kind = refused and PLURALS.keys().isdisjoint(refused)
+        if not (is_of_unread_kind or re.search(r"[Mm]etrics|container ", line)):
+            return True
+    return False
 
 
 def _lacks_kubectl(output: str) -> bool:
     """Return whether a text starts with a shell's error about kubectl."""
-    return bool(re.match(r".*(?:: kubectl\b|kubectl: .*not found)", output))
+    return bool(
+        re.match(r"(?=.*kubectl).*(?:not found|No such file|Permission denied|cannot execute)", output)
+    )
 
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:

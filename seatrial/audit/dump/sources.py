@@ -1,7 +1,10 @@
 """Read the objects of files, of streams with logs, and of directories and archives."""
 
+import os
+import sys
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 from pathlib import Path, PurePath
 
 from attrs import Factory, define
@@ -265,14 +268,20 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
 
 
 def _add_failed_dump(dump: Dump, file: BundleFile) -> None:
+    with suppress(OSError, ValueError, AttributeError):  # it is in an archive, or the output is no file
+        if os.path.samestat(Path(file.path).stat(), os.fstat(sys.stdout.fileno())):
+            return  # the shell has created it for this audit's report
     dump.add_damage(
         say("{} may be a failed dump of objects; dump it again, or remove it", Identifier(file.name))
     )
 
 
 def _add_failed_siblings(dump: Dump, with_objects: Collection[BundleFile]) -> None:
-    """A script names its dumps freely, but it puts them in one directory or gives them one name."""
-    directories = {file.path.parent for file in with_objects}
+    """A script may name its dumps freely, but it gives them one name or one directory.
+
+    Where it names them all after their kinds, any other name is that of a kind which is not read.
+    """
+    directories = {file.path.parent for file in with_objects if not relevance.kind_in_path(file)}
     names = {file.path.name for file in with_objects}
     for file in dump.doubtful:
         if file.path.parent in directories or file.path.name in names:
