@@ -96,7 +96,7 @@ def heading(phase: Phase) -> str:
     )
 
 
-def notes(summary: Summary) -> Iterator[str]:
+def notes(summary: Summary, *, lists_steps: bool = True) -> Iterator[str]:
     """Yield sentences on how a loop continues, which steps are omitted, and which run the states are from."""
     yield from _loop_notes(summary)
     if not summary.reproduces:
@@ -110,7 +110,7 @@ def notes(summary: Summary) -> Iterator[str]:
         yield say("All steps are kept, because a shorter run cannot be verified.")
     elif summary.length and summary.property != SCRIPTED and not summary.is_folded:
         yield say("No step is omitted.")
-    if summary.is_folded:
+    if summary.is_folded and lists_steps:
         yield say("Routine steps are not shown.")
     if summary.exceeded:
         yield say("That run exceeds the bound on {}.", summary.exceeded)

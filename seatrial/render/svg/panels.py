@@ -48,7 +48,8 @@ def summary_svg(
     draw = _pictures if narrative.moments[0].picture else _processes
     layouts, legend = draw(narrative, _merged(narrative, summary.phases), violation_note(narrative), language)
     # The heading already has the notice on a trace that no longer reproduces.
-    remarks = (localize(note, language) for note in notes(summary) if note != phrases.stale_notice(narrative))
+    notice = phrases.stale_notice(narrative)
+    remarks = (localize(note, language) for note in notes(summary, lists_steps=False) if note != notice)
     remark = localize(" ".join(remarks), language)
     extent = say("summary, steps kept: {} of {}", len(summary.kept), summary.length)
 
