@@ -1,5 +1,6 @@
 """The verdict on shared globals stays the same if something unrelated has the name of one."""
 
+import gc
 import sys
 from importlib import import_module
 from itertools import product
@@ -384,3 +385,21 @@ async def ask(node):
     async def answers(self): await program.asyncio.gather(*[program.ask(host.app) for host in self.live])
 """
     assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["__del__", "__copy__", "__reduce_ex__"])
+def test_copying_a_global_runs_none_of_its_code(load, method):
+    program = """
+import io
+journal = io.StringIO()
+class Stats:
+    def NAME(self, *args): journal.write("called")
+stats = Stats()
+class Node:
+    def call(self): stats.last = object()
+"""
+    module = load(program, CALLING, method)
+    fuzzed(module.Test)
+    gc.collect(0)
+    assert not module.program.journal.getvalue()

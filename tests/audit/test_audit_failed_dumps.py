@@ -261,3 +261,17 @@ def test_the_report_may_be_redirected_into_the_dump(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     with (tmp_path / name).open("w") as stream, redirect_stdout(stream):
         assert audit_cluster(tmp_path, drain="a")
+
+
+def test_a_failed_discovery_or_start_of_kubectl_is_noticed(tmp_path):
+    texts = ['error: the server doesn\'t have a resource type "all"\n', "sh: 1: kubectl: Exec format error\n"]
+    assert [] == harmless(tmp_path, ["all.json", "all.txt"], texts)
+
+
+@pytest.mark.parametrize(
+    "text", ["3\n", "error: null\n", "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n"]
+)
+def test_other_data_may_be_beside_a_dump(tmp_path, text):
+    write_dump(tmp_path, two_nodes())
+    write(tmp_path, {"prod.yaml": text})
+    assert audit_cluster(tmp_path, drain="a")

@@ -3,11 +3,13 @@
 A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
 """
 
+from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from copy import copy
+from enum import Enum
 from functools import partial
-from types import FunctionType, ModuleType
+from types import FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
@@ -16,6 +18,23 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.monitors import Separator
+
+
+def _clone(owner: Any) -> Any:
+    """Copy an object without running code of its class. The caller fills a collection."""
+    cls = type(owner)
+    if hasattr(cls, "__del__") or issubclass(cls, Enum):
+        return owner  # finalizing a copy would close what the original holds
+    bases = (OrderedDict, defaultdict, dict, list, set, deque, bytearray, SimpleNamespace, object)
+    base: Any = next(item for item in bases if issubclass(cls, item))
+    clone = base.__new__(cls)
+    if base is deque:
+        deque.__init__(clone, maxlen=owner.maxlen)
+    elif base is defaultdict:
+        defaultdict.__init__(clone, owner.default_factory)
+    for name, value in attributes(owner).items():
+        object.__setattr__(clone, name, value)
+    return clone
 
 
 class _Defaults(Cell):
@@ -58,7 +77,7 @@ class Duplicator(Separator):
         copies = super()._new_copies()
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
-                copies[id(cell.owner)] = copy(cell.owner)
+                copies[id(cell.owner)] = _clone(cell.owner)
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)

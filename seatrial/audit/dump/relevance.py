@@ -69,21 +69,22 @@ _FAILURE = re.compile(
     re.IGNORECASE,
 )
 _PREAMBLE = re.compile(
-    r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]|[\w ,-]{0,20}\d\d:\d\d:\d\d).*\n|.*\.\.\.\r?\n)*"
+    r"(?:\s|(?:[EIW]\d{4} |Warning: |[#$+=-]|[\w ,-]{0,20}\d\d:\d\d:\d\d).*\n"
+    r"|(?![Ee]rror|Unable).*\.\.\.\r?\n)*"
 )
 """What may precede the output of kubectl: its log and warnings, and what a script prints."""
 _FAILED_REQUEST = re.compile(
     r"^(?:error: .*(?:Unauthorized|logged in)|The connection to the server|Unable to connect to the server"
-    r"|Error from server(?!.*(?:metrics|container|dialing backend)).*(?:Unauthorized|Timeout|timed out"
-    r"|etcdserver|InternalError|Unavailable|TooManyRequests|\): unknown\r?$))",
+    r"|Error from server(?!.*(?:metrics|container|dialing backend)).*(?:Unauthorized|logged in|Timeout"
+    r"|timed out|etcdserver|InternalError|Unavailable|TooManyRequests|\): unknown\r?$))",
     re.MULTILINE,
 )
 """An error that any request may get, so that it does not show which kinds are missing."""
 _STATUS = re.compile(r"""\W*(?:(?:apiVersion|kind|code)\b.*\b)?kind"?:\s*"?Status\b""", re.DOTALL)
 _UNREAD = re.compile(
-    r"(?:all|get|kubectl)*(?:events|secrets|configmaps|ingress(?:es)?|endpoint(?:slice)?s|leases|routes"
+    r"(?:all|get|kubectl)*(?:events|secrets|configmaps|ingresses|endpoint(?:slice)?s|leases|routes"
     r"|(?:cluster)?role(?:binding)?s|storageclasses|networkpolicies|cronjobs|hpas?|crds?|top|version"
-    r"|kustomization|\w*values)"
+    r"|cm|apiresources|(?:ready|live|health)z|kustomization|\w*values)"
 )
 """Common subjects of files that the audit does not read."""
 _KIND = re.compile(r"""\bkind"?:\s*["']?(\w+?)(?:List)?\b""")
@@ -223,13 +224,15 @@ def may_be_sibling_dump(file: BundleFile, text: str) -> bool:
     if KUBECTL_ERROR.search(text):
         return _has_related_error(text)
     is_for_messages = file.path.stem == "errors" or ".log" in file.path.suffixes
-    return not (is_for_messages or text.startswith(("#", "//")))
+    kinds = set(_KIND.findall(text))
+    is_other_data = text.strip().isdecimal() or (kinds and kinds.isdisjoint({*GROUPS, "List", "Status"}))
+    return not (is_for_messages or is_other_data or text.startswith(("#", "//")))
 
 
 def _is_unread(file: BundleFile, text: str) -> bool:
     """Return whether a file is named after a subject that the audit does not read."""
     name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
-    is_unknown_type = f'have a resource type "{name}"' in text
+    is_unknown_type = f'have a resource type "{name}"' in text and name != "all"
     return bool(_UNREAD.fullmatch(name)) or is_unknown_type or is_of_other_kind(file, text)
 
 
@@ -238,16 +241,15 @@ def _has_related_error(text: str) -> bool:
     for line in filter(KUBECTL_ERROR.match, text.splitlines()):
         refused = _REFUSED.findall(line)
         is_of_unread_kind = refused and PLURALS.keys().isdisjoint(refused)
-        if not (is_of_unread_kind or re.search(r"[Mm]etrics|container ", line)):
+        if not (is_of_unread_kind or re.search(r"[Mm]etrics|container |^error: (?:null|false)$", line)):
             return True
     return False
 
 
 def _lacks_kubectl(output: str) -> bool:
     """Return whether a text starts with a shell's error about kubectl."""
-    return bool(
-        re.match(r"(?=.*kubectl).*(?:not found|No such file|Permission denied|cannot execute)", output)
-    )
+    reason = "not found|No such file|Permission denied|cannot execute"
+    return bool(re.match(rf".*sh: .*kubectl: |(?=.*kubectl).*(?:{reason})", output))
 
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:
