@@ -18,9 +18,11 @@ from unittest.mock import patch
 
 import click
 import pytest
+from attrs import evolve
 
 from seatrial import Cluster, WrongUsage
 from seatrial.checker.deepen import Frontier
+from seatrial.checker.fuzzing.macro_search import search_macro_steps
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.replay import replay
@@ -242,8 +244,14 @@ def sweep(verb, scenario, capsys, monkeypatch, tmp_path, *, brief_shortening):
     smallest = Frontier.smallest
     monkeypatch.setattr(Frontier, "smallest", lambda self: smallest(self) if len(self.sizes) < 3 else None)
     monkeypatch.setattr("seatrial.checker.deepen.LOOKAHEAD", Plan(runs=2, steps=20))
+    # A macro-step search would use all of --time-limit.
+    monkeypatch.setattr("seatrial.checker.fuzzing.macro_search.search_macro_steps", brief_macro_search)
     Cluster(scenario.name).save("start.json")
     return sweep
+
+
+def brief_macro_search(system, properties, late, limits, **options):
+    return search_macro_steps(system, properties, late, evolve(limits, states=60), **options)
 
 
 def anything(cluster):
