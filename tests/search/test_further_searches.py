@@ -198,7 +198,7 @@ NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
 SURVIVORS = {
     "raft": set(),
     "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
-    "raft-partition": {*NEED_MORE_SERVERS, *NEED_A_CRASH, "commit-old-term-by-count"},
+    "raft-partition": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
 }
 """The mutants that a plain check misses, by scenario."""
 
