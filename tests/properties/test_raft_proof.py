@@ -127,7 +127,10 @@ def check_refinement(
             taken |= {
                 name for name, _ in PROOF.abstraction.steps(reaction.local, reaction.event, reaction.outcome)
             }
-            if (mismatch := conformance.check_reaction(reaction)) is not None:
+            mismatch = conformance.check_reaction(reaction)
+            if mismatch is not None and mismatch.is_undecided:  # Z3's effort depends on the earlier tests
+                mismatch = Conformance(PROOF, system).check_reaction(reaction)
+            if mismatch is not None:
                 mismatches.append(f"{mismatch} ({mismatch.step and mismatch.step.name}): {reaction}")
     return mismatches, taken
 
