@@ -117,7 +117,8 @@ def initial_heartbeats(rules: Raft, server: Server) -> tuple[Message, ...]:
 def advance_commit(rules: Raft, server: Server) -> Server:
     """Recompute a leader's commit index. It steps down if that completes its removal."""
     durable, volatile = server.durable, server.running()
-    commit_index = rules.leader_commit_index(durable, volatile.commit_index, server.id, volatile.progress)
+    committed = max(volatile.commit_index, 0)  # a mutated rule may have made it negative
+    commit_index = rules.leader_commit_index(durable, committed, server.id, volatile.progress)
     volatile = replace(volatile, commit_index=commit_index)
     if rules.must_step_down(server.id, durable.log, commit_index):
         volatile = volatile.as_role(Role.FOLLOWER)

@@ -162,6 +162,12 @@ def test_no_answer_raises_an_exception(name, runs):
         run_with_erratic_rules(name, seed)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "seed"), [("raft", 517), (VARIANTS[1], 264)])
+def test_a_negative_commit_or_snapshot_index_is_not_looked_up(name, seed):
+    run_with_erratic_rules(name, seed)
+
+
 class AnyRoleCountsVotes(Raft):
     def counts_vote(self, response, role, current_term):
         return response.term == current_term

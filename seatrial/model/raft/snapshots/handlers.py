@@ -68,7 +68,7 @@ def on_compact(rules: Snapshots, server: SnapshotServer) -> Outcome | None:
         return None
     log = server.durable.log
     index = rules.compaction_index(log, server.volatile.commit_index)
-    if index <= server.snapshot.index:
+    if index <= max(server.snapshot.index, 0):  # a mutated rule may have made it negative
         return None
     return Outcome(with_snapshot(server, rules.create_snapshot(log, index), log[index:]))
 
