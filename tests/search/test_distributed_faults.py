@@ -202,6 +202,12 @@ def test_a_fault_in_each_kind_of_call_with_checkpoints(fault, tmp_path):
     sweep(problem_of(counters), fault, some_calls, tmp_path)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", ["call-skipped", "call-repeated", "arguments-dropped"])
+def test_a_fault_in_the_initial_states_is_not_saved(fault, tmp_path):
+    sweep(problem_of(counters, total=5), fault, lambda methods: [methods.index("begin")], tmp_path)
+
+
 @pytest.mark.deep
 @pytest.mark.parametrize("has_checkpoints", [False, True])
 @pytest.mark.parametrize("total", [5, 9])

@@ -136,7 +136,8 @@ class Coordinator(SyncedExpansion, Exploration):
                 return operation()
             except NodeLostError as error:
                 self._node_depth = -1
-                LOG.warning("a node of the cluster was lost (%s): resuming from the last saved level", error)
+                cause = str(error)  # a log record that held the exception would keep the search's tables
+                LOG.warning("a node of the cluster was lost (%s): resuming from the last saved level", cause)
         raise WrongUsage(
             f"the cluster has lost nodes {MAX_NODE_LOSSES + 1} times in one level. "
             "Check that the machines stay up and have enough memory"
@@ -159,7 +160,10 @@ class Coordinator(SyncedExpansion, Exploration):
         self.sync_queries = self._transport.sync_queries
         self._on_all("prepare", self.tables.hasher.aliases, self.tables.ids_digest())
         initial = [] if self._records else self._initial
-        self._transport.get([self._transport.call(node, "begin", *data) for node, data in enumerate(initial)])
+        loading = [self._transport.call(node, "begin", *data) for node, data in enumerate(initial)]
+        # A checkpoint may follow at once, and would make a loss permanent.
+        if self._transport.get(loading) != [(len(rows), len(visited)) for rows, visited, _ in initial]:
+            raise NodeLostError("the initial states of the nodes do not add up")
         self._node_depth = self._saved_depth
         del (
             self._found_offsets[self._node_depth - self._split_depth + 1 :],
@@ -208,6 +212,7 @@ class Coordinator(SyncedExpansion, Exploration):
         for subject, expected, actual in (
             ("expanded", sizes, [ledger.expanded for ledger in ledgers]),
             ("received", sum(ledger.sent for ledger in ledgers), [ledger.received for ledger in ledgers]),
+            ("earlier", 1, len({ledger.levels for ledger in ledgers})),
             ("visited", known, sum(ledger.visited for ledger in ledgers)),
         ):
             if not np.array_equal(expected, actual):

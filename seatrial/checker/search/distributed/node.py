@@ -87,6 +87,8 @@ class Ledger:
     received: Array = field(factory=lambda: np.zeros(2, np.uint64))
     expanded: int = 0
     visited: int = 0
+    levels: int = 0
+    """The levels for which the node has recorded predecessors, from which traces are built."""
 
 
 @frozen
@@ -180,11 +182,12 @@ class SearchNode(SyncedExpansion):
             self._local_queries.append(missing[is_local])
             self._memoize_locally(missing[is_local])
 
-    def begin(self, rows: Array, fingerprints: Array, buckets: Array) -> None:
-        """Load the initial rows and visited fingerprints."""
+    def begin(self, rows: Array, fingerprints: Array, buckets: Array) -> tuple[int, int]:
+        """Load the initial rows and visited fingerprints, and return how many of each the node holds."""
         self.store.begin(fingerprints, buckets)
         self._newest = self.store.level(rows.shape[1])
         _append(self._newest, rows)
+        return self._newest.size, self.store.states
 
     def save_checkpoint(self) -> Any:
         """Write a checkpoint, and return the record to resume from."""
@@ -274,7 +277,7 @@ class SearchNode(SyncedExpansion):
             frozenset(self.inspector.evaluated),
             np.concatenate(self._local_queries),
             self.monitor.journal or (),
-            evolve(self._ledger, visited=self.store.states),
+            evolve(self._ledger, visited=self.store.states, levels=len(self.predecessors.starts)),
         )
 
     def first_violation(self) -> Step | None:
