@@ -146,7 +146,7 @@ def test_what_earlier_runs_have_left_does_not_hide_the_sharing(load):
     @after_recovery
     def is_everywhere(self):
         self.cluster[0].app.write(0)
-        assert self.cluster[1].app.read() is not None
+        assert self.cluster[1].app.read() == 0
 """
     with pytest.raises(WrongUsage, match="is_everywhere fails"):
         fuzzed(load("STORE", addition))
