@@ -2,7 +2,7 @@
 
 import os
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, MutableMapping
 from contextlib import contextmanager
 from os import environ
 from typing import Any
@@ -38,6 +38,8 @@ class _Environment:
         self._before_test = os.environ
         patches.function(os, "putenv", self._on_change)
         patches.function(os, "unsetenv", self._on_change)
+        # From Python 3.15, its own method does not call unsetenv.
+        patches.set(type(environ), "clear", MutableMapping.clear)
         imports.observers.append(self._keeping_import)
         patches.callback(imports.observers.pop)
 
