@@ -531,7 +531,7 @@ def test_standbys_on_several_hosts_may_overwrite_one_record():
         ("get", lambda: asyncio.ensure_future(asyncio.Queue().get())),
         ("sleep", lambda: asyncio.shield(asyncio.sleep(inf))),
         ("acquire", lambda: asyncio.gather(asyncio.Semaphore(0).acquire())),
-        ("get", lambda: asyncio.create_task(asyncio.wait_for(asyncio.Queue().get(), 10**9))),
+        ("wait_for", lambda: asyncio.create_task(asyncio.wait_for(asyncio.Queue().get(), 10**9))),
     ],
 )
 def test_a_task_without_a_line_of_its_own_is_named_by_its_creation(name, start):

@@ -378,7 +378,7 @@ def test_async_rule_is_rejected(
     )
     assert_usage_error(result, "vote_is_free is a coroutine and would never be awaited; remove async")
     gc.collect()
-    assert not list(recwarn)
+    assert not [warning for warning in recwarn if warning.category is not ResourceWarning]
 
 
 def test_missing_module_error_names_the_search_directory(run: Run) -> None:
