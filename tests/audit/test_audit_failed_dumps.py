@@ -256,6 +256,12 @@ def test_other_kinds_may_fail_where_each_file_is_named_after_its_kind(tmp_path):
     assert audit_cluster(tmp_path, drain="a")
 
 
+def test_tee_may_create_the_report_beside_the_dump(tmp_path):
+    write_dump(tmp_path, two_nodes())
+    write(tmp_path, {"report.json": ""})
+    assert audit_cluster(tmp_path, drain="a")
+
+
 @pytest.mark.parametrize("name", ["audit.json", "out.json"])
 def test_the_report_may_be_redirected_into_the_dump(tmp_path, name):
     write_dump(tmp_path, two_nodes())

@@ -223,7 +223,8 @@ def may_be_sibling_dump(file: BundleFile, text: str) -> bool:
         return False
     if KUBECTL_ERROR.search(text):
         return _has_related_error(text)
-    is_for_messages = file.path.stem == "errors" or ".log" in file.path.suffixes
+    is_for_report = not text and file.path.stem in {"report", "audit-report", "seatrial"}  # as tee creates it
+    is_for_messages = is_for_report or file.path.stem == "errors" or ".log" in file.path.suffixes
     kinds = set(_KIND.findall(text))
     is_other_data = text.strip().isdecimal() or (kinds and kinds.isdisjoint({*GROUPS, "List", "Status"}))
     return not (is_for_messages or is_other_data or text.startswith(("#", "//")))
