@@ -283,6 +283,8 @@ STORES = {
     "part": ("class Disk: data = {}\nclass Node:\n def __init__(self): self.disk = Disk()", "disk.data"),
     "item": ("class Node: tables = {'main': {}}", "tables['main']"),
     "subclass": ("class Table(dict): pass\nclass Node: data = Table()", "data"),
+    "finalizer": ("class Table(dict):\n def __del__(self): pass\nclass Node: data = Table()", "data"),
+    "read-only": ("class T(dict): x = property()\nclass Node: data = T(); vars(data)['x'] = 1", "data"),
     "instance": ("from collections import UserDict\nclass Node: data = UserDict()", "data"),
     "module as app": ("import sys\ndata = {}\ndef Node(): return sys.modules[__name__]", "data"),
     "default": ("class Node:\n def __init__(self, data={}): self.data = data", "data"),

@@ -8,8 +8,9 @@ from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from copy import copy
 from enum import Enum
-from functools import partial
-from types import FunctionType, ModuleType, SimpleNamespace
+from functools import lru_cache, partial
+from inspect import getattr_static
+from types import FunctionType, MemberDescriptorType, ModuleType, SimpleNamespace
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
@@ -22,9 +23,11 @@ from seatrial.aio.sharing.monitors import Separator
 
 def _clone(owner: Any) -> Any:
     """Copy an object without running code of its class. The caller fills a collection."""
-    cls = type(owner)
-    if hasattr(cls, "__del__") or issubclass(cls, Enum):
-        return owner  # finalizing a copy would close what the original holds
+    cls: Any = type(owner)
+    if issubclass(cls, Enum):
+        return owner
+    if hasattr(cls, "__del__"):
+        cls = _without_finalizer(cls)
     bases = (OrderedDict, defaultdict, dict, list, set, deque, bytearray, SimpleNamespace, object)
     base: Any = next(item for item in bases if issubclass(cls, item))
     clone = base.__new__(cls)
@@ -33,8 +36,17 @@ def _clone(owner: Any) -> Any:
     elif base is defaultdict:
         defaultdict.__init__(clone, owner.default_factory)
     for name, value in attributes(owner).items():
-        object.__setattr__(clone, name, value)
+        if type(getattr_static(cls, name, None)) is MemberDescriptorType:
+            object.__setattr__(clone, name, value)
+        else:  # a property may have the same name
+            object.__getattribute__(clone, "__dict__")[name] = value
     return clone
+
+
+@lru_cache
+def _without_finalizer(cls: type) -> type:
+    """Finalizing a copy would close what the original holds."""
+    return type(cls.__name__, (cls,), {"__slots__": (), "__del__": lambda _self: None})
 
 
 class _Defaults(Cell):
