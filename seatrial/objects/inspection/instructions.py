@@ -5,6 +5,7 @@ opcodes to `Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no
 """
 
 import dis
+import sys
 from collections.abc import Iterator, Sequence
 from enum import Enum
 from functools import lru_cache
@@ -16,6 +17,9 @@ from typing import Any
 from seatrial.objects.inspection.origin import original_code
 
 CONSTRUCTORS = frozenset({"__init__", "__post_init__", "__attrs_post_init__", "__new__"})
+
+LOOP_SLOTS = 2 if sys.version_info >= (3, 15) else 1
+"""How many values a loop keeps on the stack. Since Python 3.15, an index follows the iterator."""
 
 
 class Op(Enum):
@@ -155,7 +159,7 @@ class Instruction:
     @property
     def extends_comprehension(self) -> bool:
         """Whether it appends an item to the result of a list comprehension with one loop."""
-        return self.opname == "LIST_APPEND" and self.value == 2
+        return self.opname == "LIST_APPEND" and self.value == LOOP_SLOTS + 1
 
     @property
     def family(self) -> str:

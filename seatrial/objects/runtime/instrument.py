@@ -22,6 +22,7 @@ from weakref import WeakSet
 from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.instructions import LOOP_SLOTS
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt, skipping
@@ -76,6 +77,8 @@ _FUSED = {
 }
 _REFUSALS = (AttributeError, IndexError, RuntimeError, TypeError, ValueError)
 _LOOP_ENDS = {"END_FOR", "POP_ITER", "POP_TOP"}
+_AFTER_SOURCE = {"PRECALL", "CALL", "RETURN_GENERATOR"}
+"""What follows a generator expression's first ``GET_ITER``, which is in its own code since Python 3.15."""
 _SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
 _PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
 _LOOKAHEAD = 15
@@ -227,7 +230,7 @@ def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, 
             while _opname(items[end]) in _LOOP_ENDS:
                 end += 1
             comprehension = Comprehension()
-            operands = [Instr("COPY", 3), Instr("COPY", 3)]  # the list and the iterator
+            operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the list and the iterator
             own = {index: _apply(watch_operand) for index in range(loop, end) if _has_operand(items, index)}
             own[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
             own[end] = _apply(comprehension.end)
@@ -240,7 +243,9 @@ def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, 
 def _effect_hooks(items: list[Any], code: CodeType, namespace: Mapping[str, Any]) -> dict[int, list[Any]]:
     """Return the calls that notice hidden side effects of simple generators, indexed in the same way."""
     hooks: dict[int, list[Any]] = {}
-    start = [*map(_opname, items)].index("RESUME")
+    names = [*map(_opname, items)]
+    creation = names.index("RETURN_GENERATOR") if "RETURN_GENERATOR" in names else 0
+    start = names.index("RESUME", creation)
     if may_have_effects(code):
         hooks[start + 1] = _note_effect()
     else:
@@ -279,7 +284,15 @@ def _has_own_iterator(items: list[Any], index: int) -> bool:
     """Return whether that value is a generator expression's hidden argument, or a new generator."""
     names = [name for name in map(_opname, items[:index]) if name != "PRECALL"]
     is_argument = names[-1].startswith("LOAD_FAST") and items[index - 1].arg == ".0"
-    return is_argument or names[-2:] == ["GET_ITER", "CALL"]
+    return is_argument or names[-2:] == ["GET_ITER", "CALL"] or _starts_generator(items[index - 1], items)
+
+
+def _starts_generator(item: Any, items: list[Any]) -> bool:
+    """Since Python 3.15, only its place in the source tells that a call starts a generator expression."""
+    if item.name != "CALL" or item.arg != 0 or item.location is None or item.location.col_offset is None:
+        return False
+    constants = (other for other in items if _opname(other) == "LOAD_CONST")
+    return any(other.location == item.location and is_simple_generator(other.arg) for other in constants)
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:
@@ -309,7 +322,7 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
     """Return the instructions that replace one instruction."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
         return [_constant(instrument_code(item.arg, namespace))]
-    if item.name == "GET_ITER" and _opname(following[0]) in {"PRECALL", "CALL"}:
+    if item.name == "GET_ITER" and _opname(following[0]) in _AFTER_SOURCE:
         return [*_apply(note_source), item]
     if item.name == "PUSH_EXC_INFO":
         return [item, *_apply(_note_exception)]
