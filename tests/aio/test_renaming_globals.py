@@ -312,11 +312,7 @@ from operator import eq
 
 
 @pytest.mark.slow_except("getter-apps first")
-@pytest.mark.parametrize(
-    ("store", "comparison"),
-    # A list that has one module twice does not show which host an item stands for.
-    [case for case in product(STORES, COMPARISONS) if case != ("module as app", "own list")],
-)
+@pytest.mark.parametrize(("store", "comparison"), [*product(STORES, COMPARISONS)])
 def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, comparison):
     program, way = STORES[store]
     module = load(program, VIEWING.format(COMPARISONS[comparison]), way)
@@ -334,10 +330,33 @@ def test_a_helper_may_read_a_cache_whose_sharing_makes_no_difference(load, store
 
 
 @pytest.mark.slow
-def test_naming_a_compared_store_does_not_make_it_a_record(load):
-    test = VIEWING.format("None not in program.store and eq(*(host.app.data for host in self.live))")
+@pytest.mark.parametrize("store", ["module", "getter", "property"])
+@pytest.mark.parametrize("comparison", COMPARISONS.values(), ids=COMPARISONS)
+def test_naming_a_compared_store_does_not_make_it_a_record(load, store, comparison):
+    program, way = STORES[store]
+    test = VIEWING.format(f"None not in program.store and {comparison}")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
-        fuzzed(load(STORES["module"][0], test, "data").Test)
+        fuzzed(load(program, test, way).Test)
+
+
+@pytest.mark.slow
+@spellings("data")
+def test_a_check_may_read_its_own_namesake_of_a_shared_attribute(load, name):
+    test = VIEWING.replace("NAME", "data").format("self.NAME") + "Test.NAME = True"
+    assert "5 runs" in fuzzed(load(STORES["class"][0], test, name).Test)
+
+
+@pytest.mark.slow
+def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
+    program = "started = []\nclass Node:\n def __init__(self, name): self.name = name; started.append(name)"
+    test = """
+    async def boot(self, host): return program.Node(host.name)
+    @after_recovery
+    def all_have_started(self):
+        record = program.started
+        assert all(host.app.name in record for host in self.live)
+"""
+    assert "5 runs" in fuzzed(load(program, test).Test)
 
 
 @pytest.mark.slow
@@ -405,3 +424,21 @@ class Node:
     fuzzed(module.Test)
     gc.collect(0)
     assert not module.program.journal.getvalue()
+
+
+@pytest.mark.slow
+def test_a_store_that_may_be_a_fake_asks_for_shared_globals(load):
+    test = VIEWING.format("all(dict(program.store) == host.app.NAME for host in self.live)")
+    module = load(STORES["getter"][0], test, "data()")
+    with pytest.warns(ModelWarning, match=r"set shared_globals = \['renamed_program.store'\]"):
+        fuzzed(module.Test)
+    module.Test.shared_globals = ["renamed_program.store"]
+    assert "5 runs" in fuzzed(module.Test)
+
+
+@pytest.mark.slow
+def test_every_run_is_repeated_if_a_check_reads_a_shared_store(load, monkeypatch):
+    monkeypatch.setattr("seatrial.aio.sharing.verdict.REPEATED_RUNS", 0)
+    module = load(STORES["getter"][0], VIEWING.format(COMPARISONS["helper"]), "data()")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(module.Test, 10)

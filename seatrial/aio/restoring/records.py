@@ -103,9 +103,7 @@ def _local_modules(code: CodeType) -> Iterator[tuple[str, str]]:
             value = _value_of(imported, instruction.value)
             if type(value) is ModuleType:  # from package import module
                 yield following.stored, value.__name__
-            elif value is None and imported.endswith(
-                f".{instruction.value}"
-            ):  # import package.module as name
+            elif value is None and imported.endswith(f".{instruction.value}"):  # import a.b as name
                 yield following.stored, imported
 
 
@@ -176,7 +174,7 @@ class Records:
 
     def may_check(self, attribute: str) -> bool:
         """Return whether a check uses an attribute of an object that may be a ``host.app``."""
-        return not self.used_by_checks.isdisjoint({(_UNKNOWN, attribute), (_SELF, attribute)})
+        return (_UNKNOWN, attribute) in self.used_by_checks
 
     def is_listed(self, path: str) -> bool:
         """Return whether ``shared_globals`` covers a variable."""

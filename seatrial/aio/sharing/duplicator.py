@@ -4,13 +4,13 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 """
 
 from collections import OrderedDict, defaultdict, deque
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import ExitStack, suppress
 from copy import copy
 from enum import Enum
 from functools import lru_cache, partial
-from inspect import getattr_static
-from types import FunctionType, MemberDescriptorType, ModuleType, SimpleNamespace
+from inspect import getattr_static, iscoroutinefunction
+from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
@@ -19,10 +19,11 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.monitors import Separator
+from seatrial.aio.sharing.readings import Readings
 
 
 def _clone(owner: Any) -> Any:
-    """Copy an object without running code of its class. The caller fills a collection."""
+    """Copy an object without calling its methods. The caller fills a collection."""
     cls: Any = type(owner)
     if issubclass(cls, Enum):
         return owner
@@ -59,15 +60,39 @@ class _Defaults(Cell):
         self.owner.__defaults__ = tuple(content)
 
 
+def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
+    """Return another object for a module, so that it can stand for one host."""
+
+    class StandIn(ModuleType):
+        def __getattribute__(self, name: str) -> object:
+            return read(name)
+
+        def __setattr__(self, name: str, value: object) -> None:
+            setattr(module, name, value)
+
+    return StandIn(module.__name__)
+
+
 class Duplicator(Separator):
     """Gives each program its own objects, and shows a check the variables of the app that it reads.
 
     A check may take the apps of all hosts first, or parts of them, and read their attributes later.
+    If `readings` is given, it collects what checks get from the apps.
     """
+
+    def __init__(
+        self,
+        find_cells: Callable[[], list[Cell]],
+        paths: Collection[str],
+        first_cells: list[Cell],
+        readings: Readings | None = None,
+    ) -> None:
+        super().__init__(find_cells, paths, first_cells)
+        self._readings = readings
 
     def start(self, world: World[HostLoop]) -> None:
         self._taken: dict[int, tuple[object, HostLoop]] = {}
-        self._is_switching = False
+        self._is_busy = False
         self._cleanup = ExitStack()
         super().start(world)
 
@@ -101,9 +126,8 @@ class Duplicator(Separator):
         """Hosts may have one module as their app, so give each a stand-in."""
         super()._on_inspect(loop)
         app = loop.process.app
-        if type(app) is ModuleType and id(app) in self._of_user and is_client_check():
-            loop.process.app = ModuleType(app.__name__)
-            vars(loop.process.app)["__getattr__"] = partial(self._read, getattr, loop, app)
+        if type(app) is ModuleType and id(app) in self._of_user:
+            loop.process.app = _stand_in(app, partial(self._read, getattr, loop, app))
         self._follow(app, loop)
 
     def _follow(self, value: object, loop: HostLoop) -> None:
@@ -126,20 +150,40 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
-        if host is None or self._is_switching or not is_client_check():
+        if host is None or self._is_busy or not is_client_check():
             return get(owner, name)
         if type(owner) is ModuleType or name not in attributes(owner):
             self._switch(host)
         value = get(owner, name)
+        if type(value) in {MethodType, FunctionType} and self._readings is not None:
+            return self._noting(value, host, name)
+        return self._note(value, host, name)
+
+    def _noting(self, function: Any, host: HostLoop, name: str) -> Callable[..., object]:
+        """Wrap a method of an app, to note its results."""
+
+        def call(*args: object, **kwargs: object) -> object:
+            return self._note(function(*args, **kwargs), host, name, args, kwargs)
+
+        async def call_and_wait(*args: object, **kwargs: object) -> object:
+            return self._note(await function(*args, **kwargs), host, name, args, kwargs)
+
+        return call_and_wait if iscoroutinefunction(function) else call
+
+    def _note(self, value: object, host: HostLoop, *question: object) -> object:
         self._follow(value, host)
+        if self._readings is not None:
+            self._is_busy = True
+            self._readings.add(host, question, value)
+            self._is_busy = False
         return value
 
     def _switch(self, loop: HostLoop | None) -> None:
         if self._owner is not None and id(self._owner.process.app) not in self._taken:
             self._follow(self._owner.process.app, self._owner)  # the test may keep its own list of apps
-        self._is_switching = True
+        self._is_busy = True
         super()._switch(loop)
-        self._is_switching = False
+        self._is_busy = False
 
 
 class DuplicatorControl(Duplicator):

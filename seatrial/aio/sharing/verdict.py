@@ -6,7 +6,7 @@ separate value of each changed variable for every program.
 
 import sys
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import ExitStack
 from functools import cached_property, partial
 from itertools import chain
@@ -39,14 +39,21 @@ from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
+from seatrial.aio.sharing.readings import Readings
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30
 """The runs that are repeated with separate variables."""
 
+REPEATED_FOR_CHECKS = 1000
+"""The same if a check reads such a variable through an app, so that the original runs show little."""
+
 REPEATED_FOR_CACHES = 5
 """The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
+
+COMPARED_RUNS = 5
+"""The runs that tell whether a check reads a variable through an app."""
 
 INTERNAL_DEPTH = 6
 """From this depth on, state inside a library's object is its own, like the server of a fakeredis client."""
@@ -67,6 +74,7 @@ class SharedGlobals:
         self._definition = definition
         self._stale = stale
         self._runs = 0
+        self._warning = ""
         self._plans: list[tuple[Plan, set[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
         self._shared: set[str] = set()
@@ -100,7 +108,7 @@ class SharedGlobals:
         self.failed = (plan, result) if result.failure else None
         if self._first_run and self._runs in COMPARED_AFTER and not result.failure:
             self._carryover.compare(*self._first_run)
-        if len(self._plans) < REPEATED_RUNS:
+        if len(self._plans) < (REPEATED_FOR_CHECKS if self._changed else REPEATED_RUNS):
             self._plans.append((plan, _successes(result)))
         if observer is not None:
             for path, variables in observer.changed.items():
@@ -247,29 +255,41 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            self._repeat_with_duplicates([*self._changed], with_records=False)
-            self._repeat_with_duplicates(self._compared_records(), with_records=True)
+            if self._definition.invariants or self._definition.recovery_checks:
+                self._judge_checks()
+        if self._warning:
+            warn(self._warning, ModelWarning, stacklevel=1)
 
-    def _compared_records(self) -> list[str]:
-        """Return the program's variables that a check reads both directly and as an attribute of an app."""
-        return [
-            path
-            for name, path in sorted(self._aliases)
-            if self._records.may_check(name or "app") and self._records.has(path)
-            if split_path(path)[0] not in self._records.modules
-        ]
+    def _judge_checks(self) -> None:
+        """Repeat plans with real copies, in case a check has compared a shared object with itself."""
+        paths = [path for path, names in self._changed.items() if not all(map(self._is_internal, names))]
+        records = [path for path in paths if any(map(self._records.has, self._changed[path]))]
+        others = [path for path in paths if not all(map(self._records.has, self._changed[path]))]
+        if others:
+            count = REPEATED_FOR_CHECKS if self._affects_readings(others) else REPEATED_RUNS
+            self._repeat_with_duplicates(others, count, with_records=False)
+        # Naming a variable does not make it a record if the check also gets it from the apps.
+        of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
+        if of_program and self._affects_readings(of_program):
+            stores = [path for path in of_program if self._affects_readings([path])]
+            self._repeat_with_duplicates(stores, REPEATED_FOR_CHECKS, with_records=True)
 
-    def _repeat_with_duplicates(self, candidates: list[str], *, with_records: bool) -> None:
-        """Repeat the first plans, in case a check has passed by comparing a shared object with itself."""
-        paths = [
-            path
-            for path in candidates
-            if not all(map(self._is_internal, self._changed[path]))
-            if with_records or not all(map(self._records.has, self._changed[path]))
-        ]
-        if not paths or not (self._definition.invariants or self._definition.recovery_checks):
-            return
-        for plan, _ in self._plans:
+    def _affects_readings(self, paths: list[str]) -> bool:
+        """Return whether checks get other values from the apps if some variables are not shared."""
+        busiest = sorted(self._plans, key=lambda item: len(item[0].calls), reverse=True)
+        for plan, _ in busiest[:COMPARED_RUNS]:
+            separate = self._readings(plan, paths, Duplicator)
+            if separate and separate.contradict(self._readings(plan, paths, DuplicatorControl)):
+                return True
+        return False
+
+    def _readings(self, plan: Plan, paths: list[str], kind: type[Duplicator]) -> Readings:
+        readings = Readings()
+        self._run_separately(plan, paths, with_records=True, kind=partial(kind, readings=readings))
+        return readings
+
+    def _repeat_with_duplicates(self, paths: list[str], count: int, *, with_records: bool) -> None:
+        for plan, _ in self._plans[:count]:
             run = partial(self._run_separately, plan, with_records=with_records)
             failure = run(paths, kind=Duplicator).failure
             if failure is None:
@@ -278,13 +298,16 @@ class SharedGlobals:
             culprits = [
                 path
                 for path in paths
-                if run([path], kind=Duplicator).failure
-                if not (run([path]).failure or run([path], kind=DuplicatorControl).failure)
+                if run([path], kind=Duplicator).failure and not run([path], kind=DuplicatorControl).failure
             ]
-            if culprits:
-                raise self._refusal(
-                    culprits, f"If each has its own copy, as on real machines, {failure.title}"
-                )
+            reason = f"If each has its own copy, as on real machines, {failure.title}"
+            if compared_with_itself := [path for path in culprits if not run([path]).failure]:
+                raise self._refusal(compared_with_itself, reason)
+            if culprits and run(paths).failure:
+                if not with_records:
+                    raise self._refusal(culprits, reason)
+                self._warning = str(self._refusal(culprits, reason))  # a fake service looks just the same
+                return
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -360,7 +383,12 @@ class SharedGlobals:
         return REPEATED_FOR_CACHES if all(are_caches) else REPEATED_RUNS
 
     def _run_separately(
-        self, plan: Plan, paths: Collection[str], *, with_records: bool, kind: type[Separator] = Separator
+        self,
+        plan: Plan,
+        paths: Collection[str],
+        *,
+        with_records: bool,
+        kind: Callable[..., Separator] = Separator,
     ) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
         first_cells = self._first_cells or []
