@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 import yaml
 from audit_helpers import two_nodes
-from audit_objects import as_list, write_dump
+from audit_objects import as_list, budget, write_dump
 from test_audit_bundle_content import BUDGET, FORMATS, is_harmless, without_kind
 from test_audit_sources import passes_beside, write
 
@@ -221,7 +221,7 @@ def test_a_failed_dump_beside_other_dumps_is_noticed_under_any_name(tmp_path, te
     write_dump(tmp_path, two_nodes())
     passes = {
         "prod.json": False,
-        "argo-events.yaml": False,
+        "argo-events.json": False,
         "prod.json.err": True,
         "events.json": True,
         "settings/prod.json": True,
@@ -256,10 +256,36 @@ def test_other_kinds_may_fail_where_each_file_is_named_after_its_kind(tmp_path):
     assert audit_cluster(tmp_path, drain="a")
 
 
-def test_tee_may_create_the_report_beside_the_dump(tmp_path):
+@pytest.mark.parametrize("name", ["report.json", "audit.json", "config.yaml"])
+def test_an_empty_report_or_other_format_may_be_beside_the_dump(tmp_path, name):
     write_dump(tmp_path, two_nodes())
-    write(tmp_path, {"report.json": ""})
+    write(tmp_path, {name: ""})
+    report = audit_cluster(tmp_path, drain="a")
+    assert report
+    assert f"are not failed dumps: {name}" in " ".join(str(report).split())
+
+
+@pytest.mark.parametrize("name", ["prod.json", "config.json", "monday.json"])
+@pytest.mark.parametrize("text", ["", "<html>502</html>"])
+def test_the_rest_of_the_dump_decides_about_a_file_without_data(tmp_path, name, text):
+    other_budget = budget("other", {"app": "other"}, minAvailable=1)
+    write(tmp_path, {name: text})
+    write_dump(tmp_path, [*two_nodes(), other_budget])
     assert audit_cluster(tmp_path, drain="a")
+
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name.removesuffix(".json")}}
+    write_dump(tmp_path, [*two_nodes(), other_budget, namespace])
+    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+
+    write_dump(tmp_path, two_nodes())
+    write_dump(tmp_path, [other_budget], "staging.json")
+    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+
+
+def test_the_error_of_another_program_may_have_replaced_the_budgets(tmp_path):
+    write_dump(tmp_path, two_nodes())
+    write(tmp_path, {"out.txt": "ssh: connect to host bastion port 22: Connection refused\n"})
+    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
 
 
 @pytest.mark.parametrize("name", ["audit.json", "out.json"])

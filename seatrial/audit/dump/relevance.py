@@ -215,24 +215,31 @@ def may_be_dump(file: BundleFile, text: str) -> bool:
 
 def may_be_sibling_dump(file: BundleFile, text: str) -> bool:
     """Return whether neither the name nor the content of a file rules out a request for objects."""
-    if (
-        not _DATA.fullmatch(file.path.suffix)
-        or _is_unread(file, text)
-        or "cluster-resources" in file.path.parts
-    ):
+    is_failed_output = _GENERAL.fullmatch(_plain_name(file)) and reports_failure(text)
+    is_candidate = _DATA.fullmatch(file.path.suffix) or is_failed_output
+    if not is_candidate or _is_unread(file, text) or "cluster-resources" in file.path.parts:
         return False
     if KUBECTL_ERROR.search(text):
         return _has_related_error(text)
-    is_for_report = not text and file.path.stem in {"report", "audit-report", "seatrial"}  # as tee creates it
-    is_for_messages = is_for_report or file.path.stem == "errors" or ".log" in file.path.suffixes
+    is_for_messages = file.path.stem == "errors" or ".log" in file.path.suffixes
     kinds = set(_KIND.findall(text))
     is_other_data = text.strip().isdecimal() or (kinds and kinds.isdisjoint({*GROUPS, "List", "Status"}))
     return not (is_for_messages or is_other_data or text.startswith(("#", "//")))
 
 
+def is_from_kubectl(text: str) -> bool:
+    """Return whether a text starts like objects, or has an error of kubectl or about it."""
+    output = _PREAMBLE.sub("", text, count=1)
+    return bool(_OBJECTS.match(output) or KUBECTL_ERROR.search(text) or _lacks_kubectl(output))
+
+
+def _plain_name(file: BundleFile) -> str:
+    return re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
+
+
 def _is_unread(file: BundleFile, text: str) -> bool:
     """Return whether a file is named after a subject that the audit does not read."""
-    name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
+    name = _plain_name(file)
     is_unknown_type = f'have a resource type "{name}"' in text and name != "all"
     return bool(_UNREAD.fullmatch(name)) or is_unknown_type or is_of_other_kind(file, text)
 
@@ -255,7 +262,7 @@ def _lacks_kubectl(output: str) -> bool:
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:
     """Return whether a file's name agrees with its objects, or its refusal, on a kind that is not read."""
-    name = re.sub(r"[-_]", "", resource_name(file.path).partition(".")[0]).lower()
+    name = _plain_name(file)
     kinds = {kind.lower() for kind in _KIND.findall(text) + _REFUSED.findall(text)} - {"list", "status"}
     is_list = any(name in {f"{kind}s", f"{kind}es", f"{kind[:-1]}ies"} for kind in kinds)
     # A manifest such as secret.yaml may also have objects of other kinds.

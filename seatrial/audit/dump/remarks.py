@@ -44,12 +44,13 @@ def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
     """Yield the assumptions about a dump that are listed below the verdict."""
     if not dump.is_damaged and any(_signs_of_a_part(dump, cluster)):
         yield "the cluster has only the nodes and pods that were dumped"
+    if dump.doubtful and not dump.is_damaged:
+        files = sorted(file.name for file in dump.doubtful)
+        yield say("these empty or invalid files are not failed dumps: {}", some_of(files, 3))
     if dump.has_manifests:
         names = [f"{kind} {item['metadata'].text('name')}" for kind, item in dump.manifests]
         yield say("the skipped objects without a uid were not applied: {}", some_of(names, 3))
-    # The documented command gives one list, which cannot show an empty kind. These two are never empty.
-    is_other_format = "Pod" in dump.listed or not dump.has("Namespace") or not dump.has("PriorityClass")
-    if is_other_format and any(_absent_kinds(dump)):
+    if not dump.follows_command() and any(_absent_kinds(dump)):  # one list cannot show an empty kind
         yield ABSENT_KINDS
     if _lacks_jobs(dump, cluster):
         yield "Jobs have retries left"

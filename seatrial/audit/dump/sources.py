@@ -3,7 +3,7 @@
 import os
 import sys
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path, PurePath
 
@@ -24,6 +24,7 @@ from seatrial.audit.dump.objects import (
 )
 from seatrial.audit.dump.packed import is_packed, may_hold_objects
 from seatrial.audit.dump.recognition import may_replace_objects, may_replace_sibling
+from seatrial.audit.dump.siblings import failed_siblings
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
@@ -58,7 +59,8 @@ class Dump:
         running: The node and namespace of each pod in the inventories of nodes.
         is_must_gather: Whether it has the layout of OpenShift's collector.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
-        doubtful: The files of the current bundle that count as failed dumps if they are beside other dumps.
+        parts: The files of its directories that have given objects.
+        doubtful: The files that may be failed parts, each with whether its content comes from kubectl.
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
@@ -75,11 +77,16 @@ class Dump:
     running: set[tuple[str, str]] = Factory(set)
     is_must_gather: bool = False
     enables_policies: bool = False
-    doubtful: list[BundleFile] = Factory(list)
+    parts: list[BundleFile] = Factory(list)
+    doubtful: dict[BundleFile, bool] = Factory(dict)
 
     def has(self, kind: str) -> bool:
         """Return whether a kind was dumped."""
         return kind in self.listed or bool(self.objects[kind])
+
+    def follows_command(self) -> bool:
+        """Return whether it looks like the documented command's list, in which two kinds are never empty."""
+        return "Pod" not in self.listed and self.has("Namespace") and self.has("PriorityClass")
 
     def lacks_inventories(self) -> bool:
         """Return whether it is a must-gather that does not show which pods run on some node."""
@@ -120,6 +127,9 @@ def read_dump(sources: Iterable[Source]) -> Dump:
                     Identifier(kind),
                 )
             )
+    lacks_kinds = not (dump.follows_command() or dump.has("PodDisruptionBudget"))
+    for sibling in failed_siblings(dump.doubtful, dump.parts, dump.objects, lacks_kinds=lacks_kinds):
+        _add_failed_dump(dump, sibling)
     _compare_tables(dump)
     _compare_inventories(dump)
     return dump
@@ -200,7 +210,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.promised |= layer.promised
         dump.mentioned |= layer.mentioned
         dump.running |= layer.running
-        dump.doubtful += layer.doubtful
+        dump.doubtful |= layer.doubtful
         dump.empty_pod_lists += layer.empty_pod_lists
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
@@ -212,7 +222,6 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
                 if _INSIGHTS in dump.warnings
                 else refusal
             )
-    _add_failed_siblings(dump, found)
     dump.skipped += [file.name for file in found if _hidden_depth(file) > depth]
     _add_stored(dump, {file: items for file, items in found.items() if _hidden_depth(file) <= depth})
 
@@ -229,6 +238,7 @@ def _add_stored(dump: Dump, found: dict[BundleFile, _Items]) -> None:
             dump.skipped.append(file.name)
         else:
             add_objects(dump.objects, found[file], file.label)
+            dump.parts.append(file)
 
 
 def _hidden_depth(file: BundleFile) -> int:
@@ -263,7 +273,7 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
     if not items and may_replace_objects(file, text):
         _add_failed_dump(dump, file)
     elif not items and may_replace_sibling(file, text):
-        dump.doubtful.append(file)
+        dump.doubtful[file] = relevance.is_from_kubectl(text)
     return items
 
 
@@ -274,19 +284,6 @@ def _add_failed_dump(dump: Dump, file: BundleFile) -> None:
     dump.add_damage(
         say("{} may be a failed dump of objects; dump it again, or remove it", Identifier(file.name))
     )
-
-
-def _add_failed_siblings(dump: Dump, with_objects: Collection[BundleFile]) -> None:
-    """A script may name its dumps freely, but it gives them one name or one directory.
-
-    Where it names them all after their kinds, any other name is that of a kind which is not read.
-    """
-    directories = {file.path.parent for file in with_objects if not relevance.kind_in_path(file)}
-    names = {file.path.name for file in with_objects}
-    for file in dump.doubtful:
-        if file.path.parent in directories or file.path.name in names:
-            _add_failed_dump(dump, file)
-    dump.doubtful.clear()
 
 
 def _text_of(file: BundleFile, data: bytes) -> str:

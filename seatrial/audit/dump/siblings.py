@@ -1,0 +1,42 @@
+"""Tell whether an empty or invalid file with a free name, such as ``prod.json``, is a failed part of a dump.
+
+Such a file may as well be unrelated. So it counts only if it, or the rest of the dump, shows a failure.
+"""
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+
+from seatrial.audit.dump.bundles import BundleFile
+from seatrial.audit.dump.objects import Objects
+from seatrial.audit.dump.relevance import is_data, kind_in_path
+
+_REPORT = re.compile(r"(?:[-_]?(?:audit|report|results?|seatrial))+")
+"""The name of this audit's own report, which is still empty if ``tee`` has created it."""
+
+
+def failed_siblings(
+    doubtful: Mapping[BundleFile, bool], parts: Collection[BundleFile], objects: Objects, *, lacks_kinds: bool
+) -> Iterator[BundleFile]:
+    """Yield the files that may have replaced objects.
+
+    Args:
+        doubtful: The files without data, each with whether its content comes from kubectl.
+        parts: The files that have given objects.
+        objects: The objects of the dump.
+        lacks_kinds: Whether the dump may need another file for its disruption budgets.
+    """
+    # Where a script names all its dumps after their kinds, any other name is that of an unread kind.
+    freely_named = [part for part in parts if not kind_in_path(part)]
+    with_pods = {namespace for namespace, _ in objects["Pod"]}
+    without_pods = {name for _, name in objects["Namespace"]} - with_pods
+    for file, is_from_kubectl in doubtful.items():
+        siblings = [part for part in freely_named if part.path.parent == file.path.parent]
+        siblings += [part for part in parts if part.path.name == file.path.name]
+        if not siblings:
+            continue
+        is_twin = any(part.path.name == file.path.name for part in siblings)
+        is_alike = not is_data(file) or any(part.path.suffix == file.path.suffix for part in siblings)
+        is_report = not (file.size or is_twin) and _REPORT.fullmatch(file.path.stem)
+        may_be_part = is_alike and not is_report and (len(parts) > 1 or lacks_kinds or is_twin)
+        if is_from_kubectl or may_be_part or file.path.stem in without_pods:
+            yield file
