@@ -1,6 +1,8 @@
 """The package at a Python prompt."""
 
 import pydoc
+import subprocess
+import sys
 from importlib.metadata import version
 
 import pytest
@@ -96,3 +98,25 @@ def test_the_citation_of_a_script_names_its_file():
 def test_violates_takes_a_property_and_not_a_bool():
     with pytest.raises(seatrial.WrongUsage, match="violates is True; pass the property"):
         seatrial.check("raft", mutant="vote-twice", violates=True)
+
+
+@pytest.mark.slow
+def test_a_trace_from_a_prompt_opens_in_another_process_with_the_id_of_0_5(tmp_path):
+    def python(*arguments):
+        command = [sys.executable, *arguments]
+        return subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    script = """
+from seatrial import CheckFailed, check
+from shop import Trusting, shop
+try:
+    check(shop, mutant=Trusting)
+except CheckFailed as failure:
+    failure.trace.save(f"{failure.trace.id}.json")
+    print(failure.trace.cite())
+"""
+    python("-m", "seatrial", "new", "shop")
+    command = "seatrial replay ST-YYA53HKDKW.json --import shop"
+    assert f"  {command}\n" in python("-c", script).stdout
+    assert "reproduced after 11 steps" in python("-m", *command.split()).stdout
+    assert "add --import" in python("-m", "seatrial", "show", "ST-YYA53HKDKW.json").stderr

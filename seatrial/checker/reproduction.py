@@ -22,6 +22,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
 from seatrial.registry.modules import typed_reference
+from seatrial.registry.scripts import MAIN
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
 """The limits of the search that tests whether ``seatrial check`` finds a trace.
@@ -39,7 +40,8 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
     if special := scenario.reproduce_command():
         return special.replace("FILE", _file_argument(trace, path))
     is_users_own = trace.property == SCRIPTED or trace.captions or trace.title or trace.property_source
-    if not is_users_own:
+    is_from_script = any(str(name).startswith(f"{MAIN}:") for name in (trace.scenario, trace.mutant))
+    if not (is_users_own or is_from_script):
         with suppress(WrongUsage):  # today's commands no longer accept the trace's names or parameters
             if command := _as_search(trace, scenario) or _as_link(trace, scenario):
                 return command

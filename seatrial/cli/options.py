@@ -13,6 +13,7 @@ import click
 from seatrial.checker.added import allow_module
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import LANGUAGES
+from seatrial.registry import scripts
 from seatrial.registry.catalogue import (
     load_module,
     reference_name,
@@ -138,9 +139,11 @@ class Output(click.ParamType[Path]):
 
 def _import_modules(context: click.Context, option: click.Parameter, modules: tuple[str, ...]) -> None:  # noqa: ARG001  # click's signature
     loaded: dict[str, object] = {}
+    context.call_on_close(scripts.sources.clear)
     for reference in modules:
         module = load_module(reference, reference)
         allow_module(module.__name__)
+        scripts.sources.append(module)
         if loaded.setdefault(module.__name__, module) is not module:
             raise WrongUsage(
                 f"--import names two modules called {module.__name__}, and a trace cannot tell them apart; "

@@ -1,11 +1,9 @@
 """`Cluster`, a run of a scenario that a test directs step by step."""
 
-import sys
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial, wraps
 from os import PathLike
 from pkgutil import resolve_name
-from types import ModuleType
 from typing import Any, Self, TypeVar
 
 from attrs import evolve
@@ -28,6 +26,7 @@ from seatrial.core.system import Action
 from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.modules import prefer_current_directory
+from seatrial.registry.scripts import outside_main
 from seatrial.support.cleanup import with_cleanup
 
 T = TypeVar("T")
@@ -79,7 +78,8 @@ class Cluster:
         resolved = resolve_scenario(scenario)
         verbs, names = resolved.description.cluster_verbs, {item.name for item in resolved.parameters}
         defaults = {name: value for name, value in verbs.parameters.items() if name in names}
-        scenario, mutant = _outside_main(scenario), _outside_main(mutant)
+        scenario = outside_main(scenario)
+        mutant = outside_main(mutant)
         build = partial(make_case, scenario, mutant=mutant, properties=allow_properties(properties))
         with parameter_values(resolved, parameters) as values:
             self._run = Run(build(with_capacity(resolved, defaults | values)), build, frozenset(values))
@@ -320,25 +320,6 @@ def _named(value: Any) -> Any:
         return type(value)(map(_named, value))
     name = name_of(value)
     return str(name) if isinstance(name, Label) else name
-
-
-def _outside_main(value: Any) -> Any:
-    """Return ``module:name`` for an object that a script has imported, so that its traces open without it."""
-    if isinstance(value, str | None) or not any(
-        item is value for item in vars(sys.modules["__main__"]).values()
-    ):
-        return value
-    modules = {
-        name: vars(module) for name, module in [*sys.modules.items()] if isinstance(module, ModuleType)
-    }
-    references = (
-        f"{module}:{name}"
-        for module, space in modules.items()
-        if space.get("__name__") != "__main__" and module.partition(".")[0] != "seatrial"
-        for name, item in [*space.items()]
-        if item is value
-    )
-    return next(references, value)
 
 
 def _text(noun: str, value: object) -> str:

@@ -17,6 +17,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import built_in_scenario, is_command, scenarios
 from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import as_typed, is_path, split_reference
+from seatrial.registry.scripts import MAIN, at_origin, import_into_main
 
 _MODEL_MODULE = re.compile(
     r"seatrial\.(model|properties|scenarios|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII
@@ -56,14 +57,25 @@ def check_names(
             f"it, add{import_options(missing)}); --import also takes the path of that module's file"
         )
     for module, attribute in references:
-        # Not hasattr(): a module's __getattr__ may import other modules.
-        if attribute not in vars(import_module(module)):
-            raise WrongUsage(f"{source}: the module {module!r} has no {attribute!r}; was it renamed?")
+        _require_attribute(source, module, attribute)
     if ":" not in model:
         try:
             built_in_scenario(model)
         except WrongUsage as error:
             raise WrongUsage(f"{source}: {error}") from error
+
+
+def _require_attribute(source: str, module: str, attribute: str) -> None:
+    if module == MAIN:
+        import_into_main(attribute)
+    if attribute in vars(import_module(module)):  # not hasattr(): a module's __getattr__ may import others
+        return
+    if module == MAIN:
+        raise WrongUsage(
+            f"{source} needs {attribute!r} from the script or prompt that recorded it; add --import with "
+            "a module that has that name, or in Python, import the name first"
+        )
+    raise WrongUsage(f"{source}: the module {module!r} has no {attribute!r}; was it renamed?")
 
 
 def _outermost(reference: str) -> tuple[str, str]:
@@ -114,6 +126,5 @@ def import_options(modules: Iterable[str]) -> str:
 def trust_options(scenario: str, mutant: str | None, added: str | None = None) -> str:
     """Return the options that a command needs to open a trace with these names."""
     driver = driver_of(scenario)
-    return import_options(modules_of(scenario, mutant, added)) + (
-        f" --driver {quote(driver)}" if driver else ""
-    )
+    modules = modules_of(*(at_origin(name) for name in (scenario, mutant, added) if name))
+    return import_options(modules) + (f" --driver {quote(driver)}" if driver else "")

@@ -1,0 +1,50 @@
+"""Find the objects that a script or a Python prompt has imported, which its traces name as ``__main__:name``.
+
+That name is part of a trace's id, so it stays. Another process takes the object from a module that the user
+names with ``--import``.
+"""
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+MAIN = "__main__"
+
+sources: list[ModuleType] = []
+"""The modules of the command's ``--import`` options."""
+
+
+def _other_names(value: object) -> Iterator[tuple[str, str]]:
+    """Yield each module of the user that has an object, with its name there."""
+    for name, module in [*sys.modules.items()]:
+        members = vars(module) if isinstance(module, ModuleType) else {}
+        if members.get("__name__") != MAIN and name.partition(".")[0] != "seatrial":
+            yield from ((name, key) for key, item in [*members.items()] if item is value)
+
+
+def outside_main(value: Any) -> Any:
+    """Return ``module:name`` for an object that a script has imported, so that its traces open without it."""
+    if isinstance(value, str | None) or not any(item is value for item in vars(sys.modules[MAIN]).values()):
+        return value
+    return next(map(":".join, _other_names(value)), value)
+
+
+def at_origin(reference: str) -> str:
+    """Replace ``__main__`` in a reference by the module that has the object, or else by the script's file."""
+    module, _, name = reference.partition(":")
+    members = vars(sys.modules[MAIN])
+    if module != MAIN or name not in members:
+        return reference
+    script = Path(members.get("__file__", ""))
+    default = script.name if script.suffix == ".py" else MAIN
+    origin = next((other for other, key in _other_names(members[name]) if key == name), default)
+    return f"{origin}:{name}"
+
+
+def import_into_main(name: str) -> None:
+    """Give the running script a name that it lacks, if one of the `sources` has it."""
+    for module in sources:
+        if name in vars(module):
+            vars(sys.modules[MAIN]).setdefault(name, vars(module)[name])
