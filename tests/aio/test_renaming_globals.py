@@ -442,3 +442,31 @@ def test_every_run_is_repeated_if_a_check_reads_a_shared_store(load, monkeypatch
     module = load(STORES["getter"][0], VIEWING.format(COMPARISONS["helper"]), "data()")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
         fuzzed(module.Test, 10)
+
+
+ANSWERING = """
+store = {}
+class Node:
+    def __init__(self): self.data = store
+    def has(self, key): return key in store
+    __contains__ = has
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "check",
+    ["key in host.app.data", "key in host.app", "host.app.has(key)", "host.app.data == program.store"],
+)
+def test_a_check_that_expects_the_content_of_the_shared_store_warns(load, check):
+    test = VIEWING.format(f"all({check} for key in program.store for host in self.live)")
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(ANSWERING, test, "data").Test)
+
+
+@pytest.mark.slow
+def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
+    program = "import types\nstore = {}\ndef Node(): return types.SimpleNamespace(data=store)"
+    test = VIEWING.format("None not in program.store and eq(*(host.app.data for host in self.live))")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(load(program, test, "data").Test)

@@ -189,6 +189,8 @@ class Coverage:
         if definition.specification is not None:
             undecided = counts["history", "incomplete"]
             note = f" ({undecided:,} more undecided)" if undecided else ""
+            if empty := counts["history", "vacuous"]:
+                note += f" ({empty:,} more in which no operation returned)"
             parts.append(f"linearizable histories: {counts['history', 'holds']:,}{note}")
         if counts["", "tolerated"]:
             parts.append(f"uncaught but tolerated: {counts['', 'tolerated']:,}, such as {self._errors['']}")

@@ -5,7 +5,7 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable, Collection
-from contextlib import ExitStack, suppress
+from contextlib import suppress
 from copy import copy
 from enum import Enum
 from functools import lru_cache, partial
@@ -14,12 +14,16 @@ from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, Si
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
+from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
+from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
+
+_OPERATORS = ("__contains__", "__getitem__", "__iter__", "__len__")
 
 
 def _clone(owner: Any) -> Any:
@@ -89,11 +93,12 @@ class Duplicator(Separator):
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
         self._readings = readings
+        self._duplicates: dict[int, object] = {}
 
     def start(self, world: World[HostLoop]) -> None:
         self._taken: dict[int, tuple[object, HostLoop]] = {}
         self._is_busy = False
-        self._cleanup = ExitStack()
+        self._cleanup = Patches()
         super().start(world)
 
     def stop(self, world: World[HostLoop]) -> None:
@@ -120,6 +125,8 @@ class Duplicator(Separator):
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
             if duplicate.owner is not cell.owner:
                 duplicate.write(with_copies(cell.initial, copies))
+            if cell.path in self._paths:
+                self._duplicates[id(duplicate.owner)] = duplicate.owner
         return copies
 
     def _on_inspect(self, loop: HostLoop) -> None:
@@ -142,10 +149,22 @@ class Duplicator(Separator):
             _, host = self._taken.get(id(owner), (None, None))
             return self._read(original, host, owner, name)
 
-        if "__getattribute__" not in vars(cls):
-            with suppress(TypeError, AttributeError):  # the class is immutable
-                cls.__getattribute__ = read
-                self._cleanup.callback(delattr, cls, "__getattribute__")
+        if "__getattribute__" in vars(cls):
+            return
+        self._cleanup.set(cls, "__getattribute__", read)
+        for name in _OPERATORS:
+            if type(method := getattr_static(cls, name, None)) is FunctionType:
+                self._cleanup.set(cls, name, self._operator(name, method))
+
+    def _operator(self, name: str, method: Callable[..., object]) -> Callable[..., object]:
+        """Python looks up the method of an operator without ``__getattribute__``."""
+
+        def apply(owner: object, *args: object) -> object:
+            _, host = self._taken.get(id(owner), (None, None))
+            bound: Any = self._read(lambda *_: MethodType(method, owner), host, owner, name)
+            return bound(*args)
+
+        return apply
 
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
@@ -172,7 +191,10 @@ class Duplicator(Separator):
 
     def _note(self, value: object, host: HostLoop, *question: object) -> object:
         self._follow(value, host)
-        if self._readings is not None:
+        if self._readings is None:
+            return value
+        self._readings.has_variable |= id(value) in self._duplicates
+        if id(value) not in self._taken or isinstance(value, Collection):  # else its parts are noted
             self._is_busy = True
             self._readings.add(host, question, value)
             self._is_busy = False
@@ -184,6 +206,19 @@ class Duplicator(Separator):
         self._is_busy = True
         super()._switch(loop)
         self._is_busy = False
+
+
+class RecordDuplicator(Duplicator):
+    """Shows the client the first host's variables, since a loop over an empty record would check nothing."""
+
+    _first: HostLoop | None = None
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if loop is not None and loop.machine.name == CLIENT:
+            super()._switch(self._first or loop)
+        else:
+            self._first = self._first or loop
+            super()._switch(loop)
 
 
 class DuplicatorControl(Duplicator):

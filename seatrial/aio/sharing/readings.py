@@ -10,13 +10,15 @@ _ADDRESS = re.compile(r"\b0x[\da-fA-F]{6,}")
 
 
 class Readings:
-    """The answers of the apps in one run, by time, host and question. They are compared as text."""
+    """The answers of the apps in one run, by time, host and question. They are compared as text.
+
+    Attributes:
+        has_variable: Whether one of them was a separated variable itself.
+    """
 
     def __init__(self) -> None:
         self.answers = defaultdict[tuple[float, str, int], set[int]](set)
-
-    def __bool__(self) -> bool:
-        return bool(self.answers)
+        self.has_variable = False
 
     def add(self, host: HostLoop, question: object, answer: object) -> None:
         """Note the value of an attribute, or the result of a call."""

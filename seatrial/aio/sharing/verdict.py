@@ -36,10 +36,9 @@ from seatrial.aio.restoring.cells import (
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
-from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl
+from seatrial.aio.sharing.comparison import Comparison
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
-from seatrial.aio.sharing.readings import Readings
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.core.errors import ModelWarning, WrongUsage
 
@@ -51,9 +50,6 @@ REPEATED_FOR_CHECKS = 1000
 
 REPEATED_FOR_CACHES = 5
 """The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
-
-COMPARED_RUNS = 5
-"""The runs that tell whether a check reads a variable through an app."""
 
 INTERNAL_DEPTH = 6
 """From this depth on, state inside a library's object is its own, like the server of a fakeredis client."""
@@ -74,7 +70,6 @@ class SharedGlobals:
         self._definition = definition
         self._stale = stale
         self._runs = 0
-        self._warning = ""
         self._plans: list[tuple[Plan, set[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
         self._shared: set[str] = set()
@@ -255,59 +250,23 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            if self._definition.invariants or self._definition.recovery_checks:
-                self._judge_checks()
-        if self._warning:
-            warn(self._warning, ModelWarning, stacklevel=1)
+            has_checks = self._definition.invariants or self._definition.recovery_checks
+            warnings = self._judge_checks() if has_checks else []
+        for warning in warnings:
+            warn(warning, ModelWarning, stacklevel=1)
 
-    def _judge_checks(self) -> None:
-        """Repeat plans with real copies, in case a check has compared a shared object with itself."""
+    def _judge_checks(self) -> list[str]:
+        """Raise WrongUsage if a check has compared a shared object with itself. Return any warnings."""
         paths = [path for path, names in self._changed.items() if not all(map(self._is_internal, names))]
         records = [path for path in paths if any(map(self._records.has, self._changed[path]))]
         others = [path for path in paths if not all(map(self._records.has, self._changed[path]))]
+        plans = [plan for plan, _ in self._plans]
+        comparison = Comparison(plans, self._run_separately, self._refusal)
         if others:
-            count = REPEATED_FOR_CHECKS if self._affects_readings(others) else REPEATED_RUNS
-            self._repeat_with_duplicates(others, count, with_records=False)
-        # Naming a variable does not make it a record if the check also gets it from the apps.
+            comparison.judge_variables(others, REPEATED_RUNS)
+        named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
-        if of_program and self._affects_readings(of_program):
-            stores = [path for path in of_program if self._affects_readings([path])]
-            self._repeat_with_duplicates(stores, REPEATED_FOR_CHECKS, with_records=True)
-
-    def _affects_readings(self, paths: list[str]) -> bool:
-        """Return whether checks get other values from the apps if some variables are not shared."""
-        busiest = sorted(self._plans, key=lambda item: len(item[0].calls), reverse=True)
-        for plan, _ in busiest[:COMPARED_RUNS]:
-            separate = self._readings(plan, paths, Duplicator)
-            if separate and separate.contradict(self._readings(plan, paths, DuplicatorControl)):
-                return True
-        return False
-
-    def _readings(self, plan: Plan, paths: list[str], kind: type[Duplicator]) -> Readings:
-        readings = Readings()
-        self._run_separately(plan, paths, with_records=True, kind=partial(kind, readings=readings))
-        return readings
-
-    def _repeat_with_duplicates(self, paths: list[str], count: int, *, with_records: bool) -> None:
-        for plan, _ in self._plans[:count]:
-            run = partial(self._run_separately, plan, with_records=with_records)
-            failure = run(paths, kind=Duplicator).failure
-            if failure is None:
-                continue
-            # With two variables, a check may have mixed the copies of different hosts.
-            culprits = [
-                path
-                for path in paths
-                if run([path], kind=Duplicator).failure and not run([path], kind=DuplicatorControl).failure
-            ]
-            reason = f"If each has its own copy, as on real machines, {failure.title}"
-            if compared_with_itself := [path for path in culprits if not run([path]).failure]:
-                raise self._refusal(compared_with_itself, reason)
-            if culprits and run(paths).failure:
-                if not with_records:
-                    raise self._refusal(culprits, reason)
-                self._warning = str(self._refusal(culprits, reason))  # a fake service looks just the same
-                return
+        return [warning for path in of_program if (warning := comparison.judge_record(path, named))]
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""

@@ -35,8 +35,12 @@ def failed_siblings(
         if not siblings:
             continue
         is_twin = any(part.path.name == file.path.name for part in siblings)
-        is_alike = not is_data(file) or any(part.path.suffix == file.path.suffix for part in siblings)
+        is_alike = not is_data(file) or any(_is_json(part) == _is_json(file) for part in siblings)
         is_report = not (file.size or is_twin) and _REPORT.fullmatch(file.path.stem)
         may_be_part = is_alike and not is_report and (len(parts) > 1 or lacks_kinds or is_twin)
-        if is_from_kubectl or may_be_part or file.path.stem in without_pods:
+        if is_from_kubectl or may_be_part or (is_alike and file.path.stem in without_pods):
             yield file
+
+
+def _is_json(file: BundleFile) -> bool:
+    return file.path.suffix.lower() == ".json"
