@@ -281,6 +281,7 @@ STORES = {
     "getter": ("store = {}\nclass Node:\n def data(self): return store", "data()"),
     "property": ("store = {}\nclass Node:\n data = property(lambda self: store)", "data"),
     "part": ("class Disk: data = {}\nclass Node:\n def __init__(self): self.disk = Disk()", "disk.data"),
+    "shard": ("class S: data = {}\nclass Node:\n def __init__(self): self.all = [S()]", "all[0].data"),
     "item": ("class Node: tables = {'main': {}}", "tables['main']"),
     "subclass": ("class Table(dict): pass\nclass Node: data = Table()", "data"),
     "finalizer": ("class Table(dict):\n def __del__(self): pass\nclass Node: data = Table()", "data"),
@@ -450,13 +451,28 @@ class Node:
     def __init__(self): self.data = store
     def has(self, key): return key in store
     __contains__ = has
+    def __getitem__(self, key): return store[key]
+    def scan(self): yield from store
+    async def stream(self):
+        for key in store: yield key
+    async def snapshot(self):
+        await asyncio.sleep(0.1)
+        return dict(store)
+import asyncio
 """
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "check",
-    ["key in host.app.data", "key in host.app", "host.app.has(key)", "host.app.data == program.store"],
+    [
+        "key in host.app.data",
+        "key in host.app",
+        "host.app.has(key)",
+        "host.app[key]",
+        "key in host.app.scan()",
+        "host.app.data == program.store",
+    ],
 )
 def test_a_check_that_expects_the_content_of_the_shared_store_warns(load, check):
     test = VIEWING.format(f"all({check} for key in program.store for host in self.live)")
@@ -470,3 +486,41 @@ def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
     test = VIEWING.format("None not in program.store and eq(*(host.app.data for host in self.live))")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
         fuzzed(load(program, test, "data").Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "copies",
+    [
+        "await program.asyncio.gather(*[host.app.snapshot() for host in self.live])",
+        "[[*method()] for method in [host.app.scan for host in self.live]]",
+        "map(list, [host.app.scan() for host in self.live])",
+        "[[key async for key in keys] for keys in [host.app.stream() for host in self.live]]",
+    ],
+)
+def test_a_method_that_runs_later_sees_the_store_of_its_host(load, copies):
+    test = VIEWING.format(f"eq(*{copies})").replace("def copies_agree", "async def copies_agree")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(load(ANSWERING, test, "data").Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "role", ["class Role(enum.Enum): UP = 1", "class Role: name = 'up'\nRole.UP = Role()"]
+)
+def test_a_constant_of_all_apps_belongs_to_no_host(load, role):
+    program = f"""
+import enum
+{role}
+cache = dict()
+class Node:
+    def __init__(self): self.role = Role.UP; cache[self] = True
+    def status(self): return Role.UP.name and cache[self]
+"""
+    test = """
+    async def boot(self, host): return program.Node()
+    @after_recovery
+    def are_up(self):
+        assert all(host.app.role for host in self.live) and all(host.app.status() for host in self.live)
+"""
+    assert "5 runs" in fuzzed(load(program, test).Test)

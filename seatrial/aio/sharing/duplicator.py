@@ -9,7 +9,7 @@ from contextlib import suppress
 from copy import copy
 from enum import Enum
 from functools import lru_cache, partial
-from inspect import getattr_static, iscoroutinefunction
+from inspect import getattr_static
 from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
@@ -20,6 +20,7 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
+from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
 
@@ -96,12 +97,14 @@ class Duplicator(Separator):
         self._duplicates: dict[int, object] = {}
 
     def start(self, world: World[HostLoop]) -> None:
-        self._taken: dict[int, tuple[object, HostLoop]] = {}
+        self._taken: dict[int, tuple[object, HostLoop | None]] = {}
         self._is_busy = False
+        self._is_active = True
         self._cleanup = Patches()
         super().start(world)
 
     def stop(self, world: World[HostLoop]) -> None:
+        self._is_active = False
         with self._cleanup:
             super().stop(world)
 
@@ -137,12 +140,26 @@ class Duplicator(Separator):
             loop.process.app = _stand_in(app, partial(self._read, getattr, loop, app))
         self._follow(app, loop)
 
-    def _follow(self, value: object, loop: HostLoop) -> None:
+    def _follow(self, value: Any, loop: HostLoop) -> None:
         """Attribute the later reads of an object to the host from which a check has taken it."""
         cls: Any = type(value)
-        if id(cls) not in self._of_user:
-            return
-        self._taken[id(value)] = value, loop
+        if cls in (list, tuple, dict):
+            for item in value.values() if cls is dict else value:
+                if id(type(item)) in self._of_user:
+                    self._follow(item, loop)
+        if id(cls) in self._of_user and not issubclass(cls, Enum):
+            self._taken[id(value)] = value, self._host_of(value, loop)
+            self._intercept(cls)
+
+    def _host_of(self, value: object, loop: HostLoop) -> HostLoop | None:
+        """An app belongs to its host. A global, or an object of several apps, belongs to none."""
+        _, earlier = self._taken.get(id(value), (None, loop))
+        for host in (loop, earlier):
+            if host is not None and value is host.process.app:
+                return host
+        return loop if earlier is loop and id(value) not in self._of_user else None
+
+    def _intercept(self, cls: Any) -> None:
         original = cls.__getattribute__
 
         def read(owner: object, name: str) -> object:
@@ -174,29 +191,24 @@ class Duplicator(Separator):
         if type(owner) is ModuleType or name not in attributes(owner):
             self._switch(host)
         value = get(owner, name)
-        if type(value) in {MethodType, FunctionType} and self._readings is not None:
-            return self._noting(value, host, name)
-        return self._note(value, host, name)
+        if type(value) in {MethodType, FunctionType} and callable(value):
+            return HostMethod(value, partial(self._enter, host), partial(self._note, host, name))
+        return self._note(host, name, (), value)
 
-    def _noting(self, function: Any, host: HostLoop, name: str) -> Callable[..., object]:
-        """Wrap a method of an app, to note its results."""
+    def _enter(self, host: HostLoop) -> None:
+        if self._is_active:  # a test may keep a method beyond the run
+            self._switch(host)
 
-        def call(*args: object, **kwargs: object) -> object:
-            return self._note(function(*args, **kwargs), host, name, args, kwargs)
-
-        async def call_and_wait(*args: object, **kwargs: object) -> object:
-            return self._note(await function(*args, **kwargs), host, name, args, kwargs)
-
-        return call_and_wait if iscoroutinefunction(function) else call
-
-    def _note(self, value: object, host: HostLoop, *question: object) -> object:
+    def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:
+        if not self._is_active:
+            return value
         self._follow(value, host)
         if self._readings is None:
             return value
         self._readings.has_variable |= id(value) in self._duplicates
         if id(value) not in self._taken or isinstance(value, Collection):  # else its parts are noted
             self._is_busy = True
-            self._readings.add(host, question, value)
+            self._readings.add(host, (name, arguments), value)
             self._is_busy = False
         return value
 
