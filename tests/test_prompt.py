@@ -120,3 +120,31 @@ except CheckFailed as failure:
     assert f"  {command}\n" in python("-c", script).stdout
     assert "reproduced after 11 steps" in python("-m", *command.split()).stdout
     assert "add --import" in python("-m", "seatrial", "show", "ST-YYA53HKDKW.json").stderr
+    for source in ("shop", "shop.py"):
+        test = python(
+            "-m", "seatrial", "show", "ST-YYA53HKDKW.json", "--import", source, "--format", "pytest"
+        )
+        (tmp_path / "test_trace.py").write_text(test.stdout)
+        assert "1 passed" in python("-m", "pytest", "test_trace.py").stdout
+
+
+@pytest.mark.slow
+def test_the_cited_command_replays_a_property_of_a_script(tmp_path):
+    script = """
+from seatrial import CheckFailed, check
+def nobody_leads(server):
+    assert not server.is_leader
+if __name__ == "__main__":
+    try:
+        check("raft", properties=[nobody_leads])
+    except CheckFailed as failure:
+        failure.trace.save(f"{failure.trace.id}.json")
+        print(failure.trace.cite().splitlines()[2])
+"""
+    (tmp_path / "scripts").mkdir()
+    (tmp_path / "scripts" / "mine.py").write_text(script)
+    command = subprocess.check_output([sys.executable, "scripts/mine.py"], cwd=tmp_path, text=True).split()
+    replayed = subprocess.run(
+        [sys.executable, "-m", *command], cwd=tmp_path, capture_output=True, check=False
+    )
+    assert b"reproduced after" in replayed.stdout

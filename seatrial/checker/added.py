@@ -21,6 +21,7 @@ from seatrial.core.system import System
 from seatrial.registry.catalogue import property_name, reference_name
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.registry.modules import load_module
+from seatrial.registry.scripts import is_imported
 
 AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
 """A function of the cluster, a property of the low-level API, or ``module:name`` for either."""
@@ -56,7 +57,7 @@ def recorded_property(reference: str) -> Any:
     is_allowed = isinstance(reference, LocalName) or not _allowed.isdisjoint(
         {reference, reference.partition(":")[0]}
     )
-    if isfunction(value) and not is_allowed:
+    if isfunction(value) and not (is_allowed or is_imported(reference, value)):
         raise WrongUsage(
             f"it would call {reference}; if that is your property, pass properties=[{value.__name__}], or on "
             "the command line, name its module with --import"

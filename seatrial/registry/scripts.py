@@ -38,7 +38,9 @@ def at_origin(reference: str) -> str:
     if module != MAIN or name not in members:
         return reference
     script = Path(members.get("__file__", ""))
-    default = script.name if script.suffix == ".py" else MAIN
+    is_nearby = script.is_relative_to(Path.cwd())
+    file = script.relative_to(Path.cwd()).as_posix() if is_nearby else script.name
+    default = file if script.suffix == ".py" else MAIN
     origin = next((other for other, key in _other_names(members[name]) if key == name), default)
     return f"{origin}:{name}"
 
@@ -48,3 +50,14 @@ def import_into_main(name: str) -> None:
     for module in sources:
         if name in vars(module):
             vars(sys.modules[MAIN]).setdefault(name, vars(module)[name])
+
+
+def is_imported(reference: str, value: object) -> bool:
+    """Return whether a reference is ``__main__:name``, and one of the `sources` has provided its value."""
+    module, _, name = reference.partition(":")
+    return module == MAIN and any(vars(source).get(name) is value for source in sources)
+
+
+def stand_in_for_script(module: ModuleType, name: str) -> None:
+    """Let ``__main__:name`` refer to an object of a module. Generated tests call this."""
+    setattr(sys.modules[MAIN], name, getattr(module, name))

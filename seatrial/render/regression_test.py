@@ -4,7 +4,8 @@ from pprint import pformat
 
 from seatrial.checker.trace.replay import Replay, describe_outcome
 from seatrial.checker.trace.trust import driver_of, modules_of
-from seatrial.registry.modules import as_typed
+from seatrial.registry.modules import as_typed, is_path
+from seatrial.registry.scripts import MAIN, at_origin
 from seatrial.render.phrases import current_outcome, trace_message
 from seatrial.support.printable import printable
 from seatrial.support.text import plural
@@ -42,10 +43,13 @@ def trace_pytest(replayed: Replay, name: str | None = None) -> str:
     content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}
     if trace.captions:
         content["captions"] = list(content["captions"])
-    modules = [
-        _import_line(module) for module in modules_of(trace.scenario, trace.mutant, trace.property_source)
-    ]
-    loaders = {line.partition("(")[0] for line in modules}
+    references = (trace.scenario, trace.mutant, trace.property_source)
+    modules = [_loader(module) for module in modules_of(*references) if module != MAIN]
+    origins = [at_origin(name).partition(":") for name in references if name and name.startswith(f"{MAIN}:")]
+    lent = {name: _loader(module) for module, _, name in origins if module != MAIN}
+    loaders = {call.partition("(")[0] for call in (*modules, *lent.values())}
+    modules = [f"{call}  # required by the trace" for call in modules]
+    modules += [f"stand_in_for_script({call}, {name!r})" for name, call in lent.items()]
     driver = driver_of(trace.scenario)
     return TEMPLATE.format(
         driver=f", driver={driver!r}" if driver else "",
@@ -55,6 +59,7 @@ def trace_pytest(replayed: Replay, name: str | None = None) -> str:
                 *(["from importlib import import_module", ""] if "import_module" in loaders else []),
                 "from seatrial import NotPossible, replay",
                 *(["from seatrial.registry.modules import load_near"] if "load_near" in loaders else []),
+                *(["from seatrial.registry.scripts import stand_in_for_script"] if lent else []),
                 *(["", *modules] if modules else []),
             ]
         ),
@@ -73,11 +78,9 @@ def trace_pytest(replayed: Replay, name: str | None = None) -> str:
     ).rstrip("\n")
 
 
-def _import_line(module: str) -> str:
+def _loader(module: str) -> str:
     path = as_typed(module)
-    if path == module:
-        return f"import_module({module!r})  # required by the trace"
-    return f"load_near(__file__, {path!r})  # required by the trace"
+    return f"load_near(__file__, {path!r})" if is_path(path) else f"import_module({module!r})"
 
 
 def _literal(value: object) -> str:
