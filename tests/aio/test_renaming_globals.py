@@ -446,6 +446,7 @@ def test_every_run_is_repeated_if_a_check_reads_a_shared_store(load, monkeypatch
 
 
 ANSWERING = """
+import asyncio, contextlib
 store = {}
 class Node:
     def __init__(self): self.data = store
@@ -458,7 +459,14 @@ class Node:
     async def snapshot(self):
         await asyncio.sleep(0.1)
         return dict(store)
-import asyncio
+    async def in_task(self): return await asyncio.create_task(self.snapshot())
+    async def in_thread(self): return await asyncio.to_thread(lambda: dict(store))
+    @contextlib.asynccontextmanager
+    async def session(self):
+        store[self] = True
+        yield
+        del store[self]
+async def ask(node): return await node.snapshot()
 """
 
 
@@ -494,6 +502,9 @@ def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
     [
         "await program.asyncio.gather(*[host.app.snapshot() for host in self.live])",
         "[[*method()] for method in [host.app.scan for host in self.live]]",
+        "await program.asyncio.gather(*[host.app.in_task() for host in self.live])",
+        "await program.asyncio.gather(*[host.app.in_thread() for host in self.live])",
+        "await program.asyncio.gather(*[program.ask(host.app) for host in self.live])",
         "map(list, [host.app.scan() for host in self.live])",
         "[[key async for key in keys] for keys in [host.app.stream() for host in self.live]]",
     ],
@@ -524,3 +535,13 @@ class Node:
         assert all(host.app.role for host in self.live) and all(host.app.status() for host in self.live)
 """
     assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+def test_a_check_may_hold_a_context_manager_of_each_host(load):
+    check = """
+        first, second = [host.app for host in self.live]
+        async with first.session(), second.session(): pass
+"""
+    test = VIEWING.replace("def copies_agree(self): assert {}", f"async def opens(self):{check}")
+    assert "5 runs" in fuzzed(load(ANSWERING, test, "data").Test)

@@ -6,6 +6,7 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable, Collection
 from contextlib import suppress
+from contextvars import Context, ContextVar
 from copy import copy
 from enum import Enum
 from functools import lru_cache, partial
@@ -14,8 +15,9 @@ from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, Si
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
+from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
@@ -24,7 +26,18 @@ from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
 
-_OPERATORS = ("__contains__", "__getitem__", "__iter__", "__len__")
+_OPERATORS = (
+    "__contains__",
+    "__getitem__",
+    "__iter__",
+    "__len__",
+    "__enter__",
+    "__exit__",
+    "__aenter__",
+    "__aexit__",
+)
+
+_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 
 def _clone(owner: Any) -> Any:
@@ -102,6 +115,26 @@ class Duplicator(Separator):
         self._is_active = True
         self._cleanup = Patches()
         super().start(world)
+        self._follow_subtasks()
+
+    def _follow_subtasks(self) -> None:
+        """Let the tasks and jobs that a host's method starts on the client keep that host's variables."""
+        call_soon = HostLoop.call_soon
+        run_in_executor = HostLoop.run_in_executor
+
+        def bound(loop: HostLoop, host: HostLoop | None, function: Any) -> Any:
+            is_inherited = host is not None and loop.machine.name == CLIENT
+            return partial(self._as_host, host, function) if is_inherited else function
+
+        def queue(loop: HostLoop, callback: Any, *args: object, context: Context | None = None) -> object:
+            host = _HOST.get() if context is None else context.get(_HOST)
+            return call_soon(loop, bound(loop, host, callback), *args, context=context)
+
+        def submit(loop: HostLoop, executor: Any, func: Any, *args: object) -> object:
+            return run_in_executor(loop, executor, bound(loop, _HOST.get(), func), *args)
+
+        self._cleanup.set(HostLoop, "call_soon", queue)
+        self._cleanup.set(HostLoop, "run_in_executor", submit)
 
     def stop(self, world: World[HostLoop]) -> None:
         self._is_active = False
@@ -186,18 +219,30 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
-        if host is None or self._is_busy or not is_client_check():
+        is_on_client = current.loop is not None and current.loop.machine.name == CLIENT
+        if host is None or self._is_busy or not (is_on_client and (IN_CHECK.get() or is_client_check())):
             return get(owner, name)
-        if type(owner) is ModuleType or name not in attributes(owner):
-            self._switch(host)
-        value = get(owner, name)
+        if type(owner) is not ModuleType and name in attributes(owner):
+            value = get(owner, name)
+        else:
+            if is_client_check() and _HOST.get() is None:
+                self._switch(host)  # the content of an object that cannot be copied must stay
+            value = self._as_host(host, get, owner, name)
         if type(value) in {MethodType, FunctionType} and callable(value):
-            return HostMethod(value, partial(self._enter, host), partial(self._note, host, name))
+            return HostMethod(value, partial(self._as_host, host), partial(self._note, host, name))
         return self._note(host, name, (), value)
 
-    def _enter(self, host: HostLoop) -> None:
-        if self._is_active:  # a test may keep a method beyond the run
-            self._switch(host)
+    def _as_host(self, host: HostLoop | None, function: Callable[..., object], *args: object) -> object:
+        if not self._is_active:  # a test may keep a method beyond the run
+            return function(*args)
+        previous = self._owner
+        token = _HOST.set(host)
+        self._switch(host)
+        try:
+            return function(*args)
+        finally:
+            _HOST.reset(token)
+            self._switch(previous)
 
     def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:
         if not self._is_active:

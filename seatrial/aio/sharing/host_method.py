@@ -3,12 +3,13 @@
 The check may call it later, and may interleave the coroutines or generators of several hosts.
 """
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Generator
+from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
+from contextlib import AsyncContextDecorator, ContextDecorator
 from functools import partial
 from types import AsyncGeneratorType, CoroutineType, GeneratorType, coroutine
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 _Note = Callable[[object], object]
 
@@ -18,12 +19,12 @@ class HostMethod:
     """Stands for a function, and is equal to it.
 
     Attributes:
-        enter: Installs the variables of the host.
+        as_host: Calls a function with the variables of the host.
         note: Is called with the arguments, and with each result, yielded item or type of exception.
     """
 
     function: Callable[..., object]
-    enter: Callable[[], None]
+    as_host: Callable[[Callable[[], object]], object]
     note: Callable[[object, object], object]
 
     def __call__(self, /, *args: object, **kwargs: object) -> object:
@@ -36,6 +37,8 @@ class HostMethod:
                 return self._resume(result, note, note)
             case AsyncGeneratorType():
                 return self._iterate(result, note)
+            case ContextDecorator() | AsyncContextDecorator() if type(result).__module__ == "contextlib":
+                return _Manager(result, self)
         note(result)
         return result
 
@@ -49,9 +52,8 @@ class HostMethod:
         return getattr(self.function, name)
 
     def _step(self, step: Callable[[], object], note: _Note) -> object:
-        self.enter()
         try:
-            return step()
+            return self.as_host(step)
         except Exception as error:
             note(type(error))
             raise
@@ -81,9 +83,36 @@ class HostMethod:
     async def _wait(self, awaitable: Awaitable[object], note: _Note) -> object:
         return await self._resume(awaitable.__await__(), note, lambda _future: None)
 
-    async def _iterate(self, items: AsyncIterator[object], note: _Note) -> AsyncIterator[object]:
+    async def _iterate(
+        self, items: AsyncGenerator[object, object], note: _Note
+    ) -> AsyncGenerator[object, object]:
+        step = items.asend(None)
         while True:
             try:
-                yield await self._wait(anext(items), note)
+                item = await self._wait(step, note)
             except StopAsyncIteration:
                 return
+            try:
+                step = items.asend((yield item))
+            except BaseException as error:  # noqa: BLE001  # also from aclose
+                step = items.athrow(error)
+
+
+@frozen
+class _Manager:
+    """The result of a method that is decorated with ``contextmanager`` or ``asynccontextmanager``."""
+
+    manager: Any
+    method: HostMethod
+
+    def __enter__(self) -> object:
+        return evolve(self.method, function=self.manager.__enter__)()
+
+    def __exit__(self, *error: object) -> Any:
+        return evolve(self.method, function=self.manager.__exit__)(*error)
+
+    def __aenter__(self) -> object:
+        return evolve(self.method, function=self.manager.__aenter__)()
+
+    def __aexit__(self, *error: object) -> object:
+        return evolve(self.method, function=self.manager.__aexit__)(*error)
