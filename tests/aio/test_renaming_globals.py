@@ -466,6 +466,19 @@ class Node:
         store[self] = True
         yield
         del store[self]
+    def reader(self): return lambda: dict(store)
+    async def expire(self):
+        store[self] = True
+        asyncio.get_running_loop().call_later(0.1, lambda: store.pop(self))
+        await asyncio.sleep(0.2)
+        assert self not in store
+    async def request(self):
+        future = asyncio.get_running_loop().create_future()
+        store["pending"] = ("ping", future)
+        await future
+async def answer():
+    await asyncio.sleep(0.1)
+    store.pop("pending")[1].set_result(None)
 async def ask(node): return await node.snapshot()
 """
 
@@ -505,6 +518,7 @@ def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
         "await program.asyncio.gather(*[host.app.in_task() for host in self.live])",
         "await program.asyncio.gather(*[host.app.in_thread() for host in self.live])",
         "await program.asyncio.gather(*[program.ask(host.app) for host in self.live])",
+        "[read() for read in [host.app.reader() for host in self.live]]",
         "map(list, [host.app.scan() for host in self.live])",
         "[[key async for key in keys] for keys in [host.app.stream() for host in self.live]]",
     ],
@@ -538,10 +552,18 @@ class Node:
 
 
 @pytest.mark.slow
-def test_a_check_may_hold_a_context_manager_of_each_host(load):
-    check = """
+@pytest.mark.parametrize(
+    "use",
+    [
+        "async with first.session(), second.session(): pass",
+        "await program.asyncio.sleep(0.1); await program.asyncio.gather(first.expire(), second.expire())",
+        "await program.asyncio.sleep(0.1); await program.asyncio.gather(first.request(), program.answer())",
+    ],
+)
+def test_a_check_may_use_a_table_of_sessions_or_requests(load, use):
+    check = f"""
         first, second = [host.app for host in self.live]
-        async with first.session(), second.session(): pass
+        {use}
 """
     test = VIEWING.replace("def copies_agree(self): assert {}", f"async def opens(self):{check}")
     assert "5 runs" in fuzzed(load(ANSWERING, test, "data").Test)

@@ -9,7 +9,7 @@ from attrs import frozen
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator
+from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator, RequestFinder
 from seatrial.aio.sharing.readings import Readings
 from seatrial.core.errors import WrongUsage
 
@@ -44,6 +44,7 @@ class Comparison:
                 for path in paths
                 if run([path], kind=Duplicator).failure and not run([path], kind=DuplicatorControl).failure
                 if run(paths).failure or not run([path]).failure
+                if not _is_request_table(run, path)
             ]
             if culprits:
                 raise self.refusal(culprits, _reason(failure))
@@ -84,6 +85,13 @@ class Comparison:
             if separate.has_variable or differs:
                 return separate.has_variable, differs
         return False, False
+
+
+def _is_request_table(run: Callable[..., Result], path: str) -> bool:
+    """The client is one process, so a failure after splitting its pending requests proves nothing."""
+    readings = Readings()
+    run([path], kind=partial(RequestFinder, readings=readings))
+    return readings.has_request
 
 
 def _reason(failure: Failure) -> str:

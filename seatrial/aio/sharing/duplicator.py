@@ -3,15 +3,15 @@
 A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
 """
 
-from collections import OrderedDict, defaultdict, deque
+from asyncio import Future, Handle
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from contextvars import Context, ContextVar
 from copy import copy
 from enum import Enum
-from functools import lru_cache, partial
+from functools import partial
 from inspect import getattr_static
-from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, SimpleNamespace
+from types import FunctionType, MethodType, ModuleType
 from typing import Any
 
 from seatrial.aio.checking.checks import is_client_check
@@ -22,6 +22,7 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
+from seatrial.aio.sharing.cloning import clone_of
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -40,34 +41,6 @@ _OPERATORS = (
 _HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 
-def _clone(owner: Any) -> Any:
-    """Copy an object without calling its methods. The caller fills a collection."""
-    cls: Any = type(owner)
-    if issubclass(cls, Enum):
-        return owner
-    if hasattr(cls, "__del__"):
-        cls = _without_finalizer(cls)
-    bases = (OrderedDict, defaultdict, dict, list, set, deque, bytearray, SimpleNamespace, object)
-    base: Any = next(item for item in bases if issubclass(cls, item))
-    clone = base.__new__(cls)
-    if base is deque:
-        deque.__init__(clone, maxlen=owner.maxlen)
-    elif base is defaultdict:
-        defaultdict.__init__(clone, owner.default_factory)
-    for name, value in attributes(owner).items():
-        if type(getattr_static(cls, name, None)) is MemberDescriptorType:
-            object.__setattr__(clone, name, value)
-        else:  # a property may have the same name
-            object.__getattribute__(clone, "__dict__")[name] = value
-    return clone
-
-
-@lru_cache
-def _without_finalizer(cls: type) -> type:
-    """Finalizing a copy would close what the original holds."""
-    return type(cls.__name__, (cls,), {"__slots__": (), "__del__": lambda _self: None})
-
-
 class _Defaults(Cell):
     """The default arguments of a function."""
 
@@ -76,6 +49,19 @@ class _Defaults(Cell):
 
     def write(self, content: Content) -> None:
         self.owner.__defaults__ = tuple(content)
+
+
+def _is_on_client() -> bool:
+    return current.loop is not None and current.loop.machine.name == CLIENT
+
+
+def _has_own_future(table: object) -> bool:
+    """Return whether a dict has a future of the running loop, as a value or as a part of one."""
+    for value in dict.values(table) if isinstance(table, dict) else ():
+        parts = value if type(value) is tuple else attributes(value).values()
+        if any(isinstance(item, Future) and item.get_loop() is current.loop for item in (value, *parts)):
+            return True
+    return False
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
@@ -118,22 +104,24 @@ class Duplicator(Separator):
         self._follow_subtasks()
 
     def _follow_subtasks(self) -> None:
-        """Let the tasks and jobs that a host's method starts on the client keep that host's variables."""
-        call_soon = HostLoop.call_soon
+        """Let the tasks, callbacks and jobs that a host's method starts on the client keep its variables."""
+        initialize = Handle.__init__
         run_in_executor = HostLoop.run_in_executor
 
-        def bound(loop: HostLoop, host: HostLoop | None, function: Any) -> Any:
-            is_inherited = host is not None and loop.machine.name == CLIENT
+        def bound(loop: object, host: HostLoop | None, function: Any) -> Any:
+            is_inherited = host is not None and isinstance(loop, HostLoop) and loop.machine.name == CLIENT
             return partial(self._as_host, host, function) if is_inherited else function
 
-        def queue(loop: HostLoop, callback: Any, *args: object, context: Context | None = None) -> object:
+        def queue(
+            handle: Handle, callback: Any, args: Any, loop: Any, context: Context | None = None
+        ) -> None:
             host = _HOST.get() if context is None else context.get(_HOST)
-            return call_soon(loop, bound(loop, host, callback), *args, context=context)
+            initialize(handle, bound(loop, host, callback), args, loop, context)
 
         def submit(loop: HostLoop, executor: Any, func: Any, *args: object) -> object:
             return run_in_executor(loop, executor, bound(loop, _HOST.get(), func), *args)
 
-        self._cleanup.set(HostLoop, "call_soon", queue)
+        self._cleanup.set(Handle, "__init__", queue)
         self._cleanup.set(HostLoop, "run_in_executor", submit)
 
     def stop(self, world: World[HostLoop]) -> None:
@@ -155,7 +143,7 @@ class Duplicator(Separator):
         copies = super()._new_copies()
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
-                copies[id(cell.owner)] = _clone(cell.owner)
+                copies[id(cell.owner)] = clone_of(cell.owner)
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
@@ -219,8 +207,7 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
-        is_on_client = current.loop is not None and current.loop.machine.name == CLIENT
-        if host is None or self._is_busy or not (is_on_client and (IN_CHECK.get() or is_client_check())):
+        if host is None or self._is_busy or not (_is_on_client() and (IN_CHECK.get() or is_client_check())):
             return get(owner, name)
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
@@ -263,6 +250,16 @@ class Duplicator(Separator):
         self._is_busy = True
         super()._switch(loop)
         self._is_busy = False
+
+
+class RequestFinder(Duplicator):
+    """Also notes in its readings whether a variable holds pending requests of the client."""
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if self._readings is not None and _is_on_client():
+            self._is_busy = True
+            self._readings.has_request |= any(map(_has_own_future, self._duplicates.values()))
+        super()._switch(loop)
 
 
 class RecordDuplicator(Duplicator):

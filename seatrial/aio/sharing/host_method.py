@@ -6,7 +6,7 @@ The check may call it later, and may interleave the coroutines or generators of 
 from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
 from contextlib import AsyncContextDecorator, ContextDecorator
 from functools import partial
-from types import AsyncGeneratorType, CoroutineType, GeneratorType, coroutine
+from types import AsyncGeneratorType, CoroutineType, FunctionType, GeneratorType, coroutine
 from typing import Any
 
 from attrs import evolve, frozen
@@ -37,6 +37,8 @@ class HostMethod:
                 return self._resume(result, note, note)
             case AsyncGeneratorType():
                 return self._iterate(result, note)
+            case FunctionType():
+                return evolve(self, function=result)
             case ContextDecorator() | AsyncContextDecorator() if type(result).__module__ == "contextlib":
                 return _Manager(result, self)
         note(result)
@@ -75,7 +77,7 @@ class HostMethod:
             try:
                 step = partial(steps.send, (yield item))
             except GeneratorExit:  # the run may have ended
-                steps.close()
+                self.as_host(steps.close)
                 raise
             except BaseException as error:  # noqa: BLE001  # also a cancellation
                 step = partial(steps.throw, error)
@@ -104,6 +106,9 @@ class _Manager:
 
     manager: Any
     method: HostMethod
+
+    def __call__(self, function: object) -> object:
+        return self.manager(function)
 
     def __enter__(self) -> object:
         return evolve(self.method, function=self.manager.__enter__)()

@@ -14,11 +14,13 @@ class Readings:
 
     Attributes:
         has_variable: Whether one of them was a separated variable itself.
+        has_request: Whether a separated variable has held a future of the client.
     """
 
     def __init__(self) -> None:
         self.answers = defaultdict[tuple[float, str, int], set[int]](set)
         self.has_variable = False
+        self.has_request = False
 
     def add(self, host: HostLoop, question: object, answer: object) -> None:
         """Note the value of an attribute, or the result of a call."""

@@ -1,0 +1,38 @@
+"""Copy a global object for one host."""
+
+from collections import OrderedDict, defaultdict, deque
+from enum import Enum
+from functools import lru_cache
+from inspect import getattr_static
+from types import MemberDescriptorType, SimpleNamespace
+from typing import Any
+
+from seatrial.aio.restoring.cells import attributes
+
+
+def clone_of(owner: Any) -> Any:
+    """Copy an object without calling its methods. The caller fills a collection."""
+    cls: Any = type(owner)
+    if issubclass(cls, Enum):
+        return owner
+    if hasattr(cls, "__del__"):
+        cls = _without_finalizer(cls)
+    bases = (OrderedDict, defaultdict, dict, list, set, deque, bytearray, SimpleNamespace, object)
+    base: Any = next(item for item in bases if issubclass(cls, item))
+    clone = base.__new__(cls)
+    if base is deque:
+        deque.__init__(clone, maxlen=owner.maxlen)
+    elif base is defaultdict:
+        defaultdict.__init__(clone, owner.default_factory)
+    for name, value in attributes(owner).items():
+        if type(getattr_static(cls, name, None)) is MemberDescriptorType:
+            object.__setattr__(clone, name, value)
+        else:  # a property may have the same name
+            object.__getattribute__(clone, "__dict__")[name] = value
+    return clone
+
+
+@lru_cache
+def _without_finalizer(cls: type) -> type:
+    """Finalizing a copy would close what the original holds."""
+    return type(cls.__name__, (cls,), {"__slots__": (), "__del__": lambda _self: None})
