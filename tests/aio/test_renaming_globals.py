@@ -567,3 +567,25 @@ def test_a_check_may_use_a_table_of_sessions_or_requests(load, use):
 """
     test = VIEWING.replace("def copies_agree(self): assert {}", f"async def opens(self):{check}")
     assert "5 runs" in fuzzed(load(ANSWERING, test, "data").Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "end", ["await committed", "await committed; del store['last']", "pass", "committed.cancel()"]
+)
+def test_a_store_is_no_table_of_requests_because_it_keeps_their_futures(load, end):
+    program = """
+import asyncio
+store = {}
+class Node:
+    def data(self): return store
+    async def propose(self, value):
+        committed = asyncio.get_running_loop().create_future()
+        store["last"] = (value, committed)
+        asyncio.get_running_loop().call_later(0.1, lambda: committed.done() or committed.set_result(None))
+        END
+""".replace("END", end)
+    test = VIEWING.format(f"not await self.cluster[0].app.propose(1) and {COMPARISONS['helper']}")
+    test = test.replace("def copies_agree", "async def copies_agree")
+    with pytest.raises(WrongUsage, match="copies_agree fails"):
+        fuzzed(load(program, test, "data()").Test)

@@ -9,8 +9,9 @@ from attrs import frozen
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator, RequestFinder
+from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator
 from seatrial.aio.sharing.readings import Readings
+from seatrial.aio.sharing.requests import RequestControl, RequestCounter
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
@@ -89,9 +90,11 @@ class Comparison:
 
 def _is_request_table(run: Callable[..., Result], path: str) -> bool:
     """The client is one process, so a failure after splitting its pending requests proves nothing."""
-    readings = Readings()
-    run([path], kind=partial(RequestFinder, readings=readings))
-    return readings.has_request
+    separate = Readings()
+    shared = Readings()
+    run([path], kind=partial(RequestCounter, readings=separate))
+    run([path], kind=partial(RequestControl, readings=shared))
+    return separate.unanswered > shared.unanswered
 
 
 def _reason(failure: Failure) -> str:

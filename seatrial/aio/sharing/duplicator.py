@@ -3,7 +3,7 @@
 A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
 """
 
-from asyncio import Future, Handle
+from asyncio import Handle
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from contextvars import Context, ContextVar
@@ -51,17 +51,9 @@ class _Defaults(Cell):
         self.owner.__defaults__ = tuple(content)
 
 
-def _is_on_client() -> bool:
+def is_on_client() -> bool:
+    """Return whether the running code is on the client's loop."""
     return current.loop is not None and current.loop.machine.name == CLIENT
-
-
-def _has_own_future(table: object) -> bool:
-    """Return whether a dict has a future of the running loop, as a value or as a part of one."""
-    for value in dict.values(table) if isinstance(table, dict) else ():
-        parts = value if type(value) is tuple else attributes(value).values()
-        if any(isinstance(item, Future) and item.get_loop() is current.loop for item in (value, *parts)):
-            return True
-    return False
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
@@ -207,7 +199,7 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
-        if host is None or self._is_busy or not (_is_on_client() and (IN_CHECK.get() or is_client_check())):
+        if host is None or self._is_busy or not (is_on_client() and (IN_CHECK.get() or is_client_check())):
             return get(owner, name)
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
@@ -250,16 +242,6 @@ class Duplicator(Separator):
         self._is_busy = True
         super()._switch(loop)
         self._is_busy = False
-
-
-class RequestFinder(Duplicator):
-    """Also notes in its readings whether a variable holds pending requests of the client."""
-
-    def _switch(self, loop: HostLoop | None) -> None:
-        if self._readings is not None and _is_on_client():
-            self._is_busy = True
-            self._readings.has_request |= any(map(_has_own_future, self._duplicates.values()))
-        super()._switch(loop)
 
 
 class RecordDuplicator(Duplicator):

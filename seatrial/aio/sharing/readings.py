@@ -14,13 +14,13 @@ class Readings:
 
     Attributes:
         has_variable: Whether one of them was a separated variable itself.
-        has_request: Whether a separated variable has held a future of the client.
+        unanswered: How many futures of the client in a separated variable got no answer.
     """
 
     def __init__(self) -> None:
         self.answers = defaultdict[tuple[float, str, int], set[int]](set)
         self.has_variable = False
-        self.has_request = False
+        self.unanswered = 0
 
     def add(self, host: HostLoop, question: object, answer: object) -> None:
         """Note the value of an attribute, or the result of a call."""
