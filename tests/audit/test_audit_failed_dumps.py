@@ -265,6 +265,15 @@ def test_an_empty_report_or_other_format_may_be_beside_the_dump(tmp_path, name):
     assert f"are not failed dumps: {name}" in " ".join(str(report).split())
 
 
+@pytest.mark.parametrize("name", ["audit.json", "results.json"])
+def test_the_name_of_a_report_may_be_that_of_a_namespace(tmp_path, name):
+    pod = next(item for item in two_nodes() if item["kind"] == "Pod")
+    write_dump(tmp_path, two_nodes(), f"{pod['metadata']['namespace']}.json")
+    assert audit_cluster(tmp_path, drain="a")
+    write(tmp_path, {name: ""})
+    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+
+
 @pytest.mark.parametrize("name", ["prod.json", "config.json", "monday.json"])
 @pytest.mark.parametrize("text", ["", "<html>502</html>"])
 def test_the_rest_of_the_dump_decides_about_a_file_without_data(tmp_path, name, text):
